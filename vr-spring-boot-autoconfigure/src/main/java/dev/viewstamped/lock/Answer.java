@@ -3,7 +3,7 @@ package dev.viewstamped.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the group says of a claim.
+ * Answer to a process that claims a lock, or asks what has become of its claim.
  *
  * @param outcome what has become of it
  * @param fencingNumber op-number of the grant, 0 if there is none

@@ -1,7 +1,8 @@
 package dev.viewstamped.lock;
 
 /**
- * A claim on a lock, as the group keeps it.
+ * Replicated record of a claim on a lock: who has it or waits for it, and its place in
+ * the queue.
  *
  * @param lock the lock's name
  * @param owner who has made it, for operators

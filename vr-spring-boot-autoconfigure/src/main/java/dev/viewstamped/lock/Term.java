@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.replica.port.Time;
 
 /**
- * The time for which the holder of a lease may rely on it. It counts from before the
+ * Validity period of a lease on locks, as its holder counts it. It counts from before the
  * lease was asked for, and is shorter than for those who watch it: they count from when
  * they saw the grant, and longer, so it is over before they end the lease, if no clock
  * runs faster or slower than true time by more than a twentieth.

@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Type of the operation in a request and in its log entry.
+ * Type of a request that is written to the log, such as a command or a change of the
+ * membership.
  */
 public enum Operation {
 

@@ -3,7 +3,7 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to a {@link QueryRequest} that this replica cannot serve now.
+ * Tells a client that a replica does not answer its {@link QueryRequest}, and why.
  *
  * @param client identity of the client
  * @param queryNumber the number of the query

@@ -5,8 +5,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Converts exceptions of handlers to results, and logs them with their stack traces,
- * which travel nowhere.
+ * Converts exceptions of handlers to error results for the caller, and logs them with
+ * their stack traces.
  */
 final class HandlerFailures {
 

@@ -8,7 +8,8 @@ import dev.viewstamped.state.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON serializer of records that have only simple components and no annotations.
+ * Fast JSON reader and writer of records that have only simple components, and no
+ * annotations for Jackson.
  *
  * @param access reads and makes records
  * @param properties the components in the order in which they are written

@@ -5,9 +5,10 @@ import dev.viewstamped.message.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Format of all files in a storage directory. It follows the version of the protocol that
- * the log has come to, not the release that writes: until its group has agreed on more,
- * the release before can go on from the directory. This release reads all of them.
+ * Version of the file formats in a storage directory. It follows the version of the
+ * protocol that the log has come to, not the release that writes: until its group has
+ * agreed on more, the release before can go on from the directory. This release reads all
+ * of them.
  */
 enum DirectoryFormat {
 

@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Frame of a record in the journal: checksum, length of the body, where the batch of the
- * record begins, type. The checksum covers all of it and the place where the record is,
+ * Layout and checksum of records in the journal, for those who write and who read them. A
+ * record begins with its checksum, the length of the body, where the batch of the record
+ * begins, and the type. The checksum covers all of it and the place where the record is,
  * so that a record is valid in one place only. A record that names a batch tells that
  * everything before that batch has been synchronized.
  */

@@ -1,7 +1,8 @@
 package dev.viewstamped.transport;
 
 /**
- * Counts of messages that a transport has sent, received, dropped or refused.
+ * Snapshot of a transport's counters: messages that it has sent, received or dropped, and
+ * frames that it has refused.
  *
  * @param sent messages sent
  * @param received messages received
