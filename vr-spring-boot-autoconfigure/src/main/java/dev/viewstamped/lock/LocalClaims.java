@@ -1,6 +1,7 @@
 package dev.viewstamped.lock;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.lock.Answer.Outcome;
 import dev.viewstamped.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.lock.LockCommands.ReleaseLocks;
 import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.lock.LockCommands.UseLock;
 import dev.viewstamped.replica.port.Time;
@@ -29,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class LocalClaims {
 
 	private static final Log logger = LogFactory.getLog(LocalClaims.class);
-
-	/** Locks that the process keeps. */
-	private static final int MOST_KEPT = 10_000;
 
 	/** Rounds of maintenance in the time of a lease. */
 	private static final int ROUNDS = 40;
@@ -51,8 +50,7 @@ public final class LocalClaims {
 
 	private final Map<ClaimId, LocalClaim> claims = new ConcurrentHashMap<>();
 
-	/** Those whose locks are kept when they are released, by these. */
-	private final Map<String, LocalClaim> kept = new ConcurrentHashMap<>();
+	private final KeptLocks kept = new KeptLocks();
 
 	private final ClaimNews news;
 
@@ -97,8 +95,8 @@ public final class LocalClaims {
 	 * @param usable whether it can be used; else it is released
 	 */
 	@Nullable GrantedLock takeKept(String lock, boolean usable) {
-		LocalClaim claim = this.kept.get(lock);
-		if (claim != null && claim.takeFree()) {
+		LocalClaim claim = this.kept.take(lock);
+		if (claim != null) {
 			if (usable && claim.isHeld()) {
 				return use(claim);
 			}
@@ -112,7 +110,7 @@ public final class LocalClaims {
 	}
 
 	boolean mayKeep() {
-		return this.news.isHeard() && this.kept.size() < MOST_KEPT;
+		return this.news.isHeard();
 	}
 
 	/**
@@ -204,15 +202,29 @@ public final class LocalClaims {
 	private CompletableFuture<Boolean> tellRelease(LocalClaim claim, boolean held) {
 		claim.giveUp();
 		return this.operations.submit(new ReleaseLock(claim.id())).handle((released, failure) -> {
-			if (failure == null || !isRunning()) {
-				this.claims.remove(claim.id());
-			}
-			else {
-				logger.debug("The group is yet to hear that lock '" + claim.lock() + "' is free", failure);
-				claim.notReleased();
-			}
+			told(claim, failure);
 			return (released != null) ? released.value() : held;
 		});
+	}
+
+	/** Give up locks that nobody uses, many by one command. */
+	private void giveUp(List<LocalClaim> unused) {
+		for (int first = 0; first < unused.size(); first += KeptLocks.BATCH) {
+			List<LocalClaim> some = unused.subList(first, Math.min(unused.size(), first + KeptLocks.BATCH));
+			some.forEach(LocalClaim::giveUp);
+			this.operations.submit(new ReleaseLocks(some.stream().map(LocalClaim::id).toList()))
+				.whenComplete((released, failure) -> some.forEach((claim) -> told(claim, failure)));
+		}
+	}
+
+	private void told(LocalClaim claim, @Nullable Throwable failure) {
+		if (failure == null || !isRunning()) {
+			this.claims.remove(claim.id());
+		}
+		else {
+			logger.debug("The group is yet to hear that lock '" + claim.lock() + "' is free", failure);
+			claim.notReleased();
+		}
 	}
 
 	/**
@@ -221,7 +233,7 @@ public final class LocalClaims {
 	 */
 	boolean release(LocalClaim claim) {
 		claim.unused();
-		if (claim.isKeepable() && isKept(claim)) {
+		if (claim.isKeepable() && (this.kept.contains(claim) || keep(claim))) {
 			claim.free();
 			if ((claim.isWanted() || claim.isOver()) && claim.takeFree()) {
 				giveUp(claim);
@@ -235,10 +247,9 @@ public final class LocalClaims {
 		return tellRelease(claim, held).completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
-	/** There is another one if this was taken away, which nobody here knows yet. */
-	private boolean isKept(LocalClaim claim) {
-		return this.kept.get(claim.lock()) == claim
-				|| this.kept.merge(claim.lock(), claim, (other, own) -> other.isOver() ? own : other) == claim;
+	private boolean keep(LocalClaim claim) {
+		giveUp(this.kept.evict());
+		return this.kept.add(claim);
 	}
 
 	boolean releaseAfter(LocalClaim claim, Duration rest) {
@@ -287,7 +298,7 @@ public final class LocalClaims {
 	private void maintainAll() {
 		try {
 			this.claims.values().forEach(this::maintain);
-			this.kept.values().removeIf(LocalClaim::isOver);
+			giveUp(this.kept.expire(this.lease.toNanos()));
 			maintainSession();
 		}
 		catch (RuntimeException ex) {
@@ -319,9 +330,6 @@ public final class LocalClaims {
 			// Its user may renew or release it nevertheless
 			this.claims.remove(claim.id());
 			claim.tellLoss();
-		}
-		else if (claim.isUnusedFor(this.lease.toNanos()) && claim.takeFree()) {
-			giveUp(claim);
 		}
 	}
 

@@ -91,6 +91,16 @@ final class LockCommands {
 	}
 
 	/**
+	 * Give up several claims, each as {@link ReleaseLock} does. The answer is how many
+	 * had their locks.
+	 *
+	 * @param ids the claims
+	 */
+	record ReleaseLocks(List<ClaimId> ids) implements Command<Integer> {
+
+	}
+
+	/**
 	 * Ask what has become of a claim.
 	 *
 	 * @param id the claim

@@ -19,11 +19,12 @@ import dev.viewstamped.lock.Answer.Outcome;
 import dev.viewstamped.lock.ListLocks.ListedLock;
 import dev.viewstamped.lock.LockCommands.ClaimLock;
 import dev.viewstamped.lock.LockCommands.EndLease;
-import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.lock.LockCommands.FindAsked;
+import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.lock.LockCommands.ListLeases;
 import dev.viewstamped.lock.LockCommands.ListedLease;
 import dev.viewstamped.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.lock.LockCommands.ReleaseLocks;
 import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.lock.LockCommands.RenewSession;
 import dev.viewstamped.lock.LockCommands.UseLock;
@@ -195,6 +196,15 @@ public final class LockTable {
 			this.leases.put(sessionId, session.late(id.number()));
 		}
 		return false;
+	}
+
+	@ReplicatedCommand("vr.lock.release-all")
+	int release(ReleaseLocks command, CommandContext context) {
+		int released = 0;
+		for (ClaimId id : command.ids()) {
+			released += release(new ReleaseLock(id), context) ? 1 : 0;
+		}
+		return released;
 	}
 
 	@ReplicatedCommand("vr.lock.end")

@@ -25,7 +25,8 @@ public class BenchmarkReplica {
 		VrOperations operations = application.getBean(VrOperations.class);
 		new LoadAgent((name, lanes) -> switch (name.substring(name.lastIndexOf('.') + 1)) {
 			case "OurLocks" -> new FreeLocks(OurLocks.of(application, true));
-			case "OurLocks-uncached" -> new FreeLocks(OurLocks.of(application, false));
+			case "OurLocks-uncached" -> new FreeLocks(OurLocks.withNewNames(OurLocks.of(application, true)));
+			case "OurLocks-leased" -> new FreeLocks(OurLocks.of(application, false));
 			default -> new OperationsKv(operations, OperationsKv.consistency(name));
 		}, () -> GroupMember.role(application)).run();
 	}

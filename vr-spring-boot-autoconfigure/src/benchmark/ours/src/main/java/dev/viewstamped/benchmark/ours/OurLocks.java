@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.ReplicatedLocks;
@@ -11,7 +13,6 @@ import dev.viewstamped.benchmark.FreeLocks;
 import dev.viewstamped.benchmark.Locks;
 import dev.viewstamped.benchmark.PassedLock;
 import dev.viewstamped.benchmark.Settings;
-
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -26,13 +27,19 @@ final class OurLocks implements Locks {
 
 	private static final Duration LEASE = Duration.ofMinutes(1);
 
+	private static final AtomicLong NAMES = new AtomicLong();
+
 	private final ConfigurableApplicationContext application;
 
 	private final Locks locks;
 
 	private OurLocks(ConfigurableApplicationContext application) {
+		this(application, UnaryOperator.identity());
+	}
+
+	private OurLocks(ConfigurableApplicationContext application, UnaryOperator<Locks> use) {
 		this.application = application;
-		this.locks = of(application, true);
+		this.locks = use.apply(of(application, true));
 	}
 
 	/**
@@ -44,6 +51,14 @@ final class OurLocks implements Locks {
 	static Locks of(ConfigurableApplicationContext application, boolean kept) {
 		ReplicatedLocks locks = application.getBean(ReplicatedLocks.class);
 		return kept ? locks::lock : (name) -> Objects.requireNonNull(locks.tryLock(name, FOREVER, LEASE));
+	}
+
+	/**
+	 * Locks that take no name twice, so that to keep them is of no use.
+	 * @param locks takes them
+	 */
+	static Locks withNewNames(Locks locks) {
+		return (name) -> locks.lock(name + NAMES.incrementAndGet());
 	}
 
 	private static ConfigurableApplicationContext client() {
@@ -87,6 +102,19 @@ final class OurLocks implements Locks {
 		 */
 		public Free(int lanes) {
 			super(new OurLocks(client()));
+		}
+
+	}
+
+	/** The same with a new name each time. */
+	public static final class Uncached extends FreeLocks {
+
+		/**
+		 * Begin.
+		 * @param lanes the number of lanes
+		 */
+		public Uncached(int lanes) {
+			super(new OurLocks(client(), OurLocks::withNewNames));
 		}
 
 	}

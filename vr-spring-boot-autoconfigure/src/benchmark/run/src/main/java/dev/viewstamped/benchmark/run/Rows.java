@@ -125,9 +125,11 @@ final class Rows {
 	private void locks() {
 		ours("locks", "OurLocks", "on the replicas, threads spread over them, which keep released locks")
 			.place(Place.REPLICAS);
-		ours("locks-uncached", "OurLocks-uncached", "locks, with a lease of their own, so nothing is kept")
+		ours("locks-uncached", "OurLocks-uncached", "locks, with a new name each time").place(Place.REPLICAS);
+		ours("locks-leased", "OurLocks-leased", "locks, with a lease of their own, so nothing is kept")
 			.place(Place.REPLICAS);
 		ours("locks-client", "OurLocks$Free", "from a process without a replica");
+		ours("locks-client-uncached", "OurLocks$Uncached", "locks-client, with a new name each time");
 		ours("lock-passed", "OurLocks$Passed", "from one replica to the other, all in the load's process").replicas(0)
 			.maxClients(1);
 		ours("lock-passed-client", "OurLocks$PassedByClients", "from one client to the other").maxClients(1);
