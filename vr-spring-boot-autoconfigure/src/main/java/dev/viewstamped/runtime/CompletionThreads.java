@@ -21,12 +21,15 @@ import org.jspecify.annotations.Nullable;
  * result that comes later. These threads have the class loader of whoever made this, and
  * no thread-locals of callers who happen to need one more.
  * <p>
- * Where no handlers run, a thread also hands over the call that its continuation has
- * made, once that has returned: sooner than the loop's own thread would wake.
+ * Where no handlers run, a thread also hands over the calls that its continuations have
+ * made: sooner than the loop's own thread would wake, and in one batch.
  */
 final class CompletionThreads implements Executor {
 
 	private static final int MOST_THREADS = 64;
+
+	/** For so long a call waits for those of the continuations that are next. */
+	static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
 	/** A continuation that goes on for longer after its call would hold it up. */
 	private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -107,7 +110,7 @@ final class CompletionThreads implements Executor {
 
 	/**
 	 * A call was put into the mailbox.
-	 * @return whether the calling thread hands it over as soon as its continuation has
+	 * @return whether the calling thread hands it over soon after its continuation has
 	 * returned; otherwise the loop is to be woken
 	 */
 	boolean handsOver() {
@@ -179,11 +182,11 @@ final class CompletionThreads implements Executor {
 		while (next != null) {
 			next.run();
 			this.completed.incrementAndGet();
+			next = this.pending.poll();
 			if (this.handOver != null && Thread.currentThread() instanceof CompletionThread thread
-					&& thread.returned()) {
+					&& thread.returned(next == null)) {
 				this.handOver.run();
 			}
-			next = this.pending.poll();
 		}
 	}
 
@@ -217,21 +220,22 @@ final class CompletionThreads implements Executor {
 
 		/**
 		 * A continuation has returned.
-		 * @return whether it has left a call to be handed over
+		 * @param last whether no other one follows
+		 * @return whether calls are to be handed over now
 		 */
-		boolean returned() {
+		boolean returned(boolean last) {
 			if (!this.called) {
 				return false;
 			}
-			this.called = false;
+			// A link that an interrupted thread writes to is closed
+			interrupted();
 			long now = CompletionThreads.this.nanoTime.getAsLong();
 			long heldUpNanos = now - this.calledNanos;
 			if (heldUpNanos > LONG_NANOS) {
 				CompletionThreads.this.cautiousUntilNanos = now + CAUTION * heldUpNanos;
 			}
-			// A link that an interrupted thread writes to is closed
-			interrupted();
-			return true;
+			this.called = !last && heldUpNanos < BATCH_NANOS;
+			return !this.called;
 		}
 
 	}

@@ -31,6 +31,12 @@ final class EventLoop<E> {
 	 */
 	static final int LARGEST_BATCH = 1024;
 
+	/**
+	 * Up to so many events, waking the loop's thread costs more than it gains by working
+	 * beside those who bring them.
+	 */
+	static final int FEW_EVENTS = 64;
+
 	private static final int MOST_ROUNDS_OF_OTHERS = 3;
 
 	private final Mailbox<E> mailbox;
@@ -46,7 +52,8 @@ final class EventLoop<E> {
 	/** Held for each round. Not a lock, which a round could take once more. */
 	private final Semaphore turn = new Semaphore(1);
 
-	private final LoopLoad load = new LoopLoad();
+	/** Whether the handler has had a tick, and so its start. */
+	private volatile boolean begun;
 
 	private volatile boolean running = true;
 
@@ -153,12 +160,12 @@ final class EventLoop<E> {
 	 * by the loop's thread. For threads that nobody interrupts or waits for.
 	 */
 	void standIn() {
-		if (!this.load.isLow()) {
+		if (!hasLittleToDo()) {
 			this.mailbox.wake();
 			return;
 		}
 		boolean more = false;
-		for (int rounds = 0; !more && rounds < MOST_ROUNDS_OF_OTHERS && this.load.isLow(); rounds++) {
+		for (int rounds = 0; !more && rounds < MOST_ROUNDS_OF_OTHERS && hasLittleToDo(); rounds++) {
 			if (!this.turn.tryAcquire()) {
 				// Whoever has the turn looks into the mailbox after it
 				return;
@@ -171,6 +178,10 @@ final class EventLoop<E> {
 		}
 		// A permit, which is there also if the thread is only about to sleep
 		LockSupport.unpark(this.thread);
+	}
+
+	private boolean hasLittleToDo() {
+		return this.begun && this.mailbox.size() <= FEW_EVENTS;
 	}
 
 	/**
@@ -213,11 +224,10 @@ final class EventLoop<E> {
 				events++;
 			}
 		}
-		this.load.round(events);
 		look();
 		if (this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS) {
 			this.lastTickNanos = this.time.inputNanos();
-			this.load.tick();
+			this.begun = true;
 			this.handler.tick();
 		}
 		this.unfinished = this.handler.flush();

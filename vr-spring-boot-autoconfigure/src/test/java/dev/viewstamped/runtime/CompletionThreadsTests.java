@@ -107,15 +107,32 @@ class CompletionThreadsTests {
 				order.add("left to the thread: " + calling.handsOver());
 				Thread.currentThread().interrupt();
 			});
-			calling.execute(() -> order.add("left to another client: " + this.threads.handsOver()));
 			assertThat(next(order)).isEqualTo("left to the thread: true");
 			assertThat(next(order)).isEqualTo("handed over, interrupted: false");
+			calling.execute(() -> order.add("left to another client: " + this.threads.handsOver()));
 			assertThat(next(order)).isEqualTo("left to another client: false");
 			assertThat(calling.handsOver()).as("from any other thread").isFalse();
 		}
 		finally {
 			calling.close();
 		}
+	}
+
+	@Test
+	void callsOfContinuationsThatFollowEachOtherAreHandedOverTogether() {
+		AtomicLong nanos = new AtomicLong();
+		BlockingQueue<String> order = new LinkedBlockingQueue<>();
+		CompletionThreads calling = new CompletionThreads(() -> order.add("handed over"), nanos::get);
+		for (int i = 0; i < 3; i++) {
+			calling.add(() -> {
+				order.add("call " + calling.handsOver());
+				nanos.addAndGet(CompletionThreads.BATCH_NANOS / 2);
+			});
+		}
+		calling.add(() -> order.add("no call"));
+		calling.close();
+		assertThat(IntStream.range(0, 6).mapToObj((i) -> next(order))).containsExactly("call true", "call true",
+				"handed over", "call true", "no call", "handed over");
 	}
 
 	@Test

@@ -207,17 +207,16 @@ class EventLoopTests {
 	}
 
 	@Test
-	void standInAfterALargeRoundLeavesEventsToTheLoop() {
-		tickTwice();
-		for (int i = 0; i <= LoopLoad.MANY_EVENTS; i++) {
-			put("a");
-		}
-		this.handler.onFlush = () -> put("b");
+	void standInBeforeTheStartLeavesEventsToTheLoop() {
+		put("a");
 		this.loop.standIn();
-		assertThat(this.handler.calls).endsWith("a", "flush", "results");
-		this.handler.onFlush = () -> {
-		};
-		this.handler.calls.clear();
+		assertThat(this.handler.calls).isEmpty();
+	}
+
+	@Test
+	void standInWhenManyEventsWaitLeavesThemToTheLoop() {
+		tickTwice();
+		putMany(EventLoop.FEW_EVENTS + 1);
 		this.loop.standIn();
 		assertThat(this.handler.calls).isEmpty();
 		tickTwice();
