@@ -1,12 +1,10 @@
 package dev.viewstamped.service;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -66,12 +64,11 @@ final class UnitOfWork extends StateView {
 
 	@Override
 	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
-		Map<byte[], ManagedValue<V>> values = managed(map);
-		ManagedValue<V> known = values.get(key);
+		ManagedValue<V> known = managed(map).touched(key);
 		if (known != null) {
 			return known.value();
 		}
-		byte[] stored = tree(map).get(key);
+		byte[] stored = managed(map).stored().get(key);
 		return (stored != null) ? manage(map, key, stored, stored) : null;
 	}
 
@@ -83,29 +80,21 @@ final class UnitOfWork extends StateView {
 
 	@Override
 	boolean contains(TypedMap<?, ?> map, byte[] key) {
-		ManagedValue<?> known = managed(map).get(key);
+		ManagedValue<?> known = managed(map).touched(key);
 		return (known != null) ? known.value() != null : super.contains(map, key);
 	}
 
 	@Override
 	long size(TypedMap<?, ?> map) {
-		long size = super.size(map);
-		for (ManagedValue<?> value : managed(map).values()) {
-			size += ((value.value() != null) ? 1 : 0) - ((value.stored() != null) ? 1 : 0);
-		}
-		return size;
+		return managed(map).size();
 	}
 
 	@Override
 	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
-		TreeMap<byte[], @Nullable V> now = new TreeMap<>(Arrays::compareUnsigned);
-		managed(map).forEach((key, value) -> {
-			if ((from == null || Arrays.compareUnsigned(key, from) >= 0)
-					&& (to == null || Arrays.compareUnsigned(key, to) < 0)) {
-				now.put(key, value.value());
-			}
-		});
-		return stream(new EntrySpliterator<>(this, map, tree(map).cursor(from, to), now));
+		ManagedMap<V> managed = managed(map);
+		byte[] begin = managed.skipRemoved((from != null) ? from : ManagedMap.LEAST_KEY);
+		return stream(
+				new EntrySpliterator<>(this, map, managed.stored().cursor(begin, to), managed.touched(begin, to)));
 	}
 
 	/**
@@ -114,8 +103,7 @@ final class UnitOfWork extends StateView {
 	 */
 	@Override
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] stored) {
-		Map<byte[], ManagedValue<V>> values = managed(map);
-		ManagedValue<V> known = values.get(key);
+		ManagedValue<V> known = managed(map).touched(key);
 		if (known == null) {
 			// A command may go through a whole map: it remembers only what can change,
 			// or has members that are unknown
@@ -129,20 +117,16 @@ final class UnitOfWork extends StateView {
 	<V> void put(TypedMap<?, V> map, byte[] key, V value) {
 		// To ask for an object's identity takes longer than the rest
 		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
-		toChange(map, key).set(value, (origin != null && origin.codec.hasTypeOf(map.values())) ? origin.bytes : null);
+		managed(map).put(key, value, (origin != null && origin.codec.hasTypeOf(map.values())) ? origin.bytes : null);
 	}
 
 	void remove(TypedMap<?, ?> map, byte[] key) {
-		toChange(map, key).remove();
-	}
-
-	private <V> ManagedValue<V> toChange(TypedMap<?, V> map, byte[] key) {
-		return managed(map).computeIfAbsent(key, (absent) -> ManagedValue.unread(tree(map).get(absent)));
+		managed(map).remove(key);
 	}
 
 	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
 		ManagedValue<V> managed = read(map, key, () -> ManagedValue.read(stored, readFrom, map.values()));
-		managed(map).put(key, managed);
+		managed(map).read(key, managed);
 		V value = Objects.requireNonNull(managed.value());
 		byte[] origin = managed.unknownOrigin();
 		if (origin != null) {
@@ -152,64 +136,26 @@ final class UnitOfWork extends StateView {
 	}
 
 	@SuppressWarnings("unchecked")
-	private <V> Map<byte[], ManagedValue<V>> managed(TypedMap<?, V> map) {
+	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
 		if (this.givenUp) {
 			throw new IllegalStateException(
 					"The command has taken too long and was given up: what it still does to '%s' has no effect"
 						.formatted(map.name()));
 		}
 		for (ManagedMap<?> known : this.maps) {
-			if (known.map == map) {
-				return ((ManagedMap<V>) known).values;
+			if (known.isOf(map)) {
+				return (ManagedMap<V>) known;
 			}
 		}
-		ManagedMap<V> created = new ManagedMap<>(map);
+		ManagedMap<V> created = new ManagedMap<>(map, tree(map));
 		this.maps.add(created);
-		return created.values;
+		return created;
 	}
 
 	/**
 	 * What an object was made from.
 	 */
 	private record Origin(byte[] bytes, ValueCodec<?> codec) {
-
-	}
-
-	/**
-	 * The entries of one map that the command has touched.
-	 */
-	private static final class ManagedMap<V> {
-
-		private final TypedMap<?, V> map;
-
-		private final TreeMap<byte[], ManagedValue<V>> values = new TreeMap<>(Arrays::compareUnsigned);
-
-		private ManagedMap(TypedMap<?, V> map) {
-			this.map = map;
-		}
-
-		private void addTo(CompletedCallWriter record) {
-			this.values.forEach((key, value) -> {
-				byte[] before = value.stored();
-				byte[] after = encode(key, value);
-				if (after == null && before != null) {
-					record.remove(this.map.name(), key);
-				}
-				else if (after != null && after != before && !Arrays.equals(after, before)) {
-					record.put(this.map.name(), key, after, before);
-				}
-			});
-		}
-
-		private byte @Nullable [] encode(byte[] key, ManagedValue<V> value) {
-			try {
-				return value.encode(this.map.values());
-			}
-			catch (IllegalArgumentException ex) {
-				throw new UnkeepableValueException("The value of key '%s' in '%s' cannot be kept: %s"
-					.formatted(this.map.keys().decode(key), this.map.name(), ex.getMessage()), ex);
-			}
-		}
 
 	}
 
