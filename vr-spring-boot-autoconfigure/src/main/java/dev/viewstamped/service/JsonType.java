@@ -24,7 +24,10 @@ import org.springframework.util.Assert;
  */
 final class JsonType {
 
-	private static final int EXPECTED_BYTES = 512;
+	/** Room for a value that is a little longer than the one before. */
+	private static final int SPARE_BYTES = 32;
+
+	private static final int MOST_EXPECTED_BYTES = 512;
 
 	private static final int MOST_CHARACTERS = 1 << 10;
 
@@ -35,6 +38,9 @@ final class JsonType {
 	private final ObjectReader reader;
 
 	private final @Nullable PlainType plain;
+
+	/** Only a guess, so threads may race for it. */
+	private int expectedBytes;
 
 	JsonType(JsonMapper mapper, JavaType type) {
 		this.type = type;
@@ -123,9 +129,15 @@ final class JsonType {
 		if (plainType == null) {
 			return null;
 		}
-		ByteWriter out = new ByteWriter(EXPECTED_BYTES);
+		ByteWriter out = new ByteWriter(this.expectedBytes);
 		out.writeRaw(before);
-		return plainType.write(value, out) ? out.toByteArray() : null;
+		if (!plainType.write(value, out)) {
+			return null;
+		}
+		if (out.position() > this.expectedBytes) {
+			this.expectedBytes = Math.min(MOST_EXPECTED_BYTES, out.position() + SPARE_BYTES);
+		}
+		return out.toByteArray();
 	}
 
 	/**

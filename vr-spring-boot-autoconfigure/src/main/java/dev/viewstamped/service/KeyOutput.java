@@ -22,7 +22,7 @@ final class KeyOutput {
 	/** Ends the digits of a positive number: less than any digit. */
 	static final byte END_OF_DIGITS = '0' - 1;
 
-	private static final int EXPECTED_BYTES = 16;
+	private static final int EXPECTED_BYTES = 48;
 
 	private final ByteWriter out = new ByteWriter(EXPECTED_BYTES);
 
@@ -50,8 +50,7 @@ final class KeyOutput {
 	}
 
 	void writeUuid(UUID value) {
-		writeLowest(Long.BYTES, value.getMostSignificantBits());
-		writeLowest(Long.BYTES, value.getLeastSignificantBits());
+		this.out.writeUuid(value);
 	}
 
 	private void writeLowest(int count, long value) {
@@ -64,9 +63,11 @@ final class KeyOutput {
 	 * Write a text that something may follow: 0 is free for its end.
 	 */
 	void writeText(String text) {
-		for (byte character : utf8(text)) {
-			writeByte(character + 1);
+		byte[] bytes = utf8(text);
+		for (int i = 0; i < bytes.length; i++) {
+			bytes[i]++;
 		}
+		this.out.writeRaw(bytes);
 		writeByte(0);
 	}
 

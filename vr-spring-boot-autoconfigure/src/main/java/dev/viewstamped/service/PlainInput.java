@@ -70,4 +70,22 @@ final class PlainInput {
 		return new String(this.bytes, start, this.at - start, StandardCharsets.US_ASCII);
 	}
 
+	/**
+	 * Take the digits of a whole number. After a leading zero, JSON has no more.
+	 * @return the number; negative if there is none, or if it is too large
+	 */
+	long takeDigits() {
+		if (take('0')) {
+			return 0;
+		}
+		long number = 0;
+		while (this.at < this.bytes.length && this.bytes[this.at] >= '0' && this.bytes[this.at] <= '9') {
+			if (number < 0 || number > Long.MAX_VALUE / 10) {
+				return -1;
+			}
+			number = 10 * number + (this.bytes[this.at++] - '0');
+		}
+		return (number > 0) ? number : -1;
+	}
+
 }

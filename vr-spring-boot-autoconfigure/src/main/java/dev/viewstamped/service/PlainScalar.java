@@ -22,9 +22,9 @@ import org.springframework.util.ClassUtils;
  */
 record PlainScalar(boolean quoted, Function<String, Object> parser) implements PlainType {
 
-	private static final Map<Class<?>, PlainScalar> KNOWN = Map.of(String.class, new PlainScalar(true, (text) -> text), //
-			Long.class, new PlainScalar(false, Long::valueOf), //
-			Integer.class, new PlainScalar(false, Integer::valueOf), //
+	private static final Map<Class<?>, PlainType> KNOWN = Map.of(String.class, new PlainScalar(true, (text) -> text), //
+			Long.class, PlainInteger.LONG, //
+			Integer.class, PlainInteger.INT, //
 			Boolean.class, new PlainScalar(false, Boolean::valueOf), //
 			Double.class, new PlainScalar(false, Double::valueOf), //
 			BigDecimal.class, new PlainScalar(false, BigDecimal::new), //
@@ -35,7 +35,7 @@ record PlainScalar(boolean quoted, Function<String, Object> parser) implements P
 	/**
 	 * The type of a class; {@code null} if there is none.
 	 */
-	static @Nullable PlainScalar of(Class<?> type) {
+	static @Nullable PlainType of(Class<?> type) {
 		return KNOWN.get(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 

@@ -28,6 +28,8 @@ final class PageBytes {
 
 	private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
+	private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
 	private PageBytes() {
 	}
 
@@ -59,8 +61,7 @@ final class PageBytes {
 		int high = width(page) - 1;
 		while (low <= high) {
 			int middle = (low + high) >>> 1;
-			int order = Arrays.compareUnsigned(page, offset(page, middle), offset(page, middle + 1), key, 0,
-					key.length);
+			int order = compare(page, offset(page, middle), offset(page, middle + 1), key);
 			if (order == 0) {
 				return middle;
 			}
@@ -72,6 +73,29 @@ final class PageBytes {
 			}
 		}
 		return -low - 1;
+	}
+
+	/**
+	 * As {@link Arrays#compareUnsigned}, which takes longer to begin than this does for a
+	 * key of the usual length.
+	 */
+	private static int compare(byte[] page, int from, int to, byte[] key) {
+		int common = Math.min(to - from, key.length);
+		if (common < Long.BYTES) {
+			return Arrays.compareUnsigned(page, from, to, key, 0, key.length);
+		}
+		int last = common - Long.BYTES;
+		// The last word may overlap the one before, which is equal
+		for (int at = 0;; at = Math.min(at + Long.BYTES, last)) {
+			long left = (long) LONG.get(page, from + at);
+			long right = (long) LONG.get(key, at);
+			if (left != right) {
+				return Long.compareUnsigned(left, right);
+			}
+			if (at == last) {
+				return to - from - key.length;
+			}
+		}
 	}
 
 	static byte[] key(byte[] page, int index) {
@@ -249,10 +273,15 @@ final class PageBytes {
 		/** Copy what another page has side by side. */
 		void copy(byte[] from, int first, int end) {
 			int begin = offset(from, first);
-			System.arraycopy(from, begin, this.page, this.position, offset(from, end) - begin);
-			for (int i = first; i < end; i++) {
-				end(offset(from, i + 1) - offset(from, i));
+			int length = offset(from, end) - begin;
+			System.arraycopy(from, begin, this.page, this.position, length);
+			int shift = this.position - begin;
+			int slot = this.next;
+			for (int i = first + 1; i <= end; i++) {
+				INT.set(this.page, Integer.BYTES * ++slot, offset(from, i) + shift);
 			}
+			this.next = slot;
+			this.position += length;
 		}
 
 		private void end(int length) {

@@ -129,6 +129,15 @@ class JsonTypeTests {
 			.isEqualTo(outcome(() -> this.mapper.readValue(bytes, Position.class)));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "9223372036854775807", "9223372036854775808", "-9223372036854775809",
+			"18446744073709551617", "92233720368547758081", "00", "1e2", "--1" })
+	void numbersAtTheirLimitsEndAsWithTheMapper(String json) {
+		byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+		assertThat(outcome(() -> type(Long.class).read(bytes, 0)))
+			.isEqualTo(outcome(() -> this.mapper.readValue(bytes, Long.class)));
+	}
+
 	private static String outcome(java.util.function.Supplier<@Nullable Object> read) {
 		try {
 			return "read " + read.get();
