@@ -39,7 +39,12 @@ public final class CheckpointAssembly {
 
 	private @Nullable Checkpoint checkpoint;
 
-	private double progress;
+	/** Pages that are known to be missing, and may have others below them. */
+	private long missingBranches;
+
+	private long missingLeaves;
+
+	private long fetchedLeaves;
 
 	private long fetchedBytes;
 
@@ -56,7 +61,7 @@ public final class CheckpointAssembly {
 			this.atHand.putAll(earlier.atHand);
 			offer(earlier.top.pages[0]);
 		}
-		this.top = new Family(List.of(), new Digest[] { digest }, 1);
+		this.top = new Family(List.of(), new Digest[] { digest }, false);
 		need(this.top);
 		finishIfWhole();
 	}
@@ -152,11 +157,15 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * How much is here: for operators.
-	 * @return about which part of the checkpoint, from 0 to 1
+	 * How far the fetch is: for operators. It is 0 until the branches, which come first,
+	 * have told how many pages there are.
+	 * @return about which part of the missing pages has come, from 0 to 1
 	 */
 	public double progress() {
-		return isComplete() ? 1 : Math.min(1, this.progress);
+		if (isComplete()) {
+			return 1;
+		}
+		return (this.missingBranches > 0) ? 0 : (double) this.fetchedLeaves / (this.fetchedLeaves + this.missingLeaves);
 	}
 
 	/**
@@ -202,12 +211,13 @@ public final class CheckpointAssembly {
 			return false;
 		}
 		this.fetchedBytes += bytes.length;
+		countMissing(family, -1);
 		if (PageBytes.height(bytes) == 0) {
 			family.pages[this.next] = new Leaf(bytes, digest, null);
-			this.progress += family.share;
+			this.fetchedLeaves++;
 		}
 		else {
-			Family below = family.below(this.next, Branch.digests(bytes));
+			Family below = family.below(this.next, bytes);
 			family.pages[this.next] = new Branch(bytes, digest, below.pages, null);
 			need(below);
 		}
@@ -220,10 +230,21 @@ public final class CheckpointAssembly {
 			Page known = this.atHand.get(family.digests[i]);
 			if (known != null) {
 				family.pages[i] = known;
-				this.progress += family.share;
+			}
+			else {
+				countMissing(family, 1);
 			}
 		}
 		this.families.add(family);
+	}
+
+	private void countMissing(Family family, int pages) {
+		if (family.leaves) {
+			this.missingLeaves += pages;
+		}
+		else {
+			this.missingBranches += pages;
+		}
 	}
 
 	/** Go on to the next page that is missing. */
@@ -260,20 +281,22 @@ public final class CheckpointAssembly {
 		/** As far as they are here. */
 		private final Page[] pages;
 
-		/** About which part of the checkpoint each of them is, with all below it. */
-		private final double share;
+		/** Whether all of them are known to be leaves. */
+		private final boolean leaves;
 
-		Family(List<Integer> path, Digest[] digests, double share) {
+		Family(List<Integer> path, Digest[] digests, boolean leaves) {
+			this.leaves = leaves;
 			this.path = path;
 			this.digests = digests;
 			this.pages = new Page[digests.length];
-			this.share = share;
 		}
 
-		Family below(int index, Digest[] digestsBelow) {
+		Family below(int index, byte[] branch) {
 			List<Integer> pathBelow = new ArrayList<>(this.path);
 			pathBelow.add(index);
-			return new Family(List.copyOf(pathBelow), digestsBelow, this.share / digestsBelow.length);
+			// Below the root page are maps of any height
+			boolean ofLeaves = !this.path.isEmpty() && PageBytes.height(branch) == 1;
+			return new Family(List.copyOf(pathBelow), Branch.digests(branch), ofLeaves);
 		}
 
 		int missingFrom(int index) {

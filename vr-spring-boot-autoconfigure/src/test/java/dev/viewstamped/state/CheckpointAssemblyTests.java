@@ -46,6 +46,16 @@ class CheckpointAssemblyTests {
 	}
 
 	@Test
+	void smallMapsCountLittleInTheProgress() {
+		List.of("a", "b", "z").forEach((name) -> this.maps.map(name).put(key(1), bytes(name)));
+		Checkpoint other = checkpoint(this.maps);
+		int all = fetch(other, new CheckpointAssembly(other.digest(), List.of(), null), ALL);
+		CheckpointAssembly half = new CheckpointAssembly(other.digest(), List.of(), null);
+		fetch(other, half, all / 2);
+		assertThat(half.progress()).isBetween(0.4, 0.6);
+	}
+
+	@Test
 	void wrongPageIsDroppedWithThoseAfterIt() {
 		fetch(this.source, this.assembly, 10);
 		List<MissingPages> missing = this.assembly.missing(3);
