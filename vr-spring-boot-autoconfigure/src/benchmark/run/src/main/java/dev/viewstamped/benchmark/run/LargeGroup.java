@@ -187,6 +187,7 @@ final class LargeGroup implements AutoCloseable {
 	 * @return what it took until it was ready
 	 */
 	Taken restartBackup() throws Exception {
+		long present = writer().get("/entries");
 		int id = find("backup");
 		Endpoint endpoint = this.endpoints.get(id);
 		this.cluster.replica(id).close();
@@ -198,7 +199,7 @@ final class LargeGroup implements AutoCloseable {
 		});
 		Taken taken = new Taken(secondsSince(start), CpuTime.seconds(List.of(pid)));
 		await(() -> endpoint.get("/writes") == this.writes);
-		check("entries", this.entries, endpoint.get("/entries"));
+		check("entries", present, endpoint.get("/entries"));
 		return taken;
 	}
 

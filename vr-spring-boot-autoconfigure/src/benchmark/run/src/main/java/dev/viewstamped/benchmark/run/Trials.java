@@ -120,10 +120,13 @@ final class Trials {
 
 	private void restart(Options options, Figures figures) throws Exception {
 		try (LargeGroup group = new LargeGroup(options, "restart", this.entries)) {
+			Taken empty = group.restartBackup();
 			group.fill();
 			Taken taken = group.restartBackup();
 			figures.add("s", taken.seconds(), Limit.atMost(0.35));
 			figures.add("CPU s", taken.cpuSeconds(), Limit.atMost(0.35));
+			figures.add("without entries, s", empty.seconds(), Limit.NONE);
+			figures.add("without entries, CPU s", empty.cpuSeconds(), Limit.NONE);
 		}
 	}
 
