@@ -46,6 +46,9 @@
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
+		<!-- Tests load many classes and end soon: room for these and their code, so that none is compiled twice and
+			nothing is collected for them, and large pages where the system has any. -->
+		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
 		<!-- The simulator, which has its turn after the other tests. -->
 		<excluded.tests>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</excluded.tests>
 	</properties>
@@ -457,7 +460,7 @@
 					<runOrder>reversealphabetical</runOrder>
 					<!-- Most of what tests run is over before it is worth the second compiler, a collector with
 						threads of its own, and a look at classes that the compiler has just written. -->
-					<argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+					<argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine>
 					<excludes>
 						<exclude>${excluded.tests}</exclude>
 					</excludes>

@@ -294,9 +294,7 @@ public final class CheckpointAssembly {
 		Family below(int index, byte[] branch) {
 			List<Integer> pathBelow = new ArrayList<>(this.path);
 			pathBelow.add(index);
-			// Below the root page are maps of any height
-			boolean ofLeaves = !this.path.isEmpty() && PageBytes.height(branch) == 1;
-			return new Family(List.copyOf(pathBelow), Branch.digests(branch), ofLeaves);
+			return new Family(List.copyOf(pathBelow), Branch.digests(branch), PageBytes.height(branch) == 1);
 		}
 
 		int missingFrom(int index) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.message.ClientMessage;
@@ -100,6 +101,7 @@ class DurableRunsTests {
 			if (replica == null) {
 				if (dice < 150) {
 					start(memberId);
+					check(memberId);
 				}
 				return;
 			}
@@ -121,9 +123,9 @@ class DurableRunsTests {
 				replica.flush();
 			}
 			else {
-				deliverAny();
+				memberId = deliverAny();
 			}
-			check();
+			check(memberId);
 		}
 
 		/** All faults end, and the group does its work. */
@@ -148,7 +150,7 @@ class DurableRunsTests {
 				List<Packet> due = List.copyOf(this.packets);
 				this.packets.clear();
 				due.forEach(this::deliver);
-				check();
+				IntStream.range(0, this.size).forEach(this::check);
 			}
 			for (int memberId = 0; memberId < this.size; memberId++) {
 				ReplicaReport report = replica(memberId).report();
@@ -219,10 +221,13 @@ class DurableRunsTests {
 			}
 		}
 
-		/** Loses, repeats and reorders. */
-		private void deliverAny() {
+		/**
+		 * Loses, repeats and reorders.
+		 * @return the only member that may have got something
+		 */
+		private int deliverAny() {
 			if (this.packets.isEmpty()) {
-				return;
+				return 0;
 			}
 			int index = (this.random.nextInt(10) < 8) ? 0 : this.random.nextInt(this.packets.size());
 			Packet packet = this.packets.get(index);
@@ -232,6 +237,7 @@ class DurableRunsTests {
 			if (this.random.nextInt(50) > 0) {
 				deliver(packet);
 			}
+			return packet.to();
 		}
 
 		private void deliver(Packet packet) {
@@ -242,15 +248,14 @@ class DurableRunsTests {
 			}
 		}
 
-		private void check() {
-			for (Replica replica : this.replicas) {
-				if (replica != null) {
-					ReplicaReport report = replica.report();
-					if (report.status() == Status.STOPPED) {
-						throw new AssertionError(this.name + ": " + report.condition());
-					}
-					check(Inside.of(replica), report.commitNumber());
+		private void check(int memberId) {
+			Replica replica = this.replicas[memberId];
+			if (replica != null) {
+				ReplicaReport report = replica.report();
+				if (report.status() == Status.STOPPED) {
+					throw new AssertionError(this.name + ": " + report.condition());
 				}
+				check(Inside.of(replica), report.commitNumber());
 			}
 		}
 

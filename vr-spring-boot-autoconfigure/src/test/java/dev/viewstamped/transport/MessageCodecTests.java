@@ -284,7 +284,10 @@ class MessageCodecTests {
 				ByteBuffer frame = frame(spoken, List.of(message));
 				List<M> read = spoken.read(frame.duplicate());
 				assertThat(read).hasSize(1);
-				assertThat(read.get(0)).usingRecursiveComparison().isEqualTo(message);
+				if (!read.get(0).equals(message)) {
+					// It may have arrays, which takes far longer
+					assertThat(read.get(0)).usingRecursiveComparison().isEqualTo(message);
+				}
 				assertThat(frame(spoken, read)).isEqualTo(frame);
 			}
 		}

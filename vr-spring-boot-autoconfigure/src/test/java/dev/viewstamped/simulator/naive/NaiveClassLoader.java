@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.naive;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A world of its own for the project's classes, in which some of them are others. All
@@ -11,6 +12,9 @@ import java.util.Map;
 final class NaiveClassLoader extends ClassLoader {
 
 	private static final String OURS = "dev.viewstamped.";
+
+	/** The same for hundreds of worlds. */
+	private static final Map<String, byte[]> ORIGINALS = new ConcurrentHashMap<>();
 
 	private final Map<String, byte[]> changed;
 
@@ -32,9 +36,10 @@ final class NaiveClassLoader extends ClassLoader {
 
 	@Override
 	protected Class<?> findClass(String name) throws ClassNotFoundException {
-		byte[] bytes = this.changed.get(name);
+		byte[] bytes = this.changed.getOrDefault(name, ORIGINALS.get(name));
 		if (bytes == null) {
 			bytes = original(name);
+			ORIGINALS.put(name, bytes);
 		}
 		return defineClass(name, bytes, 0, bytes.length);
 	}
