@@ -230,7 +230,7 @@ final class Fingerprint {
 		int length = Array.getLength(array);
 		this.text.append('[');
 		for (int i = 0; i < length; i++) {
-			Object value = Array.get(array, i);
+			Object value = (array instanceof Object[] objects) ? objects[i] : Array.get(array, i);
 			if (value != null) {
 				this.text.append(i).append('=');
 				add(value);
