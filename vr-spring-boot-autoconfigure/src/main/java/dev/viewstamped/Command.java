@@ -3,9 +3,9 @@ package dev.viewstamped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the replicated state. It is executed once, by its {@link ReplicatedCommand}
- * method, and all replicas keep what that has changed. Implementations are values
- * (records, as a rule) that Jackson can write and read.
+ * A client request that changes the replicated state. It is executed once, by its
+ * {@link ReplicatedCommand} method, and all replicas keep what that has changed.
+ * Implementations are values (records, as a rule) that Jackson can write and read.
  *
  * @param <R> the type of the result
  */

@@ -1,10 +1,10 @@
 package dev.viewstamped;
 
 /**
- * Tells the {@link ReplicatedEventListener listeners} of a bean that they were not told
- * of everything: whatever they have derived from the replicated state has to be read
- * anew. It comes when the copy in this process has taken a whole state, after each start
- * that finds one for example, and when the bean was too slow.
+ * Event that tells a bean's {@link ReplicatedEventListener listeners} that they may have
+ * missed events, and must rebuild what they derive from the replicated state. It comes
+ * when the copy in this process has taken a whole state, after each start that finds one
+ * for example, and when the bean was too slow.
  * <p>
  * Who keeps what it derives, in a database for example, keeps the op-number of the last
  * event with it. After a restart nothing was missed if that is at least the one here; the

@@ -3,8 +3,9 @@ package dev.viewstamped;
 import java.time.Duration;
 
 /**
- * A lock that {@link ReplicatedLocks} has granted. Held until it is released, or lost
- * because its lease ran out or an operator took it away. Any thread may use it.
+ * Handle to an acquired distributed lock, with its lease and fencing token.
+ * {@link ReplicatedLocks} grants it. Held until it is released, or lost because its lease
+ * ran out or an operator took it away. Any thread may use it.
  */
 public interface HeldLock extends AutoCloseable {
 

@@ -1,8 +1,9 @@
 package dev.viewstamped;
 
 /**
- * Interface for beans that work on one copy of the application at a time, the elected
- * leader. They are found by themselves. All calls come from one thread.
+ * Callback interface for beans that are started when their application instance is
+ * elected leader, and stopped when it loses leadership. They are detected automatically.
+ * All calls come from one thread.
  * <p>
  * A leader that cannot reach the group any more is told to stop while a fifth of its
  * lease is left, or more. A bean that stops within that time never works beside that of

@@ -3,9 +3,8 @@ package dev.viewstamped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question about the replicated state that changes nothing and is answered by one
- * replica. Implementations are values (records, as a rule) that Jackson can write and
- * read.
+ * A read-only client request, which one replica answers from the replicated state.
+ * Implementations are values (records, as a rule) that Jackson can write and read.
  *
  * @param <R> the type of the result
  */

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a query: how fresh its answer must be.
+ * The read consistency of a query: linearizable, lease-based, causal or stale.
  *
  * @param consistency the kind of read
  * @param token for causal reads, the token of the state that must be visible

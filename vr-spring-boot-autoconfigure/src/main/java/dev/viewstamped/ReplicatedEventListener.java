@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the method of a singleton bean that is told of what committed commands have done.
- * Its parameter says of what:
+ * Marks a method of a singleton bean as a listener for the events or map changes of
+ * committed commands. Its parameter says what it is notified of:
  * <ul>
  * <li>{@link MapChange}: of each change of the replicated map that {@link #map()} names;
  * <li>the class of an event: of each event of that class that a handler has given to

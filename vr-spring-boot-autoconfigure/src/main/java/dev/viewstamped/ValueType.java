@@ -4,8 +4,9 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 
 /**
- * A type with its type arguments, which a {@link Class} cannot hold. Made as an anonymous
- * subclass: {@code new ValueType<List<Item>>() { }}.
+ * Super type token that captures the generic type of a replicated value, which a
+ * {@link Class} cannot express. Made as an anonymous subclass:
+ * {@code new ValueType<List<Item>>() { }}.
  *
  * @param <T> the type
  */

@@ -7,10 +7,10 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations of a client of the replica group (VR Revisited §4.1 and §4.5). Works the
- * same on every replica, primary or not, and in an application that has no replica of its
- * own. All methods may be called from any thread but a handler's: inside a handler they
- * throw {@link IllegalStateException}.
+ * Client API for sending commands and queries to the replica group (VR Revisited §4.1 and
+ * §4.5). Works the same on every replica, primary or not, and in an application that has
+ * no replica of its own. All methods may be called from any thread but a handler's:
+ * inside a handler they throw {@link IllegalStateException}.
  * <p>
  * Futures are complete already when they are returned, or complete on a thread of the
  * client. They fail with the same exceptions that the blocking methods throw.

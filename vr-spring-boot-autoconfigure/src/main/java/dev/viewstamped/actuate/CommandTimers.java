@@ -10,8 +10,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * {@link CommandObserver} that times requests, by command and outcome. There are as many
- * commands as the application has classes of them.
+ * Records the client-side latency of commands and queries in Micrometer timers, tagged by
+ * name and outcome. There are as many commands as the application has classes of them.
  */
 public class CommandTimers implements CommandObserver {
 

@@ -23,8 +23,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * Sends operators' requests to the primary, such as to change the members. Unlike the
- * rest of the endpoint it waits for the answer.
+ * Implements the Actuator endpoint's reconfiguration, hand-over and upgrade operations by
+ * forwarding them to the primary. Unlike the rest of the endpoint it waits for the
+ * answer.
  */
 final class GroupOperations {
 

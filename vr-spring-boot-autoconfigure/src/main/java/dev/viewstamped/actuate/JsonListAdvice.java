@@ -27,9 +27,10 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * {@link RequestBodyAdvice} that lets the JSON body of the reconfiguration operation have
- * a list of members. Spring Boot reads the body of an endpoint as a map from text to
- * text, which has no lists, but converts texts with commas to lists.
+ * {@link RequestBodyAdvice} that converts JSON arrays in an Actuator reconfiguration
+ * request to comma-separated strings, so that the member list can be bound. Spring Boot
+ * reads the body of an endpoint as a map from text to text, which has no lists, but
+ * converts texts with commas to lists.
  */
 @ControllerAdvice
 public class JsonListAdvice extends RequestBodyAdviceAdapter {

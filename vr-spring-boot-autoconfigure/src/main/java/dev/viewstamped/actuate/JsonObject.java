@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * JSON object in an answer of the endpoint. Its properties keep their order, and what is
- * not known is left out.
+ * Map with a fluent API for building the JSON responses of the Actuator endpoint. Its
+ * properties keep their order, and what is not known is left out.
  */
 final class JsonObject extends LinkedHashMap<String, Object> implements OperationResponseBody {
 

@@ -17,7 +17,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * Shows operators the locks that the group has granted, and takes them away.
+ * Implements the Actuator endpoint's operations to list and force-release distributed
+ * locks.
  */
 final class LockOperations {
 

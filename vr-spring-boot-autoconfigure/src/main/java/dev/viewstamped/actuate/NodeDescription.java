@@ -24,7 +24,7 @@ import dev.viewstamped.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts reports of a replica or client to the JSON that operators read.
+ * Renders the status report of a replica or client as JSON for the Actuator endpoint.
  */
 final class NodeDescription {
 

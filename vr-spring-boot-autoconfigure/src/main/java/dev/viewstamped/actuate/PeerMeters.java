@@ -18,9 +18,9 @@ import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Meters of the other members and standbys, which come and go with changes of the group.
- * Nothing tells of those: reading how many there are makes the meters of newcomers and
- * removes those of the gone.
+ * Micrometer gauges for each peer's connectivity, replication lag and clock skew. Nothing
+ * tells when members and standbys come and go: reading how many there are makes the
+ * meters of newcomers and removes those of the gone.
  */
 final class PeerMeters {
 

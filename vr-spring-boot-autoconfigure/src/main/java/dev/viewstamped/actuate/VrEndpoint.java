@@ -21,8 +21,9 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * Actuator {@link Endpoint @Endpoint} that shows this application's view of the group,
- * and takes operators' requests. It waits for nothing but the answers to these.
+ * Actuator {@link Endpoint @Endpoint} that shows the status of this node and its group,
+ * and takes administrative requests such as reconfiguration. It waits for nothing but the
+ * answers to these.
  */
 @Endpoint(id = "vr", defaultAccess = Access.READ_ONLY)
 public class VrEndpoint {

@@ -19,8 +19,8 @@ import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Servlet filter that ends persistent connections before the web server stops: from then
- * on each answer says {@code Connection: close}. A web server that stops closes the
+ * Servlet filter that drains HTTP keep-alive connections before shutdown, by adding
+ * {@code Connection: close} to each response. A web server that stops closes the
  * connections itself, also those on which a request has just arrived, whose callers then
  * do not know whether it was executed.
  */

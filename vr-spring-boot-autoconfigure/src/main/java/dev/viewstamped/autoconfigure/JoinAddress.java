@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * The address under which a replica joins its group: {@code vr.address}, or else the host
- * name and the port of the web server. If all members are on this machine's loopback
- * name, nothing else could reach them, so that the new one is found there too.
+ * Supplies the address that a new replica advertises when it joins a group:
+ * {@code vr.address}, or else its host name and web server port. If all members are on
+ * this machine's loopback name, nothing else could reach them, so that the new one is
+ * found there too.
  *
  * @param address the configured address
  * @param seeds the members of the running group that are known

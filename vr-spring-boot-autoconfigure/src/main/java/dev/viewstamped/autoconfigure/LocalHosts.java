@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Names and addresses by which other applications may know this machine.
+ * Finds this machine's host names and IP addresses, and tells whether a host is local.
  */
 final class LocalHosts {
 

@@ -20,8 +20,8 @@ import org.springframework.web.socket.WebSocketHandler;
 import org.springframework.web.socket.server.HandshakeInterceptor;
 
 /**
- * {@link HandshakeInterceptor} that refuses links from other machines, and those that a
- * proxy passes on.
+ * {@link HandshakeInterceptor} that accepts only direct WebSocket connections from this
+ * machine, used when neither a secret nor a trusted network is configured.
  */
 final class LocalLinks implements HandshakeInterceptor {
 

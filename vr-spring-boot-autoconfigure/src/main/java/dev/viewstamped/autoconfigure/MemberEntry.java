@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 import dev.viewstamped.service.StartupException;
 
 /**
- * One entry of {@code vr.members} or {@code vr.join}, parsed.
+ * A member's host and port, parsed from an entry of {@code vr.members} or
+ * {@code vr.join}.
  *
  * @param text the entry as it was given
  * @param host the host, in lower case, an IPv6 address without its brackets

@@ -8,8 +8,8 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * {@link SmartLifecycle} of a replica or a client, or of what is to be done before it
- * stops.
+ * {@link SmartLifecycle} adapter that runs the start and stop callbacks of a replica,
+ * client or related component in a given phase.
  */
 class NodeLifecycle implements SmartLifecycle {
 

@@ -7,7 +7,8 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Condition that matches in a pod of a StatefulSet whose first pods form the group.
+ * Condition that matches when the application runs in a Kubernetes StatefulSet and the
+ * configured members are that set's first pods.
  */
 class OnStatefulSetCondition extends SpringBootCondition {
 

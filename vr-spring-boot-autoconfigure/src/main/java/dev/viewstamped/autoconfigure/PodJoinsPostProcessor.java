@@ -14,10 +14,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * {@link EnvironmentPostProcessor} that has a pod join the group when its StatefulSet has
- * grown beyond the first configuration. All pods of the set have the same settings, so
- * only the ordinal tells such a pod from the first ones: it behaves as if
- * {@code vr.join}, instead of {@code vr.members}, listed the first members.
+ * {@link EnvironmentPostProcessor} that configures a pod added by scaling up its
+ * StatefulSet to join the running group as a new replica. All pods of the set have the
+ * same settings, so only the ordinal tells such a pod from the first ones: it behaves as
+ * if {@code vr.join}, instead of {@code vr.members}, listed the first members.
  */
 class PodJoinsPostProcessor implements EnvironmentPostProcessor, Ordered {
 

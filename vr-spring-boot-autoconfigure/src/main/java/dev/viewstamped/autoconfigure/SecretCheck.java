@@ -6,7 +6,8 @@ import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.service.StartupException;
 
 /**
- * Fails the start if members on other machines could connect without a secret.
+ * Fails startup if a member is on another machine and neither a shared secret nor a
+ * trusted network is configured.
  */
 final class SecretCheck {
 

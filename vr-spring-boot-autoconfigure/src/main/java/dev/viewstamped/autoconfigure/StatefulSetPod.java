@@ -13,10 +13,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The pod of a StatefulSet that this application runs in, and the first members of the
- * group as its settings list them. All pods have the same settings, so the name tells
- * what a pod is when it starts: one with a place in the list begins as that member, and
- * any later one joins the group through them.
+ * This application's StatefulSet pod, whose ordinal tells whether it is one of the
+ * group's configured initial members or joins later. All pods have the same settings, so
+ * the name tells what a pod is when it starts: one with a place in the list begins as
+ * that member, and any later one joins the group through them.
  *
  * @param name name of the pod
  * @param firstMembers addresses as host:port

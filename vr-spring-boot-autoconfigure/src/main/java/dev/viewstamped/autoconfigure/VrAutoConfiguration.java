@@ -23,8 +23,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the replicated service: its
- * handlers, its state, and where the members of its group are.
+ * {@link EnableAutoConfiguration Auto-configuration} for the core beans of replicas and
+ * clients: handler registry, replicated maps, state machine and connection details.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @ConditionalOnClass(JsonMapper.class)

@@ -5,7 +5,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for replicas in the pods of a Kubernetes StatefulSet.
+ * Configuration properties for the Kubernetes integration: whether replicas use the
+ * Kubernetes API, in which namespace, and which ConfigMap marks the group as formed.
  *
  * @param enabled Whether replicas in pods of a StatefulSet talk to the API of Kubernetes,
  * so that the group follows the size of the set and its pods are replaced one at a time.

@@ -12,8 +12,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the election of the copy that
- * the application's {@link LeaderLifecycle} beans work on.
+ * {@link EnableAutoConfiguration Auto-configuration} for application-level leader
+ * election, which picks the instance that runs the {@link LeaderLifecycle} beans.
  */
 @AutoConfiguration(after = VrLocksAutoConfiguration.class)
 @ConditionalOnBean({ ReplicatedLocks.class, LeaderLifecycle.class })

@@ -13,8 +13,8 @@ import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for Spring Integration's
- * {@link LockRegistry}, unless the application has one.
+ * {@link EnableAutoConfiguration Auto-configuration} for a Spring Integration
+ * {@link LockRegistry} backed by replicated locks, unless the application has one.
  */
 @AutoConfiguration(after = VrLocksAutoConfiguration.class)
 @ConditionalOnClass(DistributedLock.class)

@@ -17,8 +17,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Validates {@link VrProperties}, each value by itself and beside the others, before
- * anything is started with them.
+ * Validates {@link VrProperties} at startup, rejecting invalid or conflicting values.
  */
 final class VrPropertiesCheck {
 

@@ -37,8 +37,8 @@ import org.springframework.session.config.SessionRepositoryCustomizer;
 import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for HTTP sessions in the replica
- * group, unless they are kept elsewhere.
+ * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
+ * stores HTTP sessions in the replica group, unless the application has one.
  */
 @AutoConfiguration(before = SessionAutoConfiguration.class, after = VrTemplateAutoConfiguration.class,
 		afterName = { "org.springframework.boot.session.data.redis.autoconfigure.SessionDataRedisAutoConfiguration",

@@ -12,8 +12,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for ShedLock's {@link LockProvider},
- * unless the application has one.
+ * {@link EnableAutoConfiguration Auto-configuration} for a ShedLock {@link LockProvider}
+ * backed by replicated locks, unless the application has one.
  */
 @AutoConfiguration(after = VrLocksAutoConfiguration.class)
 @ConditionalOnClass(LockProvider.class)

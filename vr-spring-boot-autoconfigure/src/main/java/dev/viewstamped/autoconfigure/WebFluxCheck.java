@@ -14,9 +14,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Fails the start of a WebFlux application that Spring Boot starts with Spring MVC,
- * because the starter brings that: its routes and filters would be ignored. If it has
- * neither, the log says with what it runs.
+ * Fails startup if an application's WebFlux routes or filters would be silently ignored
+ * because the starter has made it a Spring MVC application. If it has neither, the log
+ * says with what it runs.
  */
 class WebFluxCheck implements SmartInitializingSingleton {
 

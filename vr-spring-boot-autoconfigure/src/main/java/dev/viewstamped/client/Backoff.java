@@ -3,7 +3,7 @@ package dev.viewstamped.client;
 import java.util.random.RandomGenerator;
 
 /**
- * Exponential backoff with jitter between transmissions of a message.
+ * Exponential backoff with jitter for a client's retries.
  */
 final class Backoff {
 

@@ -15,8 +15,9 @@ import dev.viewstamped.message.Refused.Reason;
 import dev.viewstamped.message.Reply;
 
 /**
- * The window of a session: the commands in flight, and a queue of those that wait for a
- * place among them. VR Revisited §4.1 with a window of one is the paper's client.
+ * Client-side sliding window of commands: numbers, sends and completes those in flight,
+ * and queues the rest until the window has room. VR Revisited §4.1 with a window of one
+ * is the paper's client.
  */
 final class Commands {
 

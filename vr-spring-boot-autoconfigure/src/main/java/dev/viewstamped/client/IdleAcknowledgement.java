@@ -4,8 +4,9 @@ import dev.viewstamped.message.Operation;
 import dev.viewstamped.message.Request;
 
 /**
- * Acknowledges replies while a client is idle, so that the group can discard them. A lost
- * acknowledgement costs only memory, so nobody waits for an answer.
+ * Sends an idle client's acknowledgement of the replies it has received, so that replicas
+ * can drop them from the client table. A lost acknowledgement costs only memory, so
+ * nobody waits for an answer.
  */
 final class IdleAcknowledgement {
 

@@ -19,10 +19,10 @@ import dev.viewstamped.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client that joins a running group (VR Revisited §7.4 and §7.5): asks any replica where
- * the group is and, unless the process has a member's address, for admission as a
- * standby. It ends once the process has an id. Like the client it is a deterministic
- * state machine, to be called by one thread at a time.
+ * Client side of joining a running group (VR Revisited §7.4 and §7.5): discovers the
+ * current members and, unless this process is one, asks to be admitted as a standby. It
+ * ends once the process has an id. Like the client it is a deterministic state machine,
+ * to be called by one thread at a time.
  */
 public final class Joiner {
 

@@ -3,7 +3,8 @@ package dev.viewstamped.client;
 import dev.viewstamped.VrException;
 
 /**
- * A command, query or operator's request that is repeated until its deadline.
+ * Base class for a client's outstanding command, query or administrative request, which
+ * is retried until it is answered or times out.
  *
  * @param <R> the type of the reply
  */

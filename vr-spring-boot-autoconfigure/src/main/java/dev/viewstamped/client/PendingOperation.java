@@ -12,9 +12,9 @@ import dev.viewstamped.message.OperatorRequest;
 import dev.viewstamped.message.Refused.Reason;
 
 /**
- * An operator's request to the primary that is not answered yet (VR Revisited §7.1). It
- * needs no session: a change is fenced by the epoch that it expects, so it is asked again
- * until a primary answers.
+ * Client-side state of an unanswered administrative request to the primary, such as a
+ * reconfiguration (VR Revisited §7.1). It needs no session: a change is fenced by the
+ * epoch that it expects, so it is asked again until a primary answers.
  */
 final class PendingOperation extends Pending<OperatorReply> {
 

@@ -9,7 +9,7 @@ import dev.viewstamped.message.QueryRequest;
 import dev.viewstamped.message.Refused.Reason;
 
 /**
- * A query that is not answered yet. It may be sent any number of times.
+ * Client-side state of an unanswered read-only query. It may be sent any number of times.
  */
 final class PendingQuery extends Pending<QueryReply> {
 

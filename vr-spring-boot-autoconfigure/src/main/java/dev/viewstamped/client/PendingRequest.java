@@ -14,8 +14,8 @@ import dev.viewstamped.message.Reply;
 import dev.viewstamped.message.Request;
 
 /**
- * A command that is not answered yet. Knows which of its transmissions were refused: only
- * if all were did the command certainly not happen.
+ * Client-side state of an unanswered command. Knows which of its transmissions were
+ * refused: only if all were did the command certainly not happen.
  */
 final class PendingRequest extends Pending<Reply> {
 

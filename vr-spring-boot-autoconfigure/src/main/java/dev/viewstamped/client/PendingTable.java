@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import dev.viewstamped.CommandRejectedException;
 
 /**
- * Table of a client's unanswered requests by their numbers, which sends them again and
- * ends them at their deadlines. The entries are in a ring by their numbers, without
- * boxing or hashing, because numbers that are pending together lie close to each other.
+ * A client's table of outstanding requests by number, which retransmits them and fails
+ * those that time out. The entries are in a ring by their numbers, without boxing or
+ * hashing, because numbers that are pending together lie close to each other.
  *
  * @param <T> the type of the entries
  */

@@ -7,8 +7,9 @@ import dev.viewstamped.message.QueryUnderWay;
 import dev.viewstamped.message.Refused.Reason;
 
 /**
- * The unanswered queries of a client (VR Revisited §6.3). They need no session and no
- * window: a query that is sent twice is answered twice, and the first answer counts.
+ * A client's table of outstanding read-only queries (VR Revisited §6.3), which retries or
+ * fails those that a replica refuses. They need no session and no window: a query that is
+ * sent twice is answered twice, and the first answer counts.
  */
 final class Queries extends PendingTable<PendingQuery> {
 

@@ -5,8 +5,8 @@ import dev.viewstamped.replica.port.OpenState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query for a replica, which gets it as bytes, or, where the state is at hand in this
- * process, for the calling thread, which may answer it without serialization.
+ * A read-only query that can run in two ways: serialized and sent to a replica, or
+ * directly on the calling thread against a snapshot of the local replica's state.
  *
  * @param <A> the type of the answer
  */

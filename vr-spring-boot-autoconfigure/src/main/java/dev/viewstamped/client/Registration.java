@@ -12,9 +12,9 @@ import dev.viewstamped.message.Reply.Outcome;
 import dev.viewstamped.message.Request;
 
 /**
- * Registers a client with the group: under a random identity that is never used again, a
- * REGISTER request opens its session. Takes the place of the paper's client recovery (VR
- * Revisited §4.5).
+ * Client side of opening a session: sends REGISTER under a fresh random client id until
+ * the group accepts it, and holds the session's identity. Takes the place of the paper's
+ * client recovery (VR Revisited §4.5).
  */
 final class Registration extends RepeatedMessage {
 

@@ -6,8 +6,8 @@ import dev.viewstamped.message.ClientMessage;
 import dev.viewstamped.message.Refused.Reason;
 
 /**
- * A message that is sent again until it is answered, each time to the replica that is
- * most likely to answer after what became of earlier transmissions.
+ * Base class for a message that a client retransmits until it is answered: counts the
+ * attempts, and chooses when and to which replica to send the next one.
  */
 abstract class RepeatedMessage {
 

@@ -4,9 +4,9 @@ import dev.viewstamped.message.PrimaryLocation;
 import dev.viewstamped.message.Request;
 
 /**
- * Chooses the backup that is to reply to this client in the primary's place. It must know
- * the way to the client: it has answered the client's question for the primary on the
- * link that there still is.
+ * A client's choice of the backup that replies to its commands instead of the primary,
+ * which saves one message delay. The backup must know the way to the client: it has
+ * answered the client's question for the primary on the link that there still is.
  */
 final class ReplyingBackup {
 

@@ -12,10 +12,11 @@ import dev.viewstamped.message.LocatePrimary;
 import dev.viewstamped.message.PrimaryLocation;
 
 /**
- * Chooses the replica to which a client sends its messages: the primary, if it is known
- * and answers. Believes the latest (epoch, view) that it has heard of in the session's
- * group, and has targets for the members of the latest epoch. While the primary does not
- * answer, is not known or is at none of the targets, another replica is asked to forward.
+ * Client-side primary discovery and failover: tracks which replica is the primary, and
+ * chooses the replica to send each message to. Believes the latest (epoch, view) that it
+ * has heard of in the session's group, and has targets for the members of the latest
+ * epoch. While the primary does not answer, is not known or is at none of the targets,
+ * another replica is asked to forward.
  */
 final class Routing {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The application contexts of members in this JVM.
+ * Starts, tracks and closes the application contexts of the replicas in this JVM.
  */
 final class EmbeddedContexts {
 

@@ -20,8 +20,8 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Starts further application contexts like the first one, each as another member of the
- * group: with the same sources, arguments, properties, initializers and listeners.
+ * Launches an additional replica in this JVM by running the Spring application again,
+ * with the same sources, arguments, properties, initializers and listeners.
  */
 final class EmbeddedLaunch {
 

@@ -18,9 +18,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Starts the embedded mode: makes the application the first of several replicas. Does
- * nothing in a context that is a member already, nor while an application is processed
- * ahead of time: how many replicas there are is up to the settings at run time.
+ * Application listener that activates embedded mode, in which the application becomes the
+ * first of {@code vr.embedded.replicas} replicas in one JVM. Does nothing in a context
+ * that is a member already, nor while an application is processed ahead of time: how many
+ * replicas there are is up to the settings at run time.
  */
 class EmbeddedModeListener implements ApplicationListener<ApplicationContextInitializedEvent> {
 

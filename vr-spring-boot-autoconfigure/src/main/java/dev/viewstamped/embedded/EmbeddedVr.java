@@ -10,9 +10,9 @@ import java.lang.annotation.Target;
 import org.springframework.test.context.ContextCustomizerFactories;
 
 /**
- * Annotation for a test class beside {@code @SpringBootTest}: the application under test
- * is a replica group of one, with real commands and queries. Its own settings may be made
- * for any group: other members are left out, and what it keeps on disk is in a temporary
+ * Annotation for a {@code @SpringBootTest} class that runs the application as a
+ * single-replica group, with real commands and queries. Its own settings may be made for
+ * any group: other members are left out, and what it keeps on disk is in a temporary
  * directory, which is deleted when the application context is closed.
  *
  * <pre class="code">

@@ -10,7 +10,8 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * {@link ContextCustomizerFactory} for {@link EmbeddedVr}.
+ * {@link ContextCustomizerFactory} that configures the context of an {@link EmbeddedVr}
+ * test as a single-replica group.
  */
 class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 

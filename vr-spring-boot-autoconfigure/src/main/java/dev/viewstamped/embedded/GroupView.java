@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Reports of all members in this JVM at one moment, and whether they are ready.
+ * Status snapshot of the replicas in this JVM, which tells who the primary is and whether
+ * the group is ready.
  *
  * @param reports a report of each member that is running
  */

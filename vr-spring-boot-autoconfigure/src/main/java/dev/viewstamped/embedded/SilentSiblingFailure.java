@@ -8,8 +8,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Exception reporter that silences a member which another one has started: that one fails
- * for the same reason and reports it.
+ * Suppresses the duplicate startup failure report of an additional embedded replica,
+ * since the first replica fails with the same exception and reports it.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class SilentSiblingFailure implements SpringBootExceptionReporter {

@@ -11,8 +11,8 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Properties for an application under test, whatever group its own settings are made for:
- * without members elsewhere, and with a temporary directory for what it keeps on disk.
+ * Property overrides that isolate an application under test: no external members, and a
+ * temporary storage directory that is deleted afterwards.
  */
 final class TestSettings implements DisposableBean {
 

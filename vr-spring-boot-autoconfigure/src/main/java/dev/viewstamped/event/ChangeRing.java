@@ -6,9 +6,10 @@ import dev.viewstamped.service.ChangeListener.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ring buffer of recent changes. One thread adds, and never waits; any number of others
- * read, each at a position of its own, and find out if what they wanted was dropped.
- * Positions are numbers without gaps, but for one wherever changes are unknown.
+ * Bounded ring buffer of recent changes to replicated maps, from which listeners are fed.
+ * One thread adds, and never waits; any number of others read, each at a position of its
+ * own, and find out if what they wanted was dropped. Positions are numbers without gaps,
+ * but for one wherever changes are unknown.
  */
 final class ChangeRing {
 

@@ -6,7 +6,8 @@ import dev.viewstamped.service.EncodedChange;
 import dev.viewstamped.service.LongPoll;
 
 /**
- * Query for the recent changes of some maps, asked by applications without a replica.
+ * Long-poll query by which a client-only application fetches the changes to replicated
+ * maps after a given op-number.
  *
  * @param maps names of the maps
  * @param after position in the log after which changes are wanted, -1 if none are known

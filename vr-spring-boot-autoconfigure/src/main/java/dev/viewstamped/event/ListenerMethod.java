@@ -23,7 +23,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * A {@link ReplicatedEventListener} method of a bean, found to be right.
+ * Validates and invokes one {@link ReplicatedEventListener} method of a bean.
  */
 final class ListenerMethod {
 

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Thread pool that runs subscribers when there is news: one thread for all that are
- * quick, and one more for each that is slow. It looks for news at intervals while there
- * is some, so that many events cost few changes of threads, and sleeps otherwise.
+ * Thread pool that dispatches changes and events to listener beans: one thread for all
+ * fast ones, and one more for each slow one. It polls while changes keep coming, so that
+ * many events cost few context switches, and sleeps otherwise.
  */
 final class ListenerThreads {
 

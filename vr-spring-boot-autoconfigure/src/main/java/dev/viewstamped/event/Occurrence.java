@@ -10,8 +10,9 @@ import dev.viewstamped.service.Publication;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a replicated map, or the events of a command, which travel as one. Events
- * are read when the first listener wants them, and all get the same objects.
+ * Entry in the listeners' in-memory ring buffer: either one committed map change, or all
+ * events that one command published. Events are stored as a change of an internal map;
+ * they are deserialized when the first listener wants them, and all get the same objects.
  */
 final class Occurrence {
 

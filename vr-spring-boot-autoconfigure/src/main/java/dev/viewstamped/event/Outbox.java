@@ -18,9 +18,8 @@ import dev.viewstamped.service.EventPublisher;
 import dev.viewstamped.service.Publication;
 
 /**
- * Transactional outbox: the part of the replicated state that keeps events for listeners
- * of which only one copy is told, from the command that publishes an event to the one
- * that says it was handled.
+ * Transactional outbox in the replicated state: keeps published events until they are
+ * acknowledged, for at-least-once delivery to a listener on one instance.
  */
 public final class Outbox {
 

@@ -21,8 +21,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Delivers the events in the {@link Outbox} to one listener, while the replica of this
- * process is the primary: in order, each until the listener returns.
+ * Outbox relay that runs at the primary: delivers the events in the {@link Outbox} to one
+ * listener in order, retrying each until it succeeds.
  */
 final class OutboxDelivery implements Runnable {
 

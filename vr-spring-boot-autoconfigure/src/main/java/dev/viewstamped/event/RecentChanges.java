@@ -17,8 +17,8 @@ import dev.viewstamped.service.ReplicatedMaps;
 import org.springframework.core.ResolvableType;
 
 /**
- * Buffer of what committed commands have changed lately in maps that somebody listens to,
- * for the listeners of this process and, by a query, for applications without a replica.
+ * Buffers the recent committed changes to watched maps, and serves them to local
+ * listeners and to client-only applications that poll for them.
  */
 public final class RecentChanges {
 

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Asks the group for changes, for the listeners of an application that has no replica: at
- * intervals while there are some, so that many cost few questions, and else by one that
- * is answered when there are.
+ * Polling loop of a client-only application that fetches committed changes from the group
+ * for its listeners. It polls at intervals while there are some, so that many cost few
+ * queries, and long-polls otherwise.
  */
 final class RemoteChanges implements Runnable {
 

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Condition variable for one thread that waits, at the price of a volatile read for those
- * that signal while it does not.
+ * Lightweight wake-up signal for a single waiting thread, which costs only a volatile
+ * read to raise when nobody waits.
  */
 final class Signal {
 

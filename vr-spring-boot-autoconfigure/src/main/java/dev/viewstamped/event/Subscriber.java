@@ -16,8 +16,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bean with listeners, and its position in the {@link ChangeRing}. Each run tells it of
- * what is new; one thread at a time does that.
+ * Delivers changes and events in order to the listener methods of one bean, tracking its
+ * position in the {@link ChangeRing}. One thread at a time runs it.
  */
 final class Subscriber implements Runnable {
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.integration.support.locks.DistributedLock;
 
 /**
- * Re-entrant {@link DistributedLock}: counts how often its thread has taken it. Only the
- * first time asks the group.
+ * Adapts a replicated lock to Spring Integration's {@link DistributedLock}, reentrant and
+ * owned by a thread. Only the first acquisition asks the group.
  */
 final class ReentrantReplicatedLock implements DistributedLock {
 

@@ -14,7 +14,8 @@ import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
- * Spring Integration's {@link LockRegistry} on {@link ReplicatedLocks}. Keys are texts.
+ * Spring Integration {@link LockRegistry} backed by {@link ReplicatedLocks}. Keys are
+ * strings.
  * <p>
  * A lock belongs to the thread that took it, which may take it again, at no cost. It
  * lasts as long as this process can be reached, unless it was taken with a time to live;

@@ -10,11 +10,12 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers in Kubernetes, outside the pods, that the group was formed. When all pods
- * start without state, that tells a first boot, which forms a group, from a restart of
- * the whole group, which must not take an empty group for the one that was lost: the
- * replicas stay without a group then, with condition {@code state-lost}, until an
- * operator sets the marker back to {@code NEW} or brings the state back.
+ * Records in a Kubernetes ConfigMap that the group was formed, and keeps pods that have
+ * lost their state from bootstrapping a new one. When all pods start without state, that
+ * tells a first boot, which forms a group, from a restart of the whole group, which must
+ * not take an empty group for the one that was lost: the replicas stay without a group
+ * then, with condition {@code state-lost}, until an operator sets the marker back to
+ * {@code NEW} or brings the state back.
  * <p>
  * A new group counts as formed before it is told to be ready for traffic.
  */

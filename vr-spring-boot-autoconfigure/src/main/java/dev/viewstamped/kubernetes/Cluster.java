@@ -3,9 +3,10 @@ package dev.viewstamped.kubernetes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port to Kubernetes: one StatefulSet with its pods, and a marker that outlives them.
- * Each method throws a {@link RuntimeException} if there is no answer, after which it is
- * not known whether something was changed.
+ * Interface to the Kubernetes API: reads and scales the group's StatefulSet, evicts its
+ * pods, and reads and writes the bootstrap marker. Each method throws a
+ * {@link RuntimeException} if there is no answer, after which it is not known whether
+ * something was changed.
  */
 public interface Cluster {
 

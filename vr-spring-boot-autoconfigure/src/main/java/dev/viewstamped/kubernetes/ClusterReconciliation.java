@@ -15,11 +15,11 @@ import dev.viewstamped.runtime.VrNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reconciliation loop: carries out what the reconcilers find to be done, one step at
- * a time, and only at the primary. What changes after it was read is fenced where the
- * step is taken: a reconfiguration by the epoch that it expects, an eviction by the
- * identity of the pod and the disruption budget, the size of the set and the marker by
- * the version that was read.
+ * Kubernetes reconciliation loop, which acts only at the primary: reconfigures the group,
+ * scales the StatefulSet and evicts outdated pods, one step at a time. What changes after
+ * it was read is fenced where the step is taken: a reconfiguration by the epoch that it
+ * expects, an eviction by the identity of the pod and the disruption budget, the size of
+ * the set and the marker by the version that was read.
  * <p>
  * Rounds must not overlap.
  */

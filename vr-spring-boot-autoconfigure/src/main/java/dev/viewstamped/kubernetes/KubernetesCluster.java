@@ -23,8 +23,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Cluster} that uses the API of Kubernetes, without a cache. The marker is a
- * ConfigMap.
+ * Reads and updates the group's StatefulSet, pods and bootstrap marker through the
+ * Fabric8 Kubernetes client, without a cache. The marker is a ConfigMap.
  */
 public final class KubernetesCluster implements Cluster {
 

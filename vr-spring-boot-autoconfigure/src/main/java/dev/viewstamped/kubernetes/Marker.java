@@ -1,7 +1,7 @@
 package dev.viewstamped.kubernetes;
 
 /**
- * The marker that tells whether the group was formed, as it is kept outside the pods.
+ * Content of the ConfigMap that records whether the group has been bootstrapped.
  *
  * @param state whether there was one
  * @param groupId the group, in 32 hex digits; empty while there is none

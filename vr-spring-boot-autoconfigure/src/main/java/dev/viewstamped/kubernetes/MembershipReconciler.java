@@ -8,8 +8,9 @@ import dev.viewstamped.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the pods of the StatefulSet the members of the group (§7), as many of the first
- * ones as the set should have. A missing pod changes nothing: it is brought back, and
+ * Decides, at the primary, the next reconfiguration (§7) or scaling step that makes the
+ * group's membership match the desired size of the StatefulSet. The members are the pods
+ * with the lowest ordinals. A missing pod changes nothing: it is brought back, and
  * recovers.
  * <p>
  * Kubernetes stops the pods that a smaller set lacks at once, so the change must succeed

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses of the pods of one StatefulSet, by which they are members of the group: the
+ * Maps the pod ordinals of a StatefulSet to member addresses and back. An address is the
  * pod's name, the domain of the governing service, and a port, as in
  * {@code vr-0.vr-peers:8080}.
  */

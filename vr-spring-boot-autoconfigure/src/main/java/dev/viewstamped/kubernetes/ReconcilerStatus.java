@@ -7,7 +7,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Status of a reconciler. A reason that keeps it waiting is logged once.
+ * Tracks and logs a Kubernetes reconciler's last action and what blocks it. A reason that
+ * keeps it waiting is logged once.
  */
 final class ReconcilerStatus {
 

@@ -9,12 +9,12 @@ import dev.viewstamped.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rolling update: replaces the pods that were made from an old template, one at a time,
- * those that do not serve first, and last its own, whose replica hands over when it is
- * told to stop. To hand over before would not do: an older release gives the role back.
- * Each time all members must be normal again. It acts only on a StatefulSet that leaves
- * the deletion of pods to others ({@code OnDelete}): the set's own rolling update goes on
- * beside a member that is down, which may take a quorum away.
+ * Decides, at the primary, which outdated pod a rolling update evicts next. Pods go one
+ * at a time, those that do not serve first, and last its own, whose replica hands over
+ * when it is told to stop. To hand over before would not do: an older release gives the
+ * role back. Each time all members must be normal again. It acts only on a StatefulSet
+ * that leaves the deletion of pods to others ({@code OnDelete}): the set's own rolling
+ * update goes on beside a member that is down, which may take a quorum away.
  *
  * @param addresses addresses of the pods
  * @param tolerance what passes for normal

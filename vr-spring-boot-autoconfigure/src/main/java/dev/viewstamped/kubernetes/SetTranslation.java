@@ -15,8 +15,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a StatefulSet and its pods from the classes of the Kubernetes client, with the
- * defaults of optional fields.
+ * Converts the Kubernetes client's StatefulSet and pod objects into the immutable records
+ * that the reconcilers read, filling in defaults.
  */
 final class SetTranslation {
 

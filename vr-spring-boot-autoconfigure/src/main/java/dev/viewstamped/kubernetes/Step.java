@@ -3,7 +3,8 @@ package dev.viewstamped.kubernetes;
 import java.util.List;
 
 /**
- * The next action of a reconciler.
+ * The next action that a Kubernetes reconciler has chosen: reconfigure the group, scale
+ * the StatefulSet, evict a pod, wait, or do nothing.
  */
 sealed interface Step {
 

@@ -15,8 +15,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Candidate of this copy for one role: waits for the role's lock, and has the beans work
- * while it holds that.
+ * This instance's candidate in the application-level leader election for one role:
+ * acquires the role's lock, and runs the role's beans while it holds it.
  */
 final class Candidate implements Runnable {
 

@@ -13,8 +13,9 @@ import dev.viewstamped.ReplicatedLocks;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Leader election: has this copy stand for each role that it has beans for. A copy that
- * stops gives its roles away first, while all that its beans use still works.
+ * Application-level leader election by distributed locks: runs a candidate for each role
+ * of this instance's {@link LeaderLifecycle} beans. An instance that stops gives its
+ * roles away first, while all that its beans use still works.
  */
 public final class LeaderElection implements SmartLifecycle {
 

@@ -3,7 +3,8 @@ package dev.viewstamped.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to a process that claims a lock, or asks what has become of its claim.
+ * The group's reply to a lock request or a query about one: its outcome, and the fencing
+ * token if the lock was granted.
  *
  * @param outcome what has become of it
  * @param fencingNumber op-number of the grant, 0 if there is none

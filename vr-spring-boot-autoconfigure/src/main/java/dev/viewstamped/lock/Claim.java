@@ -1,8 +1,8 @@
 package dev.viewstamped.lock;
 
 /**
- * Replicated record of a claim on a lock: who has it or waits for it, and its place in
- * the queue.
+ * Replicated record of a lock request (a claim), granted or waiting: its owner, state and
+ * position in the lock's queue.
  *
  * @param lock the lock's name
  * @param owner who has made it, for operators

@@ -3,8 +3,8 @@ package dev.viewstamped.lock;
 import java.util.UUID;
 
 /**
- * Identity of a claim on a lock, chosen by the process that makes it. Claim 0 stands for
- * the session itself.
+ * Client-assigned id of a lock request (a claim): session id and sequence number. Claim 0
+ * stands for the session itself.
  *
  * @param session the process's session
  * @param number counts the claims of the session from 1

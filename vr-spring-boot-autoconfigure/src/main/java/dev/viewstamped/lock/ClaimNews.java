@@ -19,9 +19,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Revocations and losses of the locks that this process has. The change feed of its
- * replica tells them; a process without a replica asks the group, by one question that is
- * answered when there are any.
+ * Client-side watcher that detects when this process's locks are wanted by others, or
+ * lost. It listens to the change feed of the local replica; a process without a replica
+ * long-polls the group.
  */
 final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 

@@ -16,8 +16,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link LockSession} of this process: opened when one is needed, and ended when it
- * has not been for the time of a lease.
+ * Manages this process's {@link LockSession}: opens it on demand, renews its lease, and
+ * closes it after it has been idle for a lease period.
  */
 final class CurrentSession {
 

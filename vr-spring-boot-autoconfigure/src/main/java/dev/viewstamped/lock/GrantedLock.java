@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import dev.viewstamped.HeldLock;
 
 /**
- * A lock from when a thread of this process gets it until it is released.
+ * {@link HeldLock} implementation: the client-side handle for one acquisition of a
+ * distributed lock.
  */
 final class GrantedLock implements HeldLock {
 

@@ -10,9 +10,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of the locks that a process keeps after their release, so that taking them again
- * costs no message. When it is full, the oldest ones are evicted, many at a time: a
- * process that never takes a name twice then pays little for giving them back.
+ * Client-side cache of locks that the application has released but the process still
+ * holds, so that reacquiring them needs no round trip. When it is full, the oldest ones
+ * are evicted, many at a time: a process that never takes a name twice then pays little
+ * for giving them back.
  */
 final class KeptLocks {
 

@@ -21,10 +21,10 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Ends the leases of processes that are not heard of any more. Each replica's process
- * notes, by its own clock, when it saw the latest renewal; the one at the primary sends
- * the command that ends a lease when its time is over. So a new primary knows already how
- * long each lease has lasted, and the wall clocks may show anything.
+ * Replica-side monitor that expires the lock leases that were not renewed in time. Each
+ * replica's process notes, by its own clock, when it saw the latest renewal; the one at
+ * the primary sends the command that ends a lease when its time is over. So a new primary
+ * knows already how long each lease has lasted, and the wall clocks may show anything.
  */
 public final class LeaseWatch implements ChangeListener<ClaimId, Lease> {
 

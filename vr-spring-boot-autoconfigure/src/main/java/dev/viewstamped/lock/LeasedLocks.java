@@ -23,9 +23,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link ReplicatedLocks} that are leased from the group's {@link LockTable}. A thread
- * claims a lock and waits until its claim is granted, or takes one that its process has
- * kept.
+ * Client-side {@link ReplicatedLocks} implementation, which acquires leased locks by
+ * sending commands to the group's {@link LockTable}. A thread claims a lock and waits
+ * until its claim is granted, or takes one that its process has kept.
  */
 public final class LeasedLocks implements ReplicatedLocks {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import dev.viewstamped.Query;
 
 /**
- * List locks that somebody has, in the order of their names.
+ * Query for a page of the distributed locks that are currently held, ordered by name.
  *
  * @param from the name to begin at, empty for the first one
  * @param limit the most locks to list

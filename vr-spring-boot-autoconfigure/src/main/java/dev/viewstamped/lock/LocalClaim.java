@@ -11,8 +11,9 @@ import dev.viewstamped.service.ChangeListener.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A claim of this process on a lock. It waits for the lock, has it, and may outlast the
- * {@link GrantedLock} that it was made for: kept by the process, it serves the next one.
+ * Client-side state of one lock request (a claim): waiting, held, cached or lost. It
+ * waits for the lock, has it, and may outlast the {@link GrantedLock} that it was made
+ * for: kept by the process, it serves the next one.
  */
 final class LocalClaim {
 

@@ -24,9 +24,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims that this process has made on locks. While there are any it renews the lease
- * on them. A lock that was released is kept until others want it, so that the next thread
- * that takes it need not ask the group.
+ * Client-side manager that tracks, renews, caches and releases all of this process's
+ * locks and lock requests (claims). While there are any it renews the lease on them. A
+ * lock that was released is kept until others want it, so that the next thread that takes
+ * it need not ask the group.
  */
 public final class LocalClaims {
 

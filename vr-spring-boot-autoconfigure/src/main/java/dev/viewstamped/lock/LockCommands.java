@@ -8,8 +8,8 @@ import dev.viewstamped.Query;
 import dev.viewstamped.service.LongPoll;
 
 /**
- * Commands and queries of processes that use locks. All of them may be sent again after
- * an unknown outcome.
+ * The commands and queries of the distributed lock protocol. All of them may be sent
+ * again after an unknown outcome.
  */
 final class LockCommands {
 

@@ -13,8 +13,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * The session that a process has with the group while it uses locks. Its lease is renewed
- * for all of them together. Once it has ended it never comes back, and with it its locks.
+ * Client side of a process's session with the lock service, whose single lease it renews
+ * to keep the process's locks alive. Once it has ended it never comes back, and with it
+ * its locks.
  */
 final class LockSession {
 

@@ -31,8 +31,9 @@ import dev.viewstamped.lock.LockCommands.UseLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock table: who has which lock, and who waits for it. Each lock has a queue of
- * claims, and the first one has the lock.
+ * Replicated state machine of the lock service: handles the lock commands, and stores
+ * each lock's holder, waiters and leases. Each lock has a queue of claims, and the first
+ * one has the lock.
  * <p>
  * It knows no time: {@link LeaseWatch} tells when a lease has ended.
  */

@@ -1,7 +1,8 @@
 package dev.viewstamped.lock;
 
 /**
- * What a claim has of its lock.
+ * State of a lock request (a claim) in the replicated lock table, such as waiting, in
+ * use, cached by its holder, or expired.
  */
 enum Standing {
 

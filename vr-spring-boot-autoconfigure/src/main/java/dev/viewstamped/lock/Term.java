@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.replica.port.Time;
 
 /**
- * Validity period of a lease on locks, as its holder counts it. It counts from before the
- * lease was asked for, and is shorter than for those who watch it: they count from when
- * they saw the grant, and longer, so it is over before they end the lease, if no clock
- * runs faster or slower than true time by more than a twentieth.
+ * Validity period of a lock lease by its holder's clocks, shortened to allow for drift.
+ * It counts from before the lease was asked for, and is shorter than for those who watch
+ * it: they count from when they saw the grant, and longer, so it is over before they end
+ * the lease, if no clock runs faster or slower than true time by more than a twentieth.
  * <p>
  * The monotonic clock may stand still while a virtual machine is suspended, and the wall
  * clock may be set, so the one counts that shows more time.

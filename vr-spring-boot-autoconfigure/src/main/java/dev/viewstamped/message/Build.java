@@ -1,8 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * The versions of the protocol and of the application that a process can do, as it tells
- * the other members.
+ * The software that a replica runs, as advertised in its heartbeats: its application
+ * release, and the newest protocol and application versions that it supports.
  *
  * @param newest the newest versions that it is able to do
  * @param release the release of its application, such as {@code 1.4.2}; empty if unknown

@@ -1,8 +1,9 @@
 package dev.viewstamped.message;
 
 /**
- * Tells all members the digest of the sender's latest checkpoint. All take theirs at the
- * same op-numbers, so the digests must be the same.
+ * Announces the digest of the sender's latest checkpoint, so that replicas can detect
+ * diverged state. All take theirs at the same op-numbers, so the digests must be the
+ * same.
  *
  * @param header the sender
  * @param checkpoint the checkpoint

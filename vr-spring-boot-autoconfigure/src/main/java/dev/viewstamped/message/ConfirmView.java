@@ -1,8 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Asks backups to confirm that the sender's view is still the latest, for linearizable
- * reads, and to grant a lease on it (§6.3.1).
+ * The primary's leadership check for linearizable reads: asks backups to confirm that its
+ * view is still current and, optionally, to grant it a lease (§6.3.1).
  *
  * @param header the primary
  * @param round grows with each question

@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Answer to {@link ConfirmView}: the sender is normal in the header's view.
+ * A backup's answer to {@link ConfirmView}: confirms that it is still in the primary's
+ * view, and says whether it grants the read lease.
  *
  * @param header the backup
  * @param round the round of the question

@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * First boot: agrees to form the group of the header, in answer to {@link Propose}.
+ * Bootstrap message by which a member accepts the coordinator's proposal to form a new
+ * group. Answers {@link Propose}.
  *
  * @param header the sender, with the new group's identity
  * @param wallClockNanos the sender's wall clock, nanoseconds of the Unix epoch

@@ -3,9 +3,10 @@ package dev.viewstamped.message;
 import java.util.Arrays;
 
 /**
- * The latest incarnation of each member that a replica has heard of. Quorums that are
- * used to learn state or promises must be consistent with one another's vectors (Michael,
- * Ports, Sharma, Szekeres: Recovering Shared Objects Without Stable Storage, DISC 2017).
+ * The highest known incarnation (restart count) of each member, used to discard messages
+ * that a member sent before it crashed and lost its state. Quorums that are used to learn
+ * state or promises must be consistent with one another's vectors (Michael, Ports,
+ * Sharma, Szekeres: Recovering Shared Objects Without Stable Storage, DISC 2017).
  */
 public final class CrashVector {
 

@@ -3,8 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to a request whose session the group does not know, or no longer: requests sent
- * in it and not answered have an unknown outcome.
+ * Tells a client that its session was evicted from the client table, or is unknown to the
+ * group. Unanswered requests of that session have an unknown outcome.
  *
  * @param groupId the group
  * @param client identity of the client

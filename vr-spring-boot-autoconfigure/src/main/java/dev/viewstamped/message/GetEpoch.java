@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Asks a member of a later epoch for {@link StartEpoch}. Changes nothing at its sender.
+ * Request of a replica that may have missed a reconfiguration for the current epoch and
+ * its members, answered by {@link StartEpoch}. Changes nothing at its sender.
  *
  * @param header the sender, in its own epoch
  */

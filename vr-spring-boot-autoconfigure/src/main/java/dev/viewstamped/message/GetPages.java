@@ -3,8 +3,8 @@ package dev.viewstamped.message;
 import java.util.List;
 
 /**
- * Asks for pages of a checkpoint (§5.1: only what differs is fetched). Changes nothing at
- * its receiver.
+ * State transfer request for the pages of a checkpoint that the sender lacks (§5.1).
+ * Changes nothing at its receiver.
  *
  * @param header the sender
  * @param checkpoint the checkpoint

@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * GETSTATE (§5.2): asks for entries. Changes nothing at its sender.
+ * GETSTATE (§5.2): a lagging replica asks another one for the log entries it lacks.
+ * Changes nothing at its sender.
  *
  * @param header the sender
  * @param fromOpNumber the first op-number asked for

@@ -1,8 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Asks the primary of a view for {@link StartView}: the sender has heard of the view and
- * does not have its log.
+ * Request of a replica that missed the start of a view: asks that view's primary to send
+ * {@link StartView} again.
  *
  * @param header the sender, in whatever view it is
  * @param wantedView the view asked for

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Progress of the latest change of the group's members.
+ * Progress report on the latest reconfiguration, for operators: its phase and the state
+ * of each member.
  *
  * @param epoch the epoch
  * @param phase where the change is

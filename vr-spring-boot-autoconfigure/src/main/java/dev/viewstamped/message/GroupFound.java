@@ -3,8 +3,9 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Tells where the group is (NEWEPOCH, §7.4), in answer to {@link LocateGroup}, and to
- * {@link Join} once the address is that of a member or of the asking standby.
+ * Tells a client or a joining process the group's current members, epoch and view
+ * (NEWEPOCH, §7.4). Answers {@link LocateGroup}, and {@link Join} once the address is
+ * that of a member or of the asking standby.
  *
  * @param client identity of the asking process as a client
  * @param location the group, as far as the answering replica knows

@@ -3,7 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * The epoch, members and view in which a group is now, for those who look for it (§7.4).
+ * Result of group discovery (§7.4): the group's id, its current membership with
+ * addresses, and a recent view.
  *
  * @param groupId the group
  * @param membership who takes part in it

@@ -3,7 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * First boot: a process without state asks another one whether it has any.
+ * Bootstrap probe: a replica that starts without state asks another member whether the
+ * group already exists.
  *
  * @param header the sender
  * @param boot identity of the sender's process

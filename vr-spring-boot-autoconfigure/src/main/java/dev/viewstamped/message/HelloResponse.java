@@ -3,7 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to {@link Hello}: whether the sender has state, and may form a group.
+ * Answer to the bootstrap probe {@link Hello}: whether the sender already belongs to a
+ * group, and whether it may form a new one.
  *
  * @param header the sender; its group is the one it belongs to or has consented to
  * @param nonce the nonce of the request

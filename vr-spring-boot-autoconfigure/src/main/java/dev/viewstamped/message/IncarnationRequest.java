@@ -3,8 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * First round of recovery in memory mode: a process without state asks which incarnations
- * of its member are known.
+ * First round of crash recovery: a replica that lost its state asks the others for its
+ * last known incarnation (restart count), so that it can take a higher one.
  *
  * @param header the sender
  * @param nonce marks the answers

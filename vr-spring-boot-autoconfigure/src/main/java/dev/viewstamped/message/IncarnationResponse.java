@@ -3,7 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to {@link IncarnationRequest} with the crash vector of a member that has state.
+ * Answer to {@link IncarnationRequest}: the sender's crash vector, from which a
+ * recovering replica picks its next incarnation number.
  *
  * @param header the sender
  * @param nonce the nonce of the request

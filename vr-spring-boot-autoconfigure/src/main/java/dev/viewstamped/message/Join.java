@@ -3,8 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Asks for admission as a standby, on behalf of a process without state (§7.5). Repeated
- * until it is answered with {@link GroupFound}.
+ * A new process's request to join a running group as a non-voting standby (§7.5).
+ * Repeated until it is answered with {@link GroupFound}.
  *
  * @param client identity of the asking process as a client
  * @param address where the process is reached

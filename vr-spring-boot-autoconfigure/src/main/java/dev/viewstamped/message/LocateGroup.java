@@ -3,8 +3,9 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Asks where the group is now (§7.4). Answered by members, standbys and replicas that
- * were replaced.
+ * Discovery request: a client or a joining process asks a replica for the group's current
+ * members, epoch and view (§7.4). Answered by members, standbys and replicas that were
+ * replaced.
  *
  * @param client identity of the asking process as a client
  */

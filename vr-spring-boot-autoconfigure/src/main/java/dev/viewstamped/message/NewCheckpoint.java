@@ -1,9 +1,10 @@
 package dev.viewstamped.message;
 
 /**
- * The latest checkpoint that the sender has, in answer to a {@link GetState} for entries
- * that are no longer in its log (§5.2), or to a {@link GetPages} for a checkpoint that it
- * does not have.
+ * State transfer reply that names the sender's latest checkpoint for the receiver to
+ * fetch, because what it asked for is no longer available (§5.2). Answers a
+ * {@link GetState} for truncated entries, or a {@link GetPages} for a checkpoint that the
+ * sender does not have.
  *
  * @param header the sender; its view is the one whose log follows the checkpoint
  * @param checkpoint the checkpoint

@@ -3,7 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to {@link OperatorRequest}.
+ * Reply to an administrative request: whether it was accepted, and the progress of the
+ * latest reconfiguration. Answers {@link OperatorRequest}.
  *
  * @param client identity of the client
  * @param number the client's number of the request

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * An operator's request to the primary. It needs no session: a change is fenced by the
- * epoch that it expects, and asking twice for the same change is asking once.
+ * Administrative request to the primary: reconfigure the group, hand over the primary's
+ * role, finalize an upgrade, or report progress. It needs no session: a change is fenced
+ * by the epoch that it expects, and asking twice for the same change is asking once.
  *
  * @param client identity of the client
  * @param number the client's number of the request

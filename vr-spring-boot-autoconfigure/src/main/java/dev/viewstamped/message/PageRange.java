@@ -3,7 +3,7 @@ package dev.viewstamped.message;
 import java.util.List;
 
 /**
- * A range of neighbouring pages in a checkpoint's tree: some children of one page.
+ * A range of sibling pages in a checkpoint's Merkle tree, as requested in state transfer.
  *
  * @param path the child to go to at each level, from the root page down to the page above
  * them; empty for the root page itself, which is child 0 of nothing

@@ -1,7 +1,7 @@
 package dev.viewstamped.message;
 
 /**
- * Answer to {@link Ping}.
+ * Answer to the heartbeat {@link Ping}, used to measure round-trip time and clock skew.
  *
  * @param header the sender
  * @param sentAtNanos the value of the ping

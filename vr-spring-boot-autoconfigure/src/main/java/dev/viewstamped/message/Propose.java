@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * First boot: the member with the lowest id proposes the group of the header.
+ * Bootstrap message by which the coordinator, the member with the lowest id, proposes to
+ * form a new, empty group.
  *
  * @param header the coordinator, with the new group's identity
  * @param boots the process of each member, by ascending member id

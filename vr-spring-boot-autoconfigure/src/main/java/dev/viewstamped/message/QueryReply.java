@@ -3,7 +3,7 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to {@link QueryRequest}.
+ * A replica's reply to a read-only query: the result, and the op-number it was read at.
  *
  * @param groupId the group
  * @param client identity of the client

@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Answer to {@link GetReadIndex}: the op that the backup must have executed.
+ * The primary's answer to {@link GetReadIndex}: the op-number that a backup must have
+ * executed before it serves its waiting linearizable reads.
  *
  * @param header the primary
  * @param round the round of the question

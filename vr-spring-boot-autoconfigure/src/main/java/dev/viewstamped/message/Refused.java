@@ -3,8 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * Answer to a transmission of a request that got no place in the log, with the reason.
- * Says nothing of other transmissions of the same request.
+ * Tells a client that one attempt of its request was rejected without being appended to
+ * the log, and why. Says nothing of other transmissions of the same request.
  *
  * @param client identity of the client
  * @param requestNumber the number of the request

@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * Whether a process has the state of a group, has consented to a new one, or neither.
+ * Bootstrap status of a replica: it has no state, has agreed to form a new group, or
+ * already belongs to one.
  */
 public enum Standing {
 

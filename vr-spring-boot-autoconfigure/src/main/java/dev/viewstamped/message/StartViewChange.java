@@ -1,9 +1,9 @@
 package dev.viewstamped.message;
 
 /**
- * STARTVIEWCHANGE (§4.2 step 1): a vote to leave the header's view, which changes nothing
- * yet; or, if entered, the news that the sender is in the header's view, as a quorum had
- * voted to leave the one before.
+ * STARTVIEWCHANGE (§4.2 step 1): either a non-binding vote for a view change (a
+ * pre-vote), or the announcement that the sender has moved to the new view after a quorum
+ * voted for it.
  *
  * @param header the sender; its view is the one to leave, or the one entered
  * @param entered which of the two

@@ -1,9 +1,9 @@
 package dev.viewstamped.message;
 
 /**
- * Versions of what all members of a group must do alike: of the protocol, and of the
- * application where it declares one. A process has the newest that it is able to do; the
- * group has those that it has agreed on, which only rise.
+ * A protocol version and an application feature level, as negotiated in rolling upgrades.
+ * A process has the newest that it is able to do; the group has those that it has agreed
+ * on, which only rise.
  *
  * @param protocol the version of the protocol, which covers log entries, checkpoints and
  * files too

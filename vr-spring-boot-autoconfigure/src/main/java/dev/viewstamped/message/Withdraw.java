@@ -1,7 +1,8 @@
 package dev.viewstamped.message;
 
 /**
- * First boot: the proposer gives up the group of the header, which will never exist.
+ * Bootstrap message by which the coordinator aborts its proposal to form a new group,
+ * releasing the members that accepted it.
  *
  * @param header the coordinator, with the withdrawn group's identity
  */

@@ -13,8 +13,8 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.core.Routes;
 
 /**
- * Dispatcher of clients' messages: hands each to the sub-protocol that answers it,
- * whether it came from the client or was forwarded by another replica.
+ * Replica-side dispatcher of client messages: hands each to the sub-protocol that answers
+ * it, whether it came directly or was forwarded by another replica.
  */
 final class ClientMessages {
 

@@ -16,7 +16,8 @@ import dev.viewstamped.replica.transfer.LogTarget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the condition that keeps a replica from serving, and describes it for operators.
+ * Diagnoses why a replica cannot serve, such as a missing quorum or an ongoing recovery,
+ * and explains it to operators.
  */
 final class Conditions {
 

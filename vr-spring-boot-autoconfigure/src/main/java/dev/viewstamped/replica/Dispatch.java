@@ -32,8 +32,8 @@ import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.Status;
 
 /**
- * Dispatcher of messages between replicas: drops those of other groups and of processes
- * that a later one has replaced, and hands the rest to their sub-protocols.
+ * Dispatcher of incoming messages from other replicas: drops those from other groups or
+ * stale incarnations, and hands the rest to their sub-protocols.
  */
 final class Dispatch {
 

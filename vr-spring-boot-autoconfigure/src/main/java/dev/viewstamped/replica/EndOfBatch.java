@@ -4,8 +4,8 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Status;
 
 /**
- * The work that ends a batch of inputs: sends the messages that were held back for it
- * (§6.2), executes what is committed, and answers queries.
+ * The step that a replica's event loop runs after each batch of inputs: sends batched
+ * messages (§6.2), flushes the log, executes committed entries and answers reads.
  */
 final class EndOfBatch {
 

@@ -14,8 +14,8 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Status;
 
 /**
- * Dispatcher of the messages that processes without a group exchange: for first boot, and
- * for the first round of recovery.
+ * Dispatcher of the messages that a replica exchanges before it knows its group: those of
+ * bootstrap, and the first request of crash recovery.
  */
 final class OutsideGroup {
 

@@ -40,8 +40,9 @@ import dev.viewstamped.replica.view.ViewChange;
 import dev.viewstamped.state.StateMachine;
 
 /**
- * The sub-protocols of a replica, made for each other. What happens in one of them and
- * concerns several others, an executed entry or a view that begins, is passed on here.
+ * Composition root of a replica: creates and wires its sub-protocols, such as normal
+ * operation, view change and recovery. What happens in one of them and concerns several
+ * others, an executed entry or a view that begins, is passed on here.
  */
 final class SubProtocols {
 

@@ -15,10 +15,9 @@ import dev.viewstamped.replica.port.Background;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread pools of one replica incarnation, which give way to the threads that serve: one
- * for long work, one for short work, a few for queries, and those that commands need.
- * Results come back through the mailbox. Once closed, it begins no more work and hands
- * over no more results.
+ * Thread pools that run a replica's work off its event loop: long tasks, short tasks,
+ * queries and commands. Each incarnation has its own. Results come back through the
+ * mailbox. Once closed, it begins no more work and hands over no more results.
  */
 final class BackgroundThreads implements Background, AutoCloseable {
 

@@ -13,7 +13,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event handler of an application without a replica: its session with the group.
+ * Event loop handler of a client-only application: feeds calls, replies and timer ticks
+ * to its client session, and publishes its status.
  */
 final class ClientLoop implements EventLoop.Handler<Event> {
 

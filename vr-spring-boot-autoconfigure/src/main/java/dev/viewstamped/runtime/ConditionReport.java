@@ -15,8 +15,8 @@ import dev.viewstamped.transport.LinkReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the conditions that the protocol and the links report into the one that keeps
- * the application from serving.
+ * Diagnoses why a replica or client is unavailable: picks the one reason to show to
+ * operators from the protocol's status and the connection errors.
  */
 final class ConditionReport {
 

@@ -7,9 +7,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs a condition that keeps the application from serving, once it has lasted, and its
- * end. Every start and every restart recovers, so that is no warning before it takes
- * long. What takes long is followed by its progress.
+ * Logs why a replica or client is unavailable once the problem has outlasted a grace
+ * period, and logs when it is resolved. Every start and every restart recovers, so that
+ * is no warning before it takes long. What takes long is followed by its progress.
  */
 final class ConditionWatch {
 

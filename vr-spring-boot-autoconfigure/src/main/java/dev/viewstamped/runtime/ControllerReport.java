@@ -3,8 +3,8 @@ package dev.viewstamped.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report on a controller, which changes the group by itself: its last action, and what it
- * waits for.
+ * Status of a controller that manages the group, such as a Kubernetes reconciler: its
+ * last action, and what blocks it.
  *
  * @param name name of the controller
  * @param lastAction what it has done last; {@code null} if nothing yet

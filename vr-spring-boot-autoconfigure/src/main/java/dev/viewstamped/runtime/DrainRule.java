@@ -11,8 +11,8 @@ import dev.viewstamped.replica.port.Role;
 import dev.viewstamped.replica.port.Status;
 
 /**
- * Decides whether a replica that stops has to hand its role as primary over, to wait for
- * other members, or may end.
+ * Graceful shutdown policy: decides whether a stopping replica must hand over the primary
+ * role, wait for other members, or may exit.
  */
 final class DrainRule {
 

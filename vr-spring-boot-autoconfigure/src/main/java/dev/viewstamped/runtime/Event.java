@@ -10,7 +10,8 @@ import dev.viewstamped.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event in the mailbox of a loop.
+ * An input to the event loop of a replica or client, such as a received message, an
+ * application call or a completed disk write.
  */
 sealed interface Event {
 

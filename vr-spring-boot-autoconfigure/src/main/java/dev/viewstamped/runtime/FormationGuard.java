@@ -3,9 +3,9 @@ package dev.viewstamped.runtime;
 import dev.viewstamped.replica.port.ReplicaReport;
 
 /**
- * Remembers outside the members whether the group was formed before. When all members
- * start without state, none of them can tell a new group from one that has lost its
- * state.
+ * Keeps a replica from bootstrapping a new, empty group when a record outside the members
+ * shows that the group already existed. When all members start without state, none of
+ * them can tell a new group from one that has lost its state.
  */
 @FunctionalInterface
 public interface FormationGuard {

@@ -3,8 +3,8 @@ package dev.viewstamped.runtime;
 import java.util.List;
 
 /**
- * Port to the controllers that change the group by themselves, such as the one for
- * Kubernetes, for their reports. Safe for use by any thread.
+ * Provides status reports of the controllers that manage the group, such as the
+ * Kubernetes reconcilers. Safe for use by any thread.
  */
 @FunctionalInterface
 public interface GroupControllers {

@@ -6,8 +6,8 @@ import dev.viewstamped.replica.port.Time;
 import dev.viewstamped.transport.ReplicaTransport;
 
 /**
- * What a replica keeps when it begins anew in the same process, as a member of the group
- * or in search of a place: its links, event loop and storage.
+ * The resources that successive incarnations of a replica in one process share, such as
+ * the transport, event queue and storage.
  *
  * @param transport links of the replica
  * @param mailbox events for the loop

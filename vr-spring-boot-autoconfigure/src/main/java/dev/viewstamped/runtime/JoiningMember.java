@@ -12,8 +12,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica that is no member of the group, and asks for a place in it as a client: when
- * it starts for the first time, or after it has lost its place.
+ * Event loop handler of a replica that is not in the group yet: connects to the members
+ * as a client and asks to join. Runs at the first start, or after the replica was
+ * removed.
  */
 final class JoiningMember implements EventLoop.Handler<Event> {
 

@@ -3,8 +3,8 @@ package dev.viewstamped.runtime;
 import dev.viewstamped.replica.port.Time;
 
 /**
- * Clocks of an event loop, which reads the monotonic one once for each event, to save
- * time. A loop that stands still after it has looked is, to others, one whose messages
+ * Clock of an event loop, which caches the monotonic time once per event to save clock
+ * reads. A loop that stands still after it has looked is, to others, one whose messages
  * travel longer.
  */
 final class LoopTime implements Time {

@@ -17,8 +17,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes reports of a replica or client to other threads and to the log. Belongs to
- * the loop.
+ * Builds the local replica's status report, publishes it to other threads, and logs what
+ * has changed. Belongs to the loop.
  */
 final class NodePublisher {
 

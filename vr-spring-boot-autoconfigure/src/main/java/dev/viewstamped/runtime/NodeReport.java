@@ -12,7 +12,8 @@ import dev.viewstamped.transport.TransportCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report on the replica or client of this application.
+ * Status snapshot of this application's replica or client: the known primary, its
+ * availability, connections and storage.
  *
  * @param group the group's name
  * @param replica the replica; {@code null} in an application that is only a client

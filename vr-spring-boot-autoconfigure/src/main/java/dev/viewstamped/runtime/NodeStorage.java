@@ -17,8 +17,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage directory of a process, and the storage of one incarnation after the other
- * in it; nothing in memory mode. What the disk has to say comes through the mailbox.
+ * Holds the lock on a replica's storage directory, and opens and closes the durable
+ * storage of each incarnation; does nothing in memory mode. What the disk has to say
+ * comes through the mailbox.
  */
 final class NodeStorage implements AutoCloseable {
 

@@ -13,8 +13,8 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs what has changed from one report of a replica to the next. The protocol itself
- * does not log.
+ * Logs changes in the status of a replica or client, such as a new view or role, by
+ * comparing successive status reports. The protocol itself does not log.
  */
 final class NodeWatch {
 

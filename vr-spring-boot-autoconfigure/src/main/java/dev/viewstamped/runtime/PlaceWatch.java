@@ -11,7 +11,8 @@ import dev.viewstamped.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when a process has lost its place in the group.
+ * Detects that a reconfiguration has removed the local replica from the group, and
+ * decides whether it rejoins or is reported as retired.
  */
 final class PlaceWatch {
 

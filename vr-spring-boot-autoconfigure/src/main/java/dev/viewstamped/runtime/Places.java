@@ -8,7 +8,8 @@ import dev.viewstamped.message.Member;
 import dev.viewstamped.message.Membership;
 
 /**
- * Finds the member or standby with the address of this process.
+ * Static lookups in the group's membership: the member id of this process, and the other
+ * members and standbys to connect to.
  */
 final class Places {
 

@@ -1,7 +1,8 @@
 package dev.viewstamped.runtime;
 
 /**
- * Answer to the request for a repair: whether it has begun, and why not.
+ * Result of an operator's request that a diverged replica discard its state and recover
+ * from the others: whether the repair has begun and, if not, why.
  *
  * @param begun whether a repair has begun
  * @param message what was begun, or why nothing was

@@ -18,9 +18,10 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Network of a replica with a client in its process: passes messages between the two, and
- * all others to the transport. What the two say to each other waits until the call that
- * said it has returned, so neither is called by the other.
+ * Routes a replica's messages: through in-memory queues to and from the client in the
+ * same process, and through the transport to everyone else. What the two say to each
+ * other waits until the call that said it has returned, so neither is called by the
+ * other.
  */
 final class ReplicaNetwork implements Network, ClientNetwork {
 

@@ -17,8 +17,8 @@ import dev.viewstamped.storage.StorageException;
 import dev.viewstamped.transport.LinkReport;
 
 /**
- * Makes the reports of a process whose replica does not run, and puts the present
- * addresses into those of one that does.
+ * Static helpers for replica status reports: build them for a replica that is not
+ * running, fill in current addresses, and classify why a replica has stopped.
  */
 final class ReplicaReports {
 

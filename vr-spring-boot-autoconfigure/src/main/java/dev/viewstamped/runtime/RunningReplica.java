@@ -19,8 +19,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica that is a member of the group, with the client in the same process and the
- * threads that work for both.
+ * Event loop handler for one incarnation of a member or standby: feeds messages, calls
+ * and timer ticks to the replica and to the client in the same process.
  */
 final class RunningReplica implements EventLoop.Handler<Event> {
 

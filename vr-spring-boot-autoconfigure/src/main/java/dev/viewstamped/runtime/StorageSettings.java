@@ -6,7 +6,7 @@ import dev.viewstamped.storage.DurableOptions;
 import dev.viewstamped.storage.StorageDirectory;
 
 /**
- * Settings of a durable storage: whose it is, and its directory.
+ * Settings of a replica's durable storage: group name, directory and size limits.
  *
  * @param groupName name of the group
  * @param directory opens the directory and locks it for this process

@@ -6,7 +6,7 @@ import java.time.Instant;
 import dev.viewstamped.replica.port.Time;
 
 /**
- * {@link Time} of this machine.
+ * The system's real clocks: {@link System#nanoTime()} and a wall clock.
  *
  * @param clock the wall clock
  */

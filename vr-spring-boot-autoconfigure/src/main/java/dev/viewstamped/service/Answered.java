@@ -7,7 +7,8 @@ import dev.viewstamped.QueryResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answer to a query, with the position and the token of the state that it was read from.
+ * Client-side answer to a query: its lazily decoded result, with the op-number and causal
+ * read token of the state that it was read from.
  *
  * @param groupId the group
  * @param opNumber the last op-number in the state

@@ -11,8 +11,8 @@ import dev.viewstamped.state.News;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Index of those who wait for changes, by maps and keys, so that a change only wakes whom
- * it concerns.
+ * A replica's index of pending long polls by map and key, so that a change wakes only
+ * those that watch it.
  */
 final class AwaitedChanges {
 

@@ -26,7 +26,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * An annotated method of a bean.
+ * An annotated handler or listener method of a Spring bean, with the means to discover
+ * such methods and bind them for invocation.
  *
  * @param beanFactory where the bean is
  * @param beanName name of the bean

@@ -10,7 +10,8 @@ import dev.viewstamped.state.Invocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link CommandContext} of a call.
+ * {@link CommandContext} for one execution of a command at the primary: gives the handler
+ * its op-number, time and id, and lets it set timers and publish events.
  */
 final class CallContext implements CommandContext {
 

@@ -9,9 +9,10 @@ import dev.viewstamped.client.VrClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes causal reads, which see at least the state of a token (VR Revisited §6.3.2).
- * Op-numbers of another group mean nothing here, so a token is compared with the group
- * first, unless this group is known to be the token's.
+ * Client side of causal reads: sends a query with the op-number from the caller's token,
+ * so that the answer is at least that recent (VR Revisited §6.3.2). Op-numbers of another
+ * group mean nothing here, so a token is compared with the group first, unless this group
+ * is known to be the token's.
  */
 final class CausalReads {
 

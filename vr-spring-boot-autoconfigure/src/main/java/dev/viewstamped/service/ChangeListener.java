@@ -5,9 +5,9 @@ import dev.viewstamped.ReplicatedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Told of the committed changes of one replicated map, in their order, by the replica of
- * this process. Called on the replica's loop: it must return at once, and what it throws
- * stops the replica.
+ * Listener that the local replica notifies of the committed changes to one replicated
+ * map, in log order. Called on the replica's loop: it must return at once, and what it
+ * throws stops the replica.
  *
  * @param <K> the type of keys
  * @param <V> the type of values

@@ -1,8 +1,9 @@
 package dev.viewstamped.service;
 
 /**
- * Observer of commands and queries that have ended. Called on the thread that learned of
- * the end, so it must be quick; what it throws is logged and does not reach the caller.
+ * Client-side callback that receives the outcome and latency of each completed command or
+ * query, typically for metrics. Called on the thread that learned of the end, so it must
+ * be quick; what it throws is logged and does not reach the caller.
  */
 @FunctionalInterface
 public interface CommandObserver {

@@ -10,9 +10,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Execution of a command: calls its handler in a unit of work, and serializes changes and
- * result for the log. If anything is thrown, the record has no changes but that a timer
- * is gone, and the failure as the reply.
+ * One execution of a command at the primary: calls its handler in a unit of work, and
+ * serializes the changes and the result for the log entry. If anything is thrown, the
+ * record has no changes but that a timer is gone, and the failure as the reply.
  */
 final class CommandRun {
 

@@ -3,8 +3,9 @@ package dev.viewstamped.service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread-local state on which the handler of the calling thread works. All other threads
- * are refused: what they would read or change belongs to nobody.
+ * Thread-local holder of the view of the replicated state that the running command or
+ * query handler works on. Threads without a handler are refused: what they would read or
+ * change belongs to nobody.
  */
 final class CurrentHandler {
 

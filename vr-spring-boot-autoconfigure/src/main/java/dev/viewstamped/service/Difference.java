@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * A difference that {@link ReadBack} has found between an object and its copy.
+ * A mismatch between an object and its copy after a JSON round trip, with its path and a
+ * suggested fix. {@link ReadBack} finds it.
  *
  * @param path the steps that lead there
  * @param problem what is different

@@ -3,7 +3,7 @@ package dev.viewstamped.service;
 import java.util.UUID;
 
 /**
- * A timer whose time has come.
+ * A scheduled command that is due, with the handler that the primary will run for it.
  *
  * @param id identifies it
  * @param command the command, as clients send it

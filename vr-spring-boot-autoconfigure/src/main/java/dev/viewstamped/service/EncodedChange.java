@@ -3,7 +3,7 @@ package dev.viewstamped.service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a replicated map as it is sent to applications that have no replica.
+ * A committed change to a replicated map entry, serialized for client-only applications.
  *
  * @param map name of the map
  * @param opNumber position of the command in the log

@@ -17,9 +17,9 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
 
 /**
- * The annotation introspector of {@link ExactJson}. Makes classes without annotations
- * work where there is only one thing that they can mean, and does without those that are
- * there to make JSON short.
+ * Jackson annotation introspector that makes JSON round trips lossless, for
+ * {@link ExactJson}. Makes classes without annotations work where there is only one thing
+ * that they can mean, and does without those that are there to make JSON short.
  */
 final class ExactAnnotations extends JacksonAnnotationIntrospector {
 

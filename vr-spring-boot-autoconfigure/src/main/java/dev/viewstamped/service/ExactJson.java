@@ -30,11 +30,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Jackson configuration for all JSON of the replicated service: what replicated maps
- * keep, and the commands, queries and results that travel. It is not the application's,
- * which is made for its web clients and may change. Whatever is written can be read back
- * as it was: without limits of length, constants by their names, numbers and times with
- * all digits, and all fields of an object, whether or not it has getters.
+ * Factory of the library's own Jackson mapper, configured for lossless round trips of
+ * replicated values, commands, queries and results. It is not the application's, which is
+ * made for its web clients and may change. Whatever is written can be read back as it
+ * was: without limits of length, constants by their names, numbers and times with all
+ * digits, and all fields of an object, whether or not it has getters.
  */
 final class ExactJson {
 

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Serializable description of a handler's exception: a code, and its message without the
- * names of classes that the JVM puts there.
+ * The error code and sanitized message that a client gets for a handler's exception. The
+ * message is free of the class names that the JVM puts there.
  *
  * @param code the kind of the exception in kebab case
  * @param message its message, shortened; empty for none

@@ -1,11 +1,11 @@
 package dev.viewstamped.service;
 
 /**
- * A moving estimate of how long the calls of one handler take, so that quick ones are
- * made in place, and others on another thread. What is not known yet is taken for slow. A
- * lone slow call is overlooked, since most likely others had the processor meanwhile; the
- * next one counts at once, and quick ones only after a while. Used by several threads, of
- * which one may overwrite what another one has found.
+ * Moving estimate of a handler's execution time, which decides whether it runs inline or
+ * is handed off to another thread. What is not known yet is taken for slow. A lone slow
+ * call is overlooked, since most likely others had the processor meanwhile; the next one
+ * counts at once, and quick ones only after a while. Used by several threads, of which
+ * one may overwrite what another one has found.
  */
 final class HandlerCost {
 

@@ -14,7 +14,8 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
- * Validates an annotated method and finds out what it handles.
+ * Validates the signature of a command or query handler method at startup, and derives
+ * its message type and wire name.
  *
  * @param mapper knows how commands and queries are written
  * @param bean the method, of its bean

@@ -13,7 +13,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lookup table of handlers by the name and by the class of what they handle.
+ * Lookup table of command or query handlers, by wire name and by message class.
  */
 final class HandlerTable {
 

@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.util.Assert;
 
 /**
- * The JSON serializer and deserializer of a declared type: that of Jackson, and a quicker
- * one to the same effect for what is most common.
+ * JSON codec for one Java type, which takes a fast path for simple values and falls back
+ * to Jackson.
  */
 final class JsonType {
 

@@ -9,7 +9,8 @@ import java.util.UUID;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Decodes the parts of a key that {@link KeyOutput} has encoded. Throws
+ * Reads the components of a replicated map's key from the order-preserving binary
+ * encoding that {@link KeyOutput} writes. Throws
  * {@link java.nio.BufferUnderflowException} where bytes are missing.
  */
 final class KeyInput {

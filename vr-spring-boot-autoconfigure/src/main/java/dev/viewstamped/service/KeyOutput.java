@@ -8,8 +8,8 @@ import java.util.UUID;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Encodes the parts of a key so that their unsigned bytes sort as the parts do, and each
- * part says where it ends. {@link KeyInput} reads them.
+ * Writes the components of a replicated map's key in a self-delimiting binary encoding
+ * whose unsigned bytes sort as the values do. {@link KeyInput} reads them.
  */
 final class KeyOutput {
 

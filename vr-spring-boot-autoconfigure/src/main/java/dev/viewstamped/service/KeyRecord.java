@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link KeyFormat} of records: one component after the other, each behind a byte that
- * tells whether it is there, so that {@code null} comes first.
+ * Order-preserving encoding of composite map keys that are Java records. It writes one
+ * component after the other, each behind a byte that tells whether it is there, so that
+ * {@code null} comes first.
  *
  * @param access reads and makes the records
  * @param components the formats of the components

@@ -13,7 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link KeyFormat} of types without components: texts, numbers, times, enums.
+ * Order-preserving encoding of scalar map keys, such as strings, numbers, times and
+ * enums.
  *
  * @param writer writes a value
  * @param reader reads it

@@ -1,7 +1,8 @@
 package dev.viewstamped.service;
 
 /**
- * Tells callers which queries they may answer on their own thread.
+ * The client's view of the state machine in its own process: whether the calling thread
+ * is inside a handler, and which queries it may run inline.
  */
 public interface LocalService {
 

@@ -6,10 +6,10 @@ import dev.viewstamped.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long poll: a query that a replica answers once there is something to tell. While it
- * waits nothing is sent again and again, and nothing is left of it if its client goes.
- * The handler is asked again when what the query is about has changed, on the replica's
- * loop, so it has to be quick.
+ * A query whose answer the replica holds back until there is something new to report, or
+ * its wait time is over. While it waits nothing is sent again and again, and nothing is
+ * left of it if its client goes. The handler is asked again when what the query is about
+ * has changed, on the replica's loop, so it has to be quick.
  *
  * @param <R> the type of the result
  */

@@ -3,8 +3,8 @@ package dev.viewstamped.service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that a command has read or set, like a managed entity of JPA: what it is when
- * the command ends is kept.
+ * A map value that a command has read or written, dirty-checked when the command ends
+ * like a managed JPA entity.
  */
 final class ManagedValue<V> {
 

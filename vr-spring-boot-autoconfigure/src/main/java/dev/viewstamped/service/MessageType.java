@@ -6,7 +6,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.core.ResolvableType;
 
 /**
- * Type information of a command or query: its class, and the type of its result.
+ * The JSON codecs for one command or query class and for its result.
  *
  * @param kind what it is
  * @param message the command or query

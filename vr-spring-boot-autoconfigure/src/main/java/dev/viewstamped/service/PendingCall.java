@@ -17,7 +17,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * A command or query under way, of whose end an observer is told.
+ * Client-side handle of an in-flight command or query: delivers its result, blocking or
+ * as a future, and reports outcome and latency to an observer.
  */
 final class PendingCall<A, T> {
 

@@ -5,7 +5,7 @@ import java.util.Base64;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * The serializer of byte arrays, which Jackson writes as Base64.
+ * Fast JSON reader and writer of byte arrays, as Base64 strings like Jackson's.
  */
 final class PlainBytes implements PlainType {
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parser for compact JSON, without white space.
+ * Minimal tokenizer of JSON without white space, for the fast path that bypasses Jackson.
  */
 final class PlainInput {
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * The serializer of texts, and of types whose {@code toString()} can be parsed: numbers,
- * booleans and dates. Enums go by the names of their constants.
+ * Fast JSON reader and writer of scalars: strings, numbers, booleans, UUIDs, dates and
+ * enums. Enums go by the names of their constants.
  *
  * @param quoted whether the text is in quotes
  * @param parser makes a value of the text, or throws

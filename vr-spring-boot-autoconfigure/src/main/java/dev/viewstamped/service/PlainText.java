@@ -8,8 +8,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds characters that JSON escapes: quotes, backslashes and control characters. Looks
- * at eight bytes of UTF-8 at a time.
+ * Scans strings for characters that JSON must escape (quotes, backslashes, control
+ * characters), to tell whether they can bypass Jackson. Looks at eight bytes of UTF-8 at
+ * a time.
  */
 final class PlainText {
 

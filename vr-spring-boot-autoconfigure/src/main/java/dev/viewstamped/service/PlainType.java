@@ -3,9 +3,9 @@ package dev.viewstamped.service;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Quick JSON serializer and deserializer of a simple type, with the same result as
- * Jackson's at a fraction of the cost: replicas do little else. It knows the common cases
- * only, and says so where it meets another one, which is left to Jackson.
+ * Fast-path JSON codec for a simple type, which bypasses Jackson and gives the same
+ * result at a fraction of the cost. It knows the common cases only, and says so where it
+ * meets another one, which is left to Jackson.
  */
 interface PlainType {
 

@@ -20,8 +20,8 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.Assert;
 
 /**
- * Registry of the quick {@link PlainType serializers}: of some scalars, and of records of
- * them that have no say in how they are written.
+ * Factory of the fast-path {@link PlainType JSON codecs} for scalars and for simple
+ * records without Jackson annotations.
  */
 final class PlainTypes {
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The events that one command has published, as the replicated state has them until the
- * next command publishes some.
+ * The events published by one command, stored in the replicated state until the next
+ * publishing command overwrites them.
  *
  * @param opNumber position of the command in the log
  * @param command identifier of the command's call

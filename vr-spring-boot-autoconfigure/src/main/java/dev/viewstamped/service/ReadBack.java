@@ -27,9 +27,10 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A deep comparison of an object with what was read back from its JSON. Goes by fields,
- * because many classes have no {@code equals}, or one that looks at the id only. Fields
- * that are {@code transient} do not count: they are no part of what is kept.
+ * Checks that an object survives a JSON round trip, by deep comparison with its
+ * deserialized copy. Goes by fields, because many classes have no {@code equals}, or one
+ * that looks at the id only. Fields that are {@code transient} do not count: they are no
+ * part of what is kept.
  */
 final class ReadBack {
 

@@ -13,8 +13,8 @@ import dev.viewstamped.state.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers queries from a snapshot of the replicated maps, on any thread. Callers may ask
- * the quick ones whose beans have no proxy.
+ * Runs query handlers against a snapshot of the local replica's state, on any thread.
+ * Calling threads may run the quick ones whose beans have no proxy.
  */
 final class ServiceReader implements StateReader {
 

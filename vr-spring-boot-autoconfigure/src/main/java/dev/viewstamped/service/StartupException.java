@@ -3,8 +3,8 @@ package dev.viewstamped.service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a mistake in the application or its configuration must end the start; its
- * failure analysis says what is wrong and what to do about it.
+ * Thrown to abort startup because of a mistake in the application or its configuration,
+ * with a description and an action for the failure analysis.
  */
 @SuppressWarnings("serial")
 public class StartupException extends IllegalArgumentException {

@@ -19,10 +19,11 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Finds fields of a handler's bean that hold state which would not be replicated: those
- * that can be assigned and hold plain values, and those with collections or counters that
- * wait to be filled. What was injected, or can be, is a collaborator or a setting; what
- * refers to any other object may be one, so it passes.
+ * Startup check that rejects a command handler bean with mutable state in its fields,
+ * which would not be replicated. It finds fields that can be assigned and hold plain
+ * values, and those with collections or counters that wait to be filled. What was
+ * injected, or can be, is a collaborator or a setting; what refers to any other object
+ * may be one, so it passes.
  */
 final class StateInspector {
 

@@ -8,8 +8,8 @@ import dev.viewstamped.ReplicatedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link ReplicatedMap} that encodes keys and values, and reads and changes the state of
- * the handler on the calling thread.
+ * {@link ReplicatedMap} implementation: a typed facade that holds no entries and
+ * delegates to the state of the command or query running on the calling thread.
  *
  * @param name its name
  * @param keys encodes the keys

@@ -10,7 +10,8 @@ import dev.viewstamped.replica.port.OpenState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query of an application, as an object. One that never changes is only written once a
+ * Client-side wrapper of a query object, which is either serialized for a replica or run
+ * directly on the local replica's state. A small, immutable one is only serialized once a
  * replica has to be asked; the handler of this process gets it as it is.
  */
 final class TypedQuery implements Question<Answered> {

@@ -5,7 +5,7 @@ import java.util.Objects;
 import dev.viewstamped.ReplicatedValue;
 
 /**
- * {@link ReplicatedValue} that is the only entry of a replicated map.
+ * {@link ReplicatedValue} implementation, backed by a replicated map with a single entry.
  *
  * @param map the map that has it once it was set
  * @param initial the encoded value until then

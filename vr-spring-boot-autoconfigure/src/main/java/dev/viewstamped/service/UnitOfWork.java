@@ -13,10 +13,10 @@ import dev.viewstamped.state.PageTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unit of work of a command: what it has read and changed, as the persistence context of
- * JPA holds it for a transaction. The state stays as it is: the result is a set of
- * changes, or nothing if the command fails. So a command that was given up does no harm,
- * however long it goes on.
+ * Tracks the reads and buffers the writes of one command, as a JPA persistence context
+ * does for a transaction. The state stays as it is: the result is a set of changes, or
+ * nothing if the command fails. So a command that was given up does no harm, however long
+ * it goes on.
  */
 final class UnitOfWork extends StateView {
 

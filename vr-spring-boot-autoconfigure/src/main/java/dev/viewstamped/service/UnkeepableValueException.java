@@ -1,8 +1,8 @@
 package dev.viewstamped.service;
 
 /**
- * Thrown when a command has put a value into a replicated map that could not be read
- * back. Nothing that the command has changed is kept.
+ * Thrown when a value that a command stores in a replicated map would not survive a JSON
+ * round trip. Nothing that the command has changed is kept.
  */
 @SuppressWarnings("serial")
 final class UnkeepableValueException extends RuntimeException {

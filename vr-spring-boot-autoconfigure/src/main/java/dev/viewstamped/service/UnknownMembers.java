@@ -13,9 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A three-way merge that keeps members of JSON objects which a later release has written
- * and the classes of this one do not know. What they know is as they say, also where a
- * member is gone.
+ * Three-way merge that preserves unknown JSON properties, written by a newer release,
+ * when this release updates a stored value. The properties (members) that its classes
+ * know are as they say, also where one is gone.
  * <p>
  * An object goes on the object at the same place: the same member of an object, or the
  * same key of a map. In a list, an element goes on the one that it is equal to; those

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Lets threads wait for futures with a time-out, at little cost: the futures should end
- * in time by themselves, so a single timer looks now and then whose time is up. If each
- * had a timer of its own, virtual threads would do a sixth less with the same processors.
+ * Blocks calling threads on futures, and enforces their timeouts with one shared periodic
+ * timer. That is enough, as the futures should end in time by themselves. If each had a
+ * timer of its own, virtual threads would do a sixth less with the same processors.
  */
 final class WaitingThreads {
 

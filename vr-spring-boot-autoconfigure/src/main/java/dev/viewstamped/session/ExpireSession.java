@@ -5,7 +5,7 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 
 /**
- * Command of a timer to end an HTTP session, unless it was used meanwhile.
+ * Scheduled command that expires an HTTP session, unless it was used in the meantime.
  *
  * @param session the session
  */

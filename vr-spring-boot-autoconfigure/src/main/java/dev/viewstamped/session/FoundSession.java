@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * An HTTP session with its attributes, as a query finds it.
+ * Snapshot of an HTTP session with its serialized attributes, as a query returns it.
  *
  * @param session what stays the same when its id changes
  * @param createdAt when it was created

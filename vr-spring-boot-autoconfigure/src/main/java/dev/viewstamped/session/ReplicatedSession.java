@@ -15,7 +15,8 @@ import org.springframework.session.PrincipalNameIndexResolver;
 import org.springframework.session.Session;
 
 /**
- * {@link Session} as one request has it, which remembers what the request changes.
+ * One request's working copy of an HTTP {@link Session}, which tracks changes so that
+ * only these are saved to the replica group.
  */
 public final class ReplicatedSession implements Session {
 

@@ -1,7 +1,8 @@
 package dev.viewstamped.session;
 
 /**
- * Event of the group: an HTTP session began or ended.
+ * Replicated event that tells every instance that an HTTP session was created, was
+ * deleted or has expired.
  *
  * @param kind which of these
  * @param id the session's id

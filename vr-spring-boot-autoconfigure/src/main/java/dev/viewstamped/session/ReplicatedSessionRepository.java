@@ -18,11 +18,12 @@ import org.springframework.session.SaveMode;
 import org.springframework.session.SessionIdGenerator;
 
 /**
- * {@link FindByIndexNameSessionRepository Session repository} on replicated maps. All
- * copies have all sessions, and each request sees what every request before it has saved.
- * Saving sends a command only if the group has to know: of changed attributes, or of a
- * use after a tenth of the time-out. So a session ends when it was not used for its
- * time-out and at most a tenth of that.
+ * Spring Session {@link FindByIndexNameSessionRepository repository} that stores HTTP
+ * sessions in the replica group, by sending it commands and queries. All copies have all
+ * sessions, and each request sees what every request before it has saved. Saving sends a
+ * command only if the group has to know: of changed attributes, or of a use after a tenth
+ * of the time-out. So a session ends when it was not used for its time-out and at most a
+ * tenth of that.
  * <p>
  * Methods throw what {@link VrOperations} throws.
  */

@@ -9,7 +9,7 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 
 /**
- * Attribute of a session, deserialized when somebody asks for it.
+ * One attribute of an HTTP session, with lazy deserialization and dirty checking.
  */
 final class SessionAttribute {
 

@@ -9,8 +9,8 @@ import org.springframework.session.events.SessionDeletedEvent;
 import org.springframework.session.events.SessionExpiredEvent;
 
 /**
- * Publishes Spring Session's events at each copy, whichever copy has created or ended the
- * session, since any of them may have something open for it.
+ * Republishes replicated HTTP session events as Spring Session's application events on
+ * every instance, since any of them may have something open for the session.
  */
 public final class SessionEventPublisher {
 

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Handlers of the commands and queries about HTTP sessions. The group alone decides when
- * a session has ended, in replicated time, so that a copy whose clock is wrong logs
- * nobody out.
+ * Replica-side store of HTTP sessions: handles the commands and queries that save, find,
+ * delete and expire them in replicated maps. The group alone decides when a session has
+ * ended, in replicated time, so that a copy whose clock is wrong logs nobody out.
  */
 public final class SessionStore {
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP session as the group keeps it, without its attributes.
+ * Metadata of an HTTP session in the replicated state, without its attributes.
  *
  * @param id the id that its browser has
  * @param createdAt when it was created, by the clock of the copy that did it

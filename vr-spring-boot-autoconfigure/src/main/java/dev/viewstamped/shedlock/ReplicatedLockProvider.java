@@ -17,9 +17,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * ShedLock's {@link LockProvider} on {@link ReplicatedLocks}. A lock belongs to one run
- * of a job: a run that took longer than {@code lockAtMostFor} cannot unlock or extend the
- * lock of the next one.
+ * ShedLock {@link LockProvider} backed by {@link ReplicatedLocks}, so that a scheduled
+ * job runs on one instance at a time. A lock belongs to one run of a job: a run that took
+ * longer than {@code lockAtMostFor} cannot unlock or extend the lock of the next one.
  */
 public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 

@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of a call to the service: bytes at hand, work that computes them on another
- * thread, or bytes that tell nothing new, if whoever asks would rather wait for news.
+ * The state machine's result for a command or query: immediate, deferred to another
+ * thread, or provisional while a long-polling query waits for a change.
  */
 public final class Answer {
 

@@ -3,8 +3,8 @@ package dev.viewstamped.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Told of each change that a committed entry makes to the applied state, by the replica's
- * loop.
+ * Listener for the keys that are set or removed when a replica applies committed log
+ * entries to its state. Called on the replica's loop.
  */
 public interface ChangeObserver {
 

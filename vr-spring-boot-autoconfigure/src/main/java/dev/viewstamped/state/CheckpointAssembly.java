@@ -13,7 +13,8 @@ import dev.viewstamped.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partial checkpoint that is being fetched from another replica, from the root page
+ * Assembles a checkpoint on the receiving side of a state transfer: tracks which pages of
+ * its Merkle tree are missing, and verifies those that arrive. It goes from the root page
  * down, level by level. Each page names the digests of those below it, so that what comes
  * is verified and then used as it is, and what is at hand already is not asked for. Not
  * thread-safe, and does not care which thread calls.

@@ -12,9 +12,10 @@ import java.util.stream.IntStream;
 import dev.viewstamped.Digest;
 
 /**
- * Deserializes a checkpoint from a stream: its pages, each after its length and before
- * its children. They need no decoding. Since each page names the digests of those below
- * it, all are verified with the one digest that whoever reads must know.
+ * Writes a checkpoint to a byte stream, and reads it back while verifying its digests.
+ * The stream holds the pages, each after its length and before its children. They need no
+ * decoding. Since each page names the digests of those below it, all are verified with
+ * the one digest that whoever reads must know.
  */
 final class CheckpointStream {
 

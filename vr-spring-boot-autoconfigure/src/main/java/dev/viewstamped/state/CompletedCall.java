@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Payload of the log entry of an executed command: the command's name, its changes to the
- * state, and its reply. The buffer of the primary has such records in Viewstamped
- * Replication of 1988. To apply one takes nothing of the application.
+ * Decoded log record of a command that the primary has executed: its name, its reply, and
+ * the write set that every replica applies. The buffer of the primary has such records in
+ * Viewstamped Replication of 1988. To apply one takes nothing of the application.
  */
 public final class CompletedCall {
 

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes a {@link CompletedCall}: the reply of a command and its write set, which are
- * the keys that it has changed in each map, with their new values. Of a large value only
- * the part that differs from the one before is written.
+ * Encodes the log record of a command that the primary has executed: its name, reply and
+ * write set (the changed keys with their new values). {@link CompletedCall} decodes it.
+ * Of a large value only the part that differs from the one before is written.
  */
 public final class CompletedCallWriter {
 

@@ -3,7 +3,7 @@ package dev.viewstamped.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterator over entries of a {@link PageTree} in the order of their keys.
+ * Iterator over a key range of a B+tree, in ascending key order.
  */
 public final class Cursor {
 

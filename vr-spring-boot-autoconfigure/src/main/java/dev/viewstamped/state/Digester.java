@@ -7,7 +7,8 @@ import java.security.NoSuchAlgorithmException;
 import dev.viewstamped.Digest;
 
 /**
- * Computes SHA-256 digests, one after the other.
+ * Computes the SHA-256 digests of checkpoint pages, and counts the bytes hashed. Not
+ * thread-safe.
  */
 final class Digester {
 

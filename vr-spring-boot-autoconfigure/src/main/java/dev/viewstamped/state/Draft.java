@@ -5,8 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leaf page under change: its encoded form, and the entries put into it since. To put
- * one copies a few references, where a new encoding would copy the whole page.
+ * Write buffer of a B+tree leaf: the inserted and updated entries that are not yet merged
+ * into its encoded bytes. To put one copies a few references, where a new encoding would
+ * copy the whole page.
  */
 final class Draft {
 

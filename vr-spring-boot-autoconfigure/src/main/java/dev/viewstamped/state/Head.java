@@ -6,10 +6,10 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The speculative state on which the primary executes commands: that to which its whole
- * log leads, committed or not. Beside it stands the applied state, which has committed
- * entries only and which all else reads. The two share their pages; both change by
- * nothing but the entries, in the same order.
+ * The primary's speculative state, on which it executes commands: the result of its whole
+ * log, including uncommitted entries. Beside it stands the applied state, which has
+ * committed entries only and which all else reads. The two share their pages; both change
+ * by nothing but the entries, in the same order.
  */
 public final class Head {
 

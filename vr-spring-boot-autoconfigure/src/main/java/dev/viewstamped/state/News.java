@@ -1,8 +1,8 @@
 package dev.viewstamped.state;
 
 /**
- * Tells a query that waits for a change when to look again. Belongs to the replica's
- * loop.
+ * Change notification that a long-polling query subscribes to, so that it runs again when
+ * its result may have changed. Belongs to the replica's loop.
  */
 public interface News {
 

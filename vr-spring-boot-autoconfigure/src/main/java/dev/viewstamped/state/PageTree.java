@@ -3,7 +3,7 @@ package dev.viewstamped.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a {@link StateMap}, to be read: a B+tree of pages, in the order of the
+ * Read-only view of one map of the replicated state: a B+tree of pages, ordered by its
  * keys as unsigned bytes. Trees of different moments share the pages that are the same.
  */
 public final class PageTree {

@@ -3,8 +3,8 @@ package dev.viewstamped.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read access to the service's state at one moment between two commands, for other
- * threads. Later commands do not change it.
+ * Answers queries on any thread from an immutable snapshot of the service's state. Later
+ * commands do not change it.
  */
 @FunctionalInterface
 public interface StateReader {

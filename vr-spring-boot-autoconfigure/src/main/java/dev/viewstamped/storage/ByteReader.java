@@ -7,8 +7,9 @@ import java.util.UUID;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Decodes values that {@link ByteWriter} has encoded. Every length is compared with what
- * is left before anything is allocated.
+ * Decodes numbers, strings and byte arrays from an on-disk record. It is the counterpart
+ * of {@link ByteWriter}. Every length is compared with what is left before anything is
+ * allocated.
  */
 final class ByteReader {
 

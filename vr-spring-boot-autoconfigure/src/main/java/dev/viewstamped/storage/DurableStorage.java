@@ -15,9 +15,9 @@ import dev.viewstamped.storage.StorageLanes.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable mode: a journal with group commit, and checkpoint files that bound its length.
- * It serves one life of a replica. All methods but {@link #report()} and {@link #close()}
- * are called on the replica's loop.
+ * A replica's on-disk storage: a write-ahead journal with group commit, and checkpoint
+ * files that bound its length. It serves one life of a replica. All methods but
+ * {@link #report()} and {@link #close()} are called on the replica's loop.
  */
 public final class DurableStorage implements Storage, AutoCloseable {
 

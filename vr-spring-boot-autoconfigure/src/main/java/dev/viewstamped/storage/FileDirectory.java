@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link StorageDirectory} in the file system, locked for one process.
+ * File system implementation of a replica's storage directory, with a file lock that
+ * keeps other processes out.
  */
 public final class FileDirectory implements StorageDirectory {
 

@@ -1,7 +1,8 @@
 package dev.viewstamped.storage;
 
 /**
- * Environment of a directory's journals: options, threads and statistics.
+ * Shared dependencies of the write-ahead journal: directory, options, executors,
+ * preallocated segment and statistics.
  *
  * @param directory where they are
  * @param options their sizes

@@ -10,10 +10,10 @@ import dev.viewstamped.replica.port.Promises;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the journal of an earlier process up to its end. What ends it without ever having
- * been synchronized is cut off: nobody was told of it. Anything else that is not as it
- * was written makes the whole journal useless, because what others were told may be
- * missing.
+ * Reads and validates the write-ahead journal at startup, telling a torn tail from
+ * corruption. What ends it without ever having been synchronized is cut off: nobody was
+ * told of it. Anything else that is not as it was written makes the whole journal
+ * useless, because what others were told may be missing.
  */
 final class JournalScan {
 

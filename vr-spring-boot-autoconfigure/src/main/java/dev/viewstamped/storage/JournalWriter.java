@@ -8,9 +8,9 @@ import dev.viewstamped.replica.port.Promises;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Writes the active segment of the journal: records into a buffer that is used again and
- * again, the buffer into the file, and then one synchronization for all of it. What is
- * written between two of these is a batch, and is in one segment.
+ * Appends checksummed records to the active journal segment through a reusable buffer,
+ * and makes them durable with a single fsync. What is written between two fsyncs is a
+ * batch, and is in one segment.
  */
 final class JournalWriter {
 

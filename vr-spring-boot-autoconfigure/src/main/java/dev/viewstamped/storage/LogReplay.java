@@ -9,7 +9,8 @@ import dev.viewstamped.replica.port.Promises;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays the records of a journal to restore the log and the promises.
+ * Replays journal records at startup to rebuild the log, the commit-number and the
+ * persistent protocol state, such as the view-number.
  */
 final class LogReplay {
 

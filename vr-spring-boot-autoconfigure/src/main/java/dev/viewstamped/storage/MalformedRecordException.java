@@ -3,7 +3,7 @@ package dev.viewstamped.storage;
 import java.io.IOException;
 
 /**
- * Thrown when bytes on the disk are not what was written.
+ * Thrown when a journal record, superblock or checkpoint on disk is corrupt or missing.
  */
 class MalformedRecordException extends IOException {
 

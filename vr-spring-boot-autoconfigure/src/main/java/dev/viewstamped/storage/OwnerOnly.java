@@ -12,7 +12,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * File permissions for the user of this process only, where the file system has such.
+ * Restricts storage files and directories to their owner, where the file system supports
+ * POSIX permissions.
  */
 final class OwnerOnly {
 

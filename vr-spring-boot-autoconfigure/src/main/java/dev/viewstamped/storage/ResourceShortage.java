@@ -9,9 +9,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Retries operations on files that the system refuses because something is used up that
- * others may give back: file descriptors, or space. Such an operation has done nothing,
- * so it is safe to repeat; any other failure is the disk's.
+ * Retries, for a limited time, file operations that fail for lack of disk space or file
+ * descriptors. Such an operation has done nothing, so it is safe to repeat; any other
+ * failure is the disk's.
  */
 final class ResourceShortage {
 

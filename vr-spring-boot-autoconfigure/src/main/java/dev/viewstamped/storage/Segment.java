@@ -1,7 +1,7 @@
 package dev.viewstamped.storage;
 
 /**
- * A segment file of the journal that is full, or was left by an earlier process.
+ * Metadata of a journal segment file: its number, length and highest op-number.
  *
  * @param number its number
  * @param bytes where its records end

@@ -11,7 +11,8 @@ import dev.viewstamped.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files in a storage directory: superblock, journal and checkpoint files. A change of
+ * Updates a replica's set of files atomically: installs a new state, or registers a
+ * checkpoint file and drops the journal segments that are no longer needed. A change of
  * the superblock is what makes anything else count.
  */
 final class StateFiles {

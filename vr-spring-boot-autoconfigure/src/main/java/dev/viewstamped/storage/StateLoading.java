@@ -13,7 +13,8 @@ import dev.viewstamped.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the state that an earlier process has left in the directory.
+ * Restores a replica's state from superblock, checkpoint and journal at startup, or marks
+ * it as lost if the files are corrupt.
  */
 final class StateLoading {
 

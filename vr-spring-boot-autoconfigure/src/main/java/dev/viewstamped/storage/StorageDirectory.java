@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The directory of one replica, as plain files. Every method blocks. Two threads may use
- * it at the same time for files with different names. What was written is read at once,
- * but survives a crash only after {@link #sync}, and the names of files only after
- * {@link #syncDirectory}.
+ * File I/O abstraction over a replica's storage directory: reads, writes, syncs, renames
+ * and deletes files by name. Every method blocks. Two threads may use it at the same time
+ * for files with different names. What was written is read at once, but survives a crash
+ * only after {@link #sync}, and the names of files only after {@link #syncDirectory}.
  */
 public interface StorageDirectory extends AutoCloseable {
 

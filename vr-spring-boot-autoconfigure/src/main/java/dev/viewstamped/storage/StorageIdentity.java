@@ -5,7 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a storage directory: group and member id.
+ * The group and member id that own a storage directory, with operations to check that
+ * ownership and to invalidate or delete the stored state.
  *
  * @param groupName name of the group
  * @param memberId the member

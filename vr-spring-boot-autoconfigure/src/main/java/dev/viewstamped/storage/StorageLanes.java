@@ -1,9 +1,10 @@
 package dev.viewstamped.storage;
 
 /**
- * Executor with a lane for commits and one for background work. Tasks of one lane run one
- * after the other in the order in which they came; those of different lanes may run at
- * the same time.
+ * Executor for disk I/O with two serial queues (lanes): one for journal commits, and one
+ * for background work such as writing checkpoints. Tasks of one lane run one after the
+ * other in the order in which they came; those of different lanes may run at the same
+ * time.
  */
 public interface StorageLanes extends AutoCloseable {
 

@@ -12,7 +12,8 @@ import dev.viewstamped.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queue of what a replica has handed over to be written. One thread adds, another takes.
+ * Queue of a replica's pending disk writes, which the storage thread takes in batches for
+ * group commit. One thread adds, another takes.
  */
 final class StorageQueue {
 

@@ -7,7 +7,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@link StorageLanes} with one thread for each lane.
+ * Runs a replica's disk I/O on two threads: one for journal commits, and one for
+ * background work such as writing checkpoints.
  */
 public final class StorageThreads implements StorageLanes {
 

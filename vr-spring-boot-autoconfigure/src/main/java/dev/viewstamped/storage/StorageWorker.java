@@ -13,8 +13,9 @@ import dev.viewstamped.storage.StorageLanes.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what a replica has handed over to its storage: batch by batch on the commit
- * lane, checkpoint files on the background lane. The first exception ends everything.
+ * Performs a replica's queued disk writes: appends and syncs journal batches (group
+ * commit), and writes checkpoint files in the background. The first exception ends
+ * everything.
  */
 final class StorageWorker {
 

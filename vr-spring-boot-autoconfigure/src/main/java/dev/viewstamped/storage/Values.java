@@ -13,9 +13,10 @@ import dev.viewstamped.replica.port.Promises;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Encodes the values in records of the journal, such as log entries. Codes and order are
- * part of the format of the disk. A later format adds values at the end of a record, and
- * only if the group has agreed on them: until then the bytes stay the same.
+ * Encodes and decodes the bodies of journal records: log entries and the persistent
+ * protocol state, such as the view-number and configuration. Codes and order are part of
+ * the format of the disk. A later format adds values at the end of a record, and only if
+ * the group has agreed on them: until then the bytes stay the same.
  */
 final class Values {
 

@@ -16,8 +16,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dispatcher of due timers: sends one command for each of them while the replica of this
- * process is the primary. The replicas decide what is due, so that it may send too many.
+ * Fires scheduled commands at the primary: waits until timers are due, and submits one
+ * trigger command for each. The replicas decide what is due, so that it may send too
+ * many.
  */
 public final class TimerDispatcher implements LongConsumer {
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The accepting end of a link's handshake: authenticates the other end, then hands the
- * link to whoever needs it.
+ * Server side of the handshake on an inbound connection: negotiates the protocol version,
+ * and authenticates the replica or client by challenge and response.
  */
 final class AcceptedConversation extends Conversation {
 

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The links that others dialled: one to each other member, to send on, and one to each
- * client, for both directions. Bounds those that are not authenticated yet.
+ * Admits and tracks a replica's inbound connections: one from each other member, used
+ * only to send to it, and one from each client, used in both directions. Bounds those
+ * that are not authenticated yet.
  */
 final class AcceptedLinks {
 

@@ -15,7 +15,8 @@ import org.springframework.web.socket.WebSocketSession;
 import org.springframework.web.socket.adapter.NativeWebSocketSession;
 
 /**
- * {@link Wire} on a WebSocket session of the web server.
+ * Adapter that sends frames on an inbound connection through the web server's Spring
+ * {@link WebSocketSession}.
  */
 final class AcceptedWire implements Wire {
 

@@ -1,9 +1,9 @@
 package dev.viewstamped.transport;
 
 /**
- * Sizing policy of a growing buffer. One that has been much too large for a while is
- * given back step by step, since what it holds differs in size from one time to the next;
- * a very large one sooner.
+ * Decides when to shrink a reusable buffer, based on its recent peak usage. One that has
+ * been much too large for a while is given back step by step, since what it holds differs
+ * in size from one time to the next; a very large one sooner.
  */
 final class BufferSize {
 

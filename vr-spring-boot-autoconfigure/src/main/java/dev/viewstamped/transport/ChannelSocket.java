@@ -15,9 +15,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link LinkSocket} on a non-blocking channel. Whoever has to wait does so at a selector
- * of its own, so that reading, writing and writing without waiting go on beside each
- * other, also on a channel that a web server has accepted.
+ * Socket with blocking reads and both blocking and non-blocking writes, built on a
+ * non-blocking NIO channel. Whoever has to wait does so at a selector of its own, so that
+ * reading, writing and writing without waiting go on beside each other, also on a channel
+ * that a web server has accepted.
  */
 final class ChannelSocket implements LinkSocket {
 

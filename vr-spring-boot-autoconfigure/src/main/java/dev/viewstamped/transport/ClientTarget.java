@@ -4,7 +4,8 @@ import dev.viewstamped.message.ClientMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's link to one of its targets, whichever member is there.
+ * A client's automatically reconnecting connection to one replica address. The handshake
+ * tells which member is there.
  */
 final class ClientTarget {
 

@@ -18,9 +18,9 @@ import dev.viewstamped.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transport of an application without a replica: its links to members, one to each
- * address that it was given or that the group has told it of. Which member is there shows
- * in the handshake.
+ * Network transport of a client or a joining replica: keeps a WebSocket connection to
+ * each member address that was configured or learned from the group. Which member is
+ * there shows in the handshake.
  * <p>
  * {@link #send}, {@link #follow} and {@link #flush} belong to the client's loop; the
  * other methods may be called by any thread.

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * Protocol of one connection, from its first frame to its end: the handshake, then
- * messages. Frames come one at a time.
+ * Base class for the state of one end of a connection: passes incoming frames first to
+ * the handshake and then to the message receiver, and handles closing. Frames come one at
+ * a time.
  */
 abstract class Conversation {
 

@@ -16,9 +16,10 @@ import org.springframework.web.socket.WebSocketMessage;
 import org.springframework.web.socket.WebSocketSession;
 
 /**
- * Begins a conversation on each accepted connection and passes on what arrives there.
- * Takes messages in parts, so that no buffer of a whole message is set aside for a
- * connection that has proven nothing.
+ * Spring {@link WebSocketHandler} for a replica's inbound connections: creates the state
+ * of each one, and forwards its frames and close events to it. Takes messages in parts,
+ * so that no buffer of a whole message is set aside for a connection that has proven
+ * nothing.
  */
 final class ConversationHandler implements WebSocketHandler, SubProtocolCapable {
 

@@ -5,8 +5,8 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advice for operators where a web server refuses a WebSocket before this library has a
- * say in it.
+ * Troubleshooting hints for the error message of an outbound connection whose WebSocket
+ * upgrade or TLS handshake has failed.
  */
 final class DialCure {
 

@@ -16,7 +16,8 @@ import org.springframework.util.StringUtils;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * Keeps a link to one member open: dials, waits for the link's end, and dials again.
+ * Maintains an outbound connection to one replica on its own thread, reconnecting with
+ * exponential backoff.
  */
 final class Dialer {
 

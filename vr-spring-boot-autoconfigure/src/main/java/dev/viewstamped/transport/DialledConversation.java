@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The dialling end of a link's handshake: both ends authenticate each other, then it
- * takes frames.
+ * Initiating side of a connection to a replica: performs the mutual authentication
+ * handshake, then receives frames.
  */
 final class DialledConversation extends Conversation {
 

@@ -23,7 +23,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to open a WebSocket to a member. The name in its address is resolved anew.
+ * A single outbound connection attempt to a replica: opens the socket, performs the TLS
+ * and WebSocket handshakes, then reads until the connection ends. The name in its address
+ * is resolved anew.
  */
 final class Dialling {
 

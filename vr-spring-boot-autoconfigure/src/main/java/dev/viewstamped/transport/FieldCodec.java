@@ -11,7 +11,8 @@ import dev.viewstamped.message.History;
 import dev.viewstamped.message.Operation;
 
 /**
- * Encodes the values that messages are made of, such as log entries and viewstamps.
+ * Encodes and decodes the fields that network messages share, such as headers, log
+ * entries and viewstamps.
  */
 final class FieldCodec {
 

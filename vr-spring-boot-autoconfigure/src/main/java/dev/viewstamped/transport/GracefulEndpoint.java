@@ -9,9 +9,10 @@ import org.apache.tomcat.util.net.NioEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tomcat's endpoint for connections, which serves those who have connected when its port
- * closes. Tomcat itself closes the connection that it accepts last, and those that it has
- * not accepted yet, whose callers then do not know whether their requests were executed.
+ * Tomcat NIO endpoint that, on graceful shutdown, serves the connections still in the
+ * accept backlog instead of dropping them. Tomcat itself closes the connection that it
+ * accepts last, and those that it has not accepted yet, whose callers then do not know
+ * whether their requests were executed.
  */
 class GracefulEndpoint extends NioEndpoint {
 

@@ -15,7 +15,8 @@ import dev.viewstamped.message.Standby;
 import dev.viewstamped.message.Versions;
 
 /**
- * Encodes memberships and their changes.
+ * Encodes and decodes the fields of network messages that describe the replica group: its
+ * configuration, standbys, versions and reconfiguration progress.
  */
 final class GroupCodec {
 

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Frames of the handshake of a link. The dialling end says hello, gets a challenge,
- * answers it with its identity and a proof of the secret, and gets the same back, or a
- * refusal.
+ * Encodes and decodes the frames of the challenge-response handshake that authenticates a
+ * connection. The dialling end says hello, gets a challenge, answers it with its identity
+ * and a proof of the secret, and gets the same back, or a refusal.
  */
 final class HandshakeFrames {
 

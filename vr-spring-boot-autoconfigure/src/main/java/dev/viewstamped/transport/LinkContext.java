@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * Environment of all links of a transport: settings, threads, secrets and statistics.
+ * Resources shared by all connections of a transport (settings, secrets, timer and
+ * counters), and the registry through which they are flushed, timed out and closed.
  */
 final class LinkContext {
 

@@ -5,7 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Description of what is wrong with a link, for operators.
+ * Tracks the latest error or silence of an outbound connection, and describes it for
+ * operators.
  */
 final class LinkProblem {
 

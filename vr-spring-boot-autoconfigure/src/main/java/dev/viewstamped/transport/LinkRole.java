@@ -1,7 +1,8 @@
 package dev.viewstamped.transport;
 
 /**
- * Purpose of a link, which the dialling process names in the handshake.
+ * The role that the initiator of a connection declares in the handshake: peer replica,
+ * client, identity probe or joining replica.
  */
 enum LinkRole {
 

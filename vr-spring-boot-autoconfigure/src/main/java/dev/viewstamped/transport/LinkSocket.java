@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Byte stream under a link. One thread reads, and one thread at a time writes.
+ * Abstraction of the TCP or TLS socket beneath a WebSocket connection. One thread reads,
+ * and one thread at a time writes.
  */
 interface LinkSocket extends Closeable {
 

@@ -26,9 +26,9 @@ import org.springframework.web.socket.server.RequestUpgradeStrategy;
 import org.springframework.web.socket.server.standard.StandardWebSocketUpgradeStrategy;
 
 /**
- * Accepts links in the web server: takes the connection over from Tomcat, or, with TLS or
- * another web server, uses its WebSocket. So it is from then on with a Tomcat that turns
- * out to be another one than this was written for.
+ * Spring WebSocket upgrade strategy that takes the raw socket over from Tomcat, or falls
+ * back to the standard upgrade with TLS or another web server. It also falls back, for
+ * good, if the Tomcat version turns out to be incompatible.
  */
 public final class LinkUpgradeStrategy implements RequestUpgradeStrategy {
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.transport;
 
 /**
- * Thrown when a received frame cannot be one of a process of this version.
+ * Thrown when a received frame is corrupt or violates the wire protocol.
  */
 final class MalformedFrameException extends Exception {
 

@@ -9,9 +9,10 @@ import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /**
- * Accepts only one process at a time as a member: the one at the member's address. A
- * process that claims a member's id and is not the one known is accepted only after the
- * address has been dialled anew and no other process answered there.
+ * Fences off duplicate replicas: refuses a connection that claims a member id while a
+ * different process answers at that member's address. A process that claims a member's id
+ * and is not the one known is accepted only after the address has been dialled anew and
+ * no other process answered there.
  */
 final class MemberFence {
 

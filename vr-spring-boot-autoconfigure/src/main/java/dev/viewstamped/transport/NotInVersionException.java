@@ -1,8 +1,9 @@
 package dev.viewstamped.transport;
 
 /**
- * Thrown when a link's version of the protocol cannot say something. Without a stack
- * trace, since links to older processes meet it again and again.
+ * Thrown when a message type or enum constant to be sent does not exist in the protocol
+ * version negotiated for the connection. Without a stack trace, since links to older
+ * processes meet it again and again.
  */
 final class NotInVersionException extends RuntimeException {
 

@@ -12,9 +12,9 @@ import java.util.function.IntFunction;
 import dev.viewstamped.message.Member;
 
 /**
- * The {@link Dialer dialers} of a replica: one for each other member, and for a while one
- * for a stranger that it wants to hear. What strangers say of themselves decides nothing
- * about who is a member.
+ * Manages a replica's outbound connections: one to each known peer, and temporary ones to
+ * replicas outside its configuration (strangers). What strangers say of themselves
+ * decides nothing about who is a member.
  */
 final class PeerDialers {
 

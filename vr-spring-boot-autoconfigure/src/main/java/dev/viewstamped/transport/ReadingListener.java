@@ -1,7 +1,8 @@
 package dev.viewstamped.transport;
 
 /**
- * Listener that is told when a reading thread has handed over all that arrived.
+ * Callback invoked when a connection's reader thread has delivered all received messages
+ * and is about to block, so that they can be processed as a batch.
  */
 @FunctionalInterface
 public interface ReadingListener {

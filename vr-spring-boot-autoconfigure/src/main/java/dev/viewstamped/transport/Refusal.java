@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Refusal of a link: a reason, and a text that both ends show.
+ * The reason why a connection was rejected in the handshake, with a message for the
+ * operators of both ends.
  *
  * @param text what was found, and what to do about it
  */

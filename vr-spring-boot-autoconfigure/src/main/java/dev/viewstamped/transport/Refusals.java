@@ -10,7 +10,8 @@ import dev.viewstamped.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest refusals in handshakes, which show mistakes in the configuration.
+ * Tracks the latest handshake rejection per member, to report misconfiguration such as a
+ * wrong secret or group name.
  */
 final class Refusals {
 

@@ -16,8 +16,9 @@ import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * Tomcat's HTTP connector, with a few threads in reserve for members that connect while
- * callers hold all others. Tomcat creates it by its name.
+ * Tomcat HTTP protocol handler that reserves a few threads, so that other replicas can
+ * connect even when application requests occupy all worker threads. Tomcat creates it by
+ * its name.
  */
 public final class ReservedThreadsProtocol extends Http11NioProtocol {
 

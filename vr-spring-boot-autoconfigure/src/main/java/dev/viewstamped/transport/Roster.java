@@ -15,8 +15,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ends of a transport's links: this process, and the others with their addresses. For
- * a client, which takes any member, the others are numbered by their places in its list.
+ * Address book of a transport: the identity of this process, and the ids and addresses of
+ * the replicas that it connects to. For a client, which takes any member, the others are
+ * numbered by their places in its list.
  */
 final class Roster {
 

@@ -10,8 +10,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authentication by a shared secret, which does not travel: both ends sign what was said
- * on the link so far. Without a secret, a signature is empty.
+ * Signs and verifies handshake transcripts with HMAC-SHA256, so that both ends prove that
+ * they know the shared secret without sending it. Without a secret, a signature is empty.
  */
 final class SharedSecret {
 

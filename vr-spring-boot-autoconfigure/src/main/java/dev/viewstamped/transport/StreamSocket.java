@@ -10,8 +10,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * {@link LinkSocket} on blocking streams, for connections that were dialled with TLS,
- * through a proxy, or to listen to another member.
+ * Socket adapter on blocking streams, for outbound connections that use TLS or a proxy,
+ * or that receive from another replica.
  */
 final class StreamSocket implements LinkSocket {
 

@@ -17,9 +17,9 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a connection over from Tomcat, once that has answered the opening handshake, and
- * leaves all further reading and writing there to others. Tomcat creates it, and closes
- * the connection when its connector stops.
+ * Tomcat upgrade handler that hands the raw socket to this library's own WebSocket
+ * implementation after the HTTP upgrade. Tomcat creates it, and closes the connection
+ * when its connector stops.
  */
 public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 

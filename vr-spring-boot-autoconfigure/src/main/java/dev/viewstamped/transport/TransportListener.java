@@ -5,8 +5,9 @@ import dev.viewstamped.message.Member;
 import dev.viewstamped.message.PeerMessage;
 
 /**
- * Listener for the messages that a {@link ReplicaTransport} receives. Called on threads
- * of the transport, by several at a time; must neither block nor throw.
+ * Listener for the messages that a replica receives from peers and clients, and for
+ * connection events such as a lost peer. Called on threads of the transport, by several
+ * at a time; must neither block nor throw.
  */
 public interface TransportListener extends ReadingListener {
 

@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * {@link Wire} on a WebSocket of this library, whose ends are made for low latency. Each
- * frame is sent at once and is read by the thread that the kernel wakes for it.
- * WebSockets of general use cost a link its speed: Tomcat's client leaves Nagle's
- * algorithm on, so that with several requests under way each waits until the one before
- * is acknowledged, for up to 40 ms; the JDK's hands what it has read from thread to
- * thread; Tomcat's server does that too, and unmasks byte by byte.
+ * One end of a connection in this library's own low-latency WebSocket implementation:
+ * sends frames and runs the read loop. Each frame is sent at once and is read by the
+ * thread that the kernel wakes for it. WebSockets of general use cost a link its speed:
+ * Tomcat's client leaves Nagle's algorithm on, so that with several requests under way
+ * each waits until the one before is acknowledged, for up to 40 ms; the JDK's hands what
+ * it has read from thread to thread; Tomcat's server does that too, and unmasks byte by
+ * byte.
  */
 final class WebSocketWire implements Wire, WebSocketInput.Receiver {
 

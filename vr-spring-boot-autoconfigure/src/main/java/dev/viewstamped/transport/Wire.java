@@ -7,7 +7,8 @@ import java.time.Duration;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The WebSocket connection under a link. A send may block, though not for long.
+ * Abstraction of a WebSocket connection, for sending binary frames and closing it. A send
+ * may block, though not for long.
  */
 interface Wire {
 

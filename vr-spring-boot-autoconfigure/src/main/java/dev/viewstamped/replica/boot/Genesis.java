@@ -22,12 +22,12 @@ import dev.viewstamped.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formation of a new group at first boot, which the paper leaves out. A process without
- * state cannot tell by itself whether the group is new or has lost a member's state. So a
- * new group is formed only when every member, freshly asked by every other one, has no
- * state and consents: the member with the lowest id proposes, and a consent is bound to
- * the very processes that were asked. A member whose disk shows that it has had a state
- * never consents.
+ * Bootstrap protocol by which members without state agree to form a new, empty group. The
+ * paper leaves it out. A process without state cannot tell by itself whether the group is
+ * new or has lost a member's state. So a new group is formed only when every member,
+ * freshly asked by every other one, has no state and consents: the member with the lowest
+ * id proposes, and a consent is bound to the very processes that were asked. A member
+ * whose disk shows that it has had a state never consents.
  * <p>
  * All members of the first configuration may have lost their state while those that the
  * group has taken in since go on, and dial them. So everyone listens for a while first,

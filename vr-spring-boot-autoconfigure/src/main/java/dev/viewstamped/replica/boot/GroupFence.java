@@ -8,8 +8,9 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Condition;
 
 /**
- * Stops a replica that is left over from an earlier group of the same members. One that
- * is in contact with a quorum of its own group goes on: what it hears is the leftover.
+ * Fences off a stale replica: stops it when it has no quorum and hears that other members
+ * have formed a new group with a different id. One that is in contact with a quorum of
+ * its own group goes on: what it hears is the leftover.
  */
 public final class GroupFence {
 

@@ -4,8 +4,8 @@ import dev.viewstamped.message.Entry;
 import dev.viewstamped.replica.port.CheckpointOptions;
 
 /**
- * Schedule of checkpoints: a function of the executed log and of the latest entry at
- * which one was due, so that all members take theirs at the same entries.
+ * Decides at which log entries a checkpoint is due, deterministically from the executed
+ * log, so that all replicas take theirs at the same op-numbers.
  * <p>
  * Op-numbers, bytes of commands and replicated time are cut into slots of the settings'
  * lengths. A checkpoint is due when op-number or bytes have come into another slot since

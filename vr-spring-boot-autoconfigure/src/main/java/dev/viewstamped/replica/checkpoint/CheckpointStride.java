@@ -1,10 +1,10 @@
 package dev.viewstamped.replica.checkpoint;
 
 /**
- * Limits the cost of checkpoints by leaving some out: only each second, fourth, eighth …
- * is taken, so that they take about a tenth of the time at most. But the longer a replica
- * waits, the more pages are in memory twice, as they are and as they were, and that is
- * bounded.
+ * Adaptive throttle for checkpoints: skips all but every second, fourth, eighth … one
+ * that is due, so that they take about a tenth of the time at most. But the longer a
+ * replica waits, the more pages are in memory twice, as they are and as they were, and
+ * that is bounded.
  */
 final class CheckpointStride {
 

@@ -11,9 +11,8 @@ import dev.viewstamped.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members that are fetching state from this replica, and what it retains for them:
- * the checkpoint whose pages a member asks for (§5.1), also when newer ones take its
- * place, and the log from what it needs next on (§5.2). Otherwise a member that fetches
+ * Tracks the members that are fetching state from this replica, and pins the checkpoints
+ * (§5.1) and log entries (§5.2) that they still need. Otherwise a member that fetches
  * more slowly than checkpoints are taken would never have one whole, and one that has it
  * would find the log that follows cut. At most one checkpoint is held for each member and
  * few altogether; a member that does not ask any more is forgotten soon.

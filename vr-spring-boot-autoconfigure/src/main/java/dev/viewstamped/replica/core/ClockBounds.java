@@ -12,10 +12,10 @@ import dev.viewstamped.message.Pong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds for the time that the primary predicts (§4.4), taken from the wall clocks of a
- * quorum. Its own clock counts between them, so that one clock that is wrong, by whatever
- * it is, takes the group's time nowhere. Not in the paper, which trusts the primary's
- * clock.
+ * Guards against clock skew: clamps the time that the primary stamps on log entries
+ * (§4.4) to bounds derived from the wall clocks of a quorum. The primary's own clock
+ * counts between them, so that one clock that is wrong, by whatever it is, takes the
+ * group's time nowhere. Not in the paper, which trusts the primary's clock.
  * <p>
  * What a member's clock shows now is known from its latest answer to a ping, by how much
  * of this replica's monotonic time has passed: no less than since the answer came, and no

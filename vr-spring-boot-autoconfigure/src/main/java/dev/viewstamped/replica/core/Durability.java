@@ -15,11 +15,12 @@ import dev.viewstamped.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable mode: holds back each message until the disk has what it promises. In the paper
- * (§4) promises live in the memory of a quorum; here a replica comes back with them. All
- * that changes the log or the promises is told to the storage in the order in which it
- * happens, and a crash keeps a prefix of that. So a message that waits until all that was
- * told before it is durable is, to the others, a message that was slow.
+ * Write-ahead logging in durable mode: passes a replica's log entries and view state to
+ * storage, and holds back outgoing messages until the state they depend on is on disk. In
+ * the paper (§4) promises live in the memory of a quorum; here a replica comes back with
+ * them. All that changes the log or the promises is told to the storage in the order in
+ * which it happens, and a crash keeps a prefix of that. So a message that waits until all
+ * that was told before it is durable is, to the others, a message that was slow.
  * <p>
  * There are two kinds of waiting. What a quorum counts on waits for all that was told
  * before it: PREPAREOK, DOVIEWCHANGE, STARTVIEW, EPOCHSTARTED, the word that a view was

@@ -25,8 +25,9 @@ import dev.viewstamped.state.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes committed entries in order (§4.1 steps 5 and 7), keeps the client table and
- * replies: at the primary, or at the backup that answers in its place.
+ * Applies committed log entries to the state machine in order, on every replica (§4.1
+ * steps 5 and 7), updates the client table and replies to clients. The reply comes from
+ * the primary, or from the backup that answers in its place.
  */
 public final class Execution {
 

@@ -12,10 +12,11 @@ import dev.viewstamped.replica.log.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that are in the log and not executed yet, by session. The primary takes no
- * request that is here or in the client table, so each is executed once. This has to be
- * exact, since all that is in the log is applied: nobody looks a second time. Made anew
- * from the log at each entry into a view.
+ * Replica-side index of the client requests that are in the log but not yet applied, by
+ * which the primary detects duplicates. The primary takes no request that is here or in
+ * the client table, so each is executed once. This has to be exact, since all that is in
+ * the log is applied: nobody looks a second time. Made anew from the log at each entry
+ * into a view.
  * <p>
  * A backup may reply to a command that came through it, or that the primary leaves to it,
  * which saves the reply a part of its way: both the primary and that backup have it

@@ -15,9 +15,9 @@ import dev.viewstamped.message.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas that this one works with (§7): the members of the epoch in force and of
- * the one before, the standbys, and the members of a later epoch whose log is being
- * fetched.
+ * Tracks the group's membership as this replica knows it (§7), and broadcasts messages to
+ * members and standbys. It also knows the members of the previous epoch, and of a later
+ * one whose log is being fetched.
  */
 public final class Participants {
 

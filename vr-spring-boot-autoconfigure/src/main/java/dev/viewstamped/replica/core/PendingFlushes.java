@@ -13,8 +13,9 @@ import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.Network;
 
 /**
- * The flushes that the disk has not done yet, and the messages that wait for them. Those
- * to a member keep their order.
+ * Queue of unfinished disk flushes and the outgoing messages that wait for them, with a
+ * watchdog that stops the replica if the disk hangs. Messages to a member keep their
+ * order.
  * <p>
  * A disk that fails says so; one that hangs says nothing, and what waits for it would
  * become more and more: then the replica stops. A whole state that is written in place of

@@ -5,8 +5,9 @@ import dev.viewstamped.replica.port.Readers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshot of the state that threads beside the event loop may query, if there is
- * one. They are told when it is withdrawn, because more is committed or the view ends.
+ * Holder that publishes a read-only snapshot of the replica's state to threads outside
+ * the event loop, and withdraws it when it is outdated. They are told when it is
+ * withdrawn, because more is committed or the view ends.
  */
 public final class PublishedState {
 

@@ -7,10 +7,10 @@ import dev.viewstamped.message.Build;
 import dev.viewstamped.message.Member;
 
 /**
- * Compares the releases of the application that the members run, and tells whether
- * another one has a newer one. The newest executes the commands: it knows those of the
- * release before, which does not know its own. Not in the paper, where all replicas run
- * the same code.
+ * Compares the application releases that the members run, to tell during a rolling
+ * upgrade whether another member is newer than this one. The newest executes the
+ * commands: it knows those of the release before, which does not know its own. Not in the
+ * paper, where all replicas run the same code.
  */
 public final class Releases {
 

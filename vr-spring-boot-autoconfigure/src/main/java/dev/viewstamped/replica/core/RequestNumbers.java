@@ -1,7 +1,7 @@
 package dev.viewstamped.replica.core;
 
 /**
- * Set of the request numbers of one session that its client has not acknowledged yet. A
+ * Replica-side set of one session's in-flight request numbers, for duplicate detection. A
  * hash table without chains: the numbers that are in it lie close together, so the table
  * grows until each has a slot of its own. A number can have a mark.
  */

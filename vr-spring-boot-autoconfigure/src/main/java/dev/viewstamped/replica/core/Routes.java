@@ -12,8 +12,8 @@ import dev.viewstamped.replica.port.Network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Return routes to clients: each leads to where the client was heard from last, which may
- * be another member that forwards for it.
+ * A replica's routing table for replies: sends each over the connection, or through the
+ * forwarding replica, from which its client was last heard.
  */
 public final class Routes {
 

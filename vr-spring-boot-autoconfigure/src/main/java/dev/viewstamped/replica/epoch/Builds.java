@@ -14,7 +14,8 @@ import dev.viewstamped.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the processes can do that read the log: those of all members and standbys.
+ * Survey of the versions that all members and standbys support, which tells how far the
+ * group can upgrade and who is holding it back.
  */
 final class Builds {
 

@@ -18,9 +18,8 @@ import dev.viewstamped.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Announces the replica's epoch to others (§7.1, §7.2): to all who may not know it when
- * it begins, repeatedly to those who must, and to whoever turns out to be in an earlier
- * one.
+ * Sends STARTEPOCH and EPOCHSTARTED after a reconfiguration (§7.1, §7.2), repeating the
+ * news to replicas that are still in an earlier epoch.
  */
 final class EpochAnnouncements {
 

@@ -27,11 +27,12 @@ import dev.viewstamped.replica.transfer.StateTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transition from one epoch, and its members, to the next (§7). A reconfiguration takes
- * effect when it is executed, which is when it is known to be committed and all before it
- * is executed. A replica that hears of an epoch before it has that entry fetches the log
- * up to it aside, and takes log, epoch and view 0 in one step; until then it forgets
- * nothing of its own epoch, and takes no part in either.
+ * Moves a replica to the new epoch once a reconfiguration is committed (§7): it catches
+ * up and adopts the new configuration, or retires if it was removed. A reconfiguration
+ * takes effect when it is executed, which is when it is known to be committed and all
+ * before it is executed. A replica that hears of an epoch before it has that entry
+ * fetches the log up to it aside, and takes log, epoch and view 0 in one step; until then
+ * it forgets nothing of its own epoch, and takes no part in either.
  * <p>
  * The paper lets any process of a new member begin the epoch. Here it is only the life
  * that the reconfiguration names: another one, which may have forgotten that it was in

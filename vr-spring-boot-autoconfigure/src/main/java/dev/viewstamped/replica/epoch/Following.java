@@ -13,7 +13,8 @@ import dev.viewstamped.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Behaviour of a standby (§7.5): a backup that has no vote. It begins without a log, asks
+ * Lifecycle of a non-voting standby (§7.5): starts this replica as one, and detects when
+ * the group has dropped it, so that it can rejoin. A standby begins without a log, asks
  * for that of the view that the members are normal in, and from then on appends and
  * executes like a backup, so that it lacks hardly anything when it becomes a member. As
  * nobody counts on what it says, it has nothing to recover.

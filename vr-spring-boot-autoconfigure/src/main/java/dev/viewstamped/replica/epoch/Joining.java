@@ -21,9 +21,10 @@ import dev.viewstamped.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells processes where the group is (§7.4), and admits them as standbys (§7.5). Who is a
- * standby is decided in the log, so that all replicas give it the same id. What cannot be
- * done now is not answered: the process asks again.
+ * Replica side of joining a group: answers discovery requests (§7.4) and, at the primary,
+ * admits new processes as non-voting standbys (§7.5). Who is a standby is decided in the
+ * log, so that all replicas give it the same id. What cannot be done now is not answered:
+ * the process asks again.
  */
 public final class Joining {
 

@@ -20,7 +20,8 @@ import dev.viewstamped.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The set of members that an operator asks for (§7.1), and its validation.
+ * The target configuration of a requested reconfiguration (§7.1): validates the member
+ * addresses at the primary, and builds the payload of the log entry.
  */
 public final class NewGroup {
 

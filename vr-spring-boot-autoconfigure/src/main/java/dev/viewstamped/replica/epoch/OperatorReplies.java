@@ -10,7 +10,8 @@ import dev.viewstamped.message.OperatorRequest;
 import dev.viewstamped.replica.core.Routes;
 
 /**
- * Sends replies to operators, and bounds how many requests wait for one.
+ * Sends a replica's replies to administrative requests, and limits how many such requests
+ * may wait for their outcome.
  */
 public final class OperatorReplies {
 

@@ -12,8 +12,8 @@ import dev.viewstamped.replica.normal.Requests;
 import dev.viewstamped.replica.view.HandOver;
 
 /**
- * Handles operators' requests: a backup forwards them to the primary, which carries them
- * out.
+ * Handles administrative requests (reconfiguration, hand-over, upgrade): a backup
+ * forwards them to the primary, which carries them out.
  */
 public final class Operators {
 

@@ -20,12 +20,12 @@ import dev.viewstamped.replica.port.UpgradeReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Agreement on newer versions of the protocol and of the application, in a group whose
- * copies are replaced one after the other. Until then every copy can be replaced by the
- * old release again, as all that is written is what that one can read. Afterwards it
- * cannot. So the primary waits until all members and standbys have been able to do more
- * for a while, and then appends an entry that says so. It takes effect where it is
- * executed. Not in the paper.
+ * Finalizes a rolling upgrade at the primary: raises the group's protocol and application
+ * versions through the log once all replicas support them. Until then every copy can be
+ * replaced by the old release again, as all that is written is what that one can read.
+ * Afterwards it cannot. So the primary waits until all members and standbys have been
+ * able to do more for a while, and then appends an entry that says so. It takes effect
+ * where it is executed. Not in the paper.
  */
 public final class Upgrade {
 

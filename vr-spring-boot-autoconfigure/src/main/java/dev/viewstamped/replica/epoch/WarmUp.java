@@ -11,8 +11,9 @@ import dev.viewstamped.replica.normal.NormalCase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the new members of a reconfiguration have nearly caught up (§7.5), so that
- * the group hardly pauses for it. It gives up when that makes no progress.
+ * Catch-up phase of a reconfiguration (§7.5): the primary waits until the standbys to be
+ * promoted are nearly up to date, so that the group hardly pauses. It gives up when that
+ * makes no progress.
  */
 public final class WarmUp {
 

@@ -9,8 +9,8 @@ import dev.viewstamped.message.Entry;
 import dev.viewstamped.message.History;
 
 /**
- * The log (§4): entries by op-number, without a gap. Those up to its base are in a
- * checkpoint (§5.1) and were truncated.
+ * A replica's in-memory operation log (§4): entries by op-number, without a gap. Those up
+ * to its base are in a checkpoint (§5.1) and were truncated.
  */
 public final class Log {
 

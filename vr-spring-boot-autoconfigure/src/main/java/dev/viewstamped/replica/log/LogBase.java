@@ -4,7 +4,8 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.message.History;
 
 /**
- * The end of a log's truncated part: what is known of entries that are gone.
+ * The point up to which a log was truncated: the viewstamp and timestamp of the last
+ * discarded entry, and the view history up to it.
  *
  * @param viewstamp identity of the last one
  * @param timestampNanos its replicated time

@@ -8,7 +8,8 @@ import dev.viewstamped.message.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chunk of a log: neighbouring entries that are kept, packed and freed together.
+ * A fixed-size block of consecutive entries of the in-memory log, which can be packed
+ * into one byte array to reduce garbage collection.
  */
 final class LogChunk {
 

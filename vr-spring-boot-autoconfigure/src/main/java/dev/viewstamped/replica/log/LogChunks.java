@@ -6,8 +6,8 @@ import java.util.List;
 import dev.viewstamped.message.Entry;
 
 /**
- * Storage of a log's entries in chunks, so that the log can grow at its end and be
- * truncated at its beginning at little cost. Op-numbers may be of any size.
+ * In-memory store of the log's entries as a list of fixed-size chunks, which makes
+ * appending and truncating cheap. Op-numbers may be of any size.
  */
 final class LogChunks {
 

@@ -4,8 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Pool of arrays for log entries: the garbage collector does not have to copy those that
- * are used again.
+ * Pool of reusable byte arrays for packed log entries, to reduce garbage collection.
  */
 final class SpareArrays {
 

@@ -24,8 +24,9 @@ import dev.viewstamped.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends the requests of clients to the log of the primary (§4.1 step 2). A command is
- * executed before that (§4.4), on the state to which the whole log leads, and its entry
+ * Executes client commands speculatively at the primary, one at a time, and appends their
+ * effects, like other client requests, to the log (§4.1 step 2). A command is executed
+ * before it is appended (§4.4), on the state to which the whole log leads, and its entry
  * comes right after that log: executing, appending and ordering are one step.
  * <p>
  * A command that may take long runs on another thread. Until it has ended nothing is

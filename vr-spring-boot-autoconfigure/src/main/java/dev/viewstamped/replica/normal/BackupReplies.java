@@ -13,12 +13,12 @@ import dev.viewstamped.replica.core.Execution;
 import dev.viewstamped.replica.core.ReplicaState;
 
 /**
- * Lets backups reply to clients (§4.1 step 5) in the primary's place. Where an entry is
- * committed as soon as a backup has it, the backup has the result first, and the client
- * hears of it one message earlier. The primary leaves commands to backups while each is
- * alone in its Prepare: of many, it replies to all at once. It replies late to what a
- * backup is late with, so that no client waits for a backup that is slow or lost. Not in
- * the paper.
+ * Lets the primary delegate the reply to a client (§4.1 step 5) to a backup under light
+ * load, which saves one message delay. Where an entry is committed as soon as a backup
+ * has it, the backup has the result first, and the client hears of it one message
+ * earlier. The primary leaves commands to backups while each is alone in its Prepare: of
+ * many, it replies to all at once. It replies late to what a backup is late with, so that
+ * no client waits for a backup that is slow or lost. Not in the paper.
  */
 final class BackupReplies {
 

@@ -5,7 +5,8 @@ import dev.viewstamped.replica.core.Execution;
 import dev.viewstamped.replica.core.ReplicaState;
 
 /**
- * The commit-number that the primary announces to its backups (§4.1 steps 5 and 7).
+ * Decides which commit-number the primary announces to its backups, and when (§4.1 steps
+ * 5 and 7), and derives the read index from it.
  * <p>
  * Where two members are a quorum, the primary and a backup are one as soon as the backup
  * has an entry. So there a Prepare says of its own entries that they are committed, for

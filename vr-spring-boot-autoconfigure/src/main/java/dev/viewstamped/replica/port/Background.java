@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Port to threads that do what would take too long on the replica's loop, such as
- * encoding pages. The work must be a function of values that nobody changes, so that its
+ * Executor that runs slow work off the replica's event loop, and delivers the result back
+ * on the loop. The work must be a function of values that nobody changes, so that its
  * result does not depend on when it runs.
  */
 public interface Background {

@@ -1,7 +1,7 @@
 package dev.viewstamped.replica.port;
 
 /**
- * The term of a lease that the primary of a view holds (§6.3.1).
+ * The validity period of a primary's read lease (§6.3.1), with a check for expiry.
  *
  * @param epoch the epoch
  * @param view the view

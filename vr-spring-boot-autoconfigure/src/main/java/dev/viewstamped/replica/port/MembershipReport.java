@@ -9,8 +9,8 @@ import dev.viewstamped.message.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link ReplicaReport} about changes: of the members and standbys, and of
- * the versions that the group has agreed on.
+ * The part of a replica's status report that covers reconfiguration, standbys and rolling
+ * upgrades.
  *
  * @param formedGroup whether this process took part in forming the group, so that the
  * group began without state

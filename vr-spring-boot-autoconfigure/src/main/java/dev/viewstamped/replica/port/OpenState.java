@@ -10,7 +10,8 @@ import dev.viewstamped.state.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A published state, from which threads beside the event loop may answer queries.
+ * Read-only snapshot of the application state, with its op-number and lease, from which
+ * threads outside the event loop answer queries.
  *
  * @param groupId the group
  * @param epoch the epoch in which it was opened

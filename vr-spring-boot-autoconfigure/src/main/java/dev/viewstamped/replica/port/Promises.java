@@ -7,8 +7,8 @@ import dev.viewstamped.message.CrashVector;
 import dev.viewstamped.message.GroupLocation;
 
 /**
- * The persistent protocol state of a durable replica, beside its log: view, incarnation
- * and all else that messages to others have made promises of.
+ * The protocol metadata that a durable replica persists besides its log, like Raft's hard
+ * state: view, last normal view, configuration and incarnation.
  *
  * @param groupId identity of the group
  * @param configuration the members, with the epoch

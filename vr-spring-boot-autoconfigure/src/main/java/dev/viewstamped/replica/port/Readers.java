@@ -1,8 +1,9 @@
 package dev.viewstamped.replica.port;
 
 /**
- * Port to the threads beside the replica's loop that answer queries (§6.3). The replica
- * tells them on its loop which state is the present one.
+ * Port through which a replica publishes and withdraws the state snapshot that threads
+ * outside its event loop query (§6.3). The replica tells them on its loop which state is
+ * the present one.
  */
 public interface Readers {
 

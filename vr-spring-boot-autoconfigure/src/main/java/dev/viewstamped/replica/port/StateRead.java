@@ -1,9 +1,9 @@
 package dev.viewstamped.replica.port;
 
 /**
- * Callback that gives a caller in the replica's process a state to answer its query from
- * (§6.3), or sends it away. Either {@code look} or {@code turnedAway} is called, once, on
- * the loop.
+ * Callback for a local linearizable or lease read (§6.3): receives an up-to-date snapshot
+ * for the caller to query, or a refusal. Either {@code look} or {@code turnedAway} is
+ * called, once, on the loop.
  */
 public interface StateRead {
 

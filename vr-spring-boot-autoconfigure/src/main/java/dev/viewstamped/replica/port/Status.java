@@ -3,7 +3,7 @@ package dev.viewstamped.replica.port;
 import java.util.Locale;
 
 /**
- * Status of a replica (§4, §7).
+ * Protocol status of a replica, such as normal, view-change or recovering (§4, §7).
  */
 public enum Status {
 

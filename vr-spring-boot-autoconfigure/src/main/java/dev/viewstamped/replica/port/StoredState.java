@@ -8,7 +8,8 @@ import dev.viewstamped.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that an earlier process of a replica has left on disk, complete and in order.
+ * What a durable replica loads from disk on restart: protocol metadata, the latest
+ * checkpoint and the log entries after it.
  *
  * @param promises what it had promised
  * @param checkpoint the latest checkpoint that can be read, {@code null} if there is none

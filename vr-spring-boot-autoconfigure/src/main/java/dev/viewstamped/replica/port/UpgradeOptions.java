@@ -3,7 +3,8 @@ package dev.viewstamped.replica.port;
 import dev.viewstamped.message.Build;
 
 /**
- * What a replica runs, and when its group goes on to newer versions.
+ * Rolling upgrade settings: the versions that this replica supports, and the soak time
+ * before the group switches to newer ones.
  *
  * @param build what it runs
  * @param soakNanos how long all members must have been able to do newer versions before

@@ -5,8 +5,8 @@ import dev.viewstamped.message.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report on what this replica runs, and on the newer versions that its group could agree
- * on.
+ * Status of a rolling upgrade: the versions that this replica and the whole group
+ * support, and what the upgrade is waiting for.
  *
  * @param build what this replica runs
  * @param possible the newest that all members and standbys can do, as they said last

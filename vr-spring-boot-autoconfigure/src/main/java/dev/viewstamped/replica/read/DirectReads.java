@@ -13,13 +13,13 @@ import dev.viewstamped.state.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the replica's state for queries that are answered on the calling thread.
- * Stale and causal ones (§6.3.2), and at the primary those on its lease (§6.3.1), take
- * what is open: that neither wakes the loop nor waits for it. The state is closed before
- * anything more is committed and before the replica leaves its view; so while it is open
- * under a lease, nobody can have been told of anything later, unless in a later view,
- * which the lease rules out. For others the loop finds a state first, as it does for
- * queries of clients.
+ * Fast path for reads in the replica's own process: publishes state snapshots that
+ * callers query on their own threads. Stale and causal reads (§6.3.2), and at the primary
+ * those on its lease (§6.3.1), take what is open: that neither wakes the loop nor waits
+ * for it. The state is closed before anything more is committed and before the replica
+ * leaves its view; so while it is open under a lease, nobody can have been told of
+ * anything later, unless in a later view, which the lease rules out. For others the loop
+ * finds a state first, as it does for queries of clients.
  */
 public final class DirectReads {
 

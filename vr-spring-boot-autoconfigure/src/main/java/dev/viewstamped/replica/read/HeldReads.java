@@ -11,8 +11,9 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.state.News;
 
 /**
- * Reads for which there is nothing to tell yet (long polling). They are answered when the
- * service has news for them, or when they have waited for long enough.
+ * Long-polling queries that a replica has parked until the data they wait for changes.
+ * They are answered when the service has news for them, or when they have waited for long
+ * enough.
  */
 final class HeldReads {
 

@@ -4,8 +4,9 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.message.Refused.Reason;
 
 /**
- * A read that waits until the replica's state has all that the read must see. One of the
- * last three methods is called, once; {@link #answer} may put it back into the queue.
+ * A read queued at a replica until the state is fresh enough for its consistency level.
+ * One of the last three methods is called, once; {@link #answer} may put it back into the
+ * queue.
  */
 interface PendingRead {
 

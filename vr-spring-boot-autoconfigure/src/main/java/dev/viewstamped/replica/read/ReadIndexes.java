@@ -15,8 +15,9 @@ import dev.viewstamped.replica.normal.CommitAnnouncements;
 import dev.viewstamped.replica.normal.NormalCase;
 
 /**
- * Computes read indexes at the primary (§6.3): the op up to which a read must see the
- * log. The primary knows it if its view still stands, which a quorum has to confirm after
+ * The primary's side of the read-index protocol (§6.3): confirms its view with a quorum,
+ * then tells replicas which op-number they must execute before a linearizable read. The
+ * primary knows that number if its view still stands, which a quorum has to confirm after
  * the question came. One round of ConfirmView is under way at a time; it is for all who
  * asked before it began, and also asks for a lease (§6.3.1).
  */

@@ -19,11 +19,13 @@ import dev.viewstamped.replica.normal.NormalCase;
 import dev.viewstamped.state.News;
 
 /**
- * The queue of all reads at a replica (§6.3). Each has a read index: the op up to which
- * the replica must have executed to answer it. Stale and causal reads bring theirs along
- * (§6.3.2). For the others the replica asks the primary, with one question at a time for
- * all that have come since the last one; the primary asks itself. An index holds for
- * reads that came before the question, and for these it holds for good.
+ * Enforces read consistency at any replica (§6.3): queues each read until the state is
+ * fresh enough, asking the primary for a read index where needed. Each has a read index:
+ * the op up to which the replica must have executed to answer it. Stale and causal reads
+ * bring theirs along (§6.3.2). For the others the replica asks the primary, with one
+ * question at a time for all that have come since the last one; the primary asks itself.
+ * An index holds for reads that came before the question, and for these it holds for
+ * good.
  */
 public final class Reads {
 

@@ -14,9 +14,10 @@ import dev.viewstamped.replica.port.ReplicaOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client table (§4), a function of the executed log alone: for each session the
- * replies that its client may still ask for. The paper's table holds one reply; a session
- * here has a window of requests, and a window of one is the paper's.
+ * The client table (§4): every replica's record of client sessions and their cached
+ * replies, so that a retried request is not executed twice. It is a function of the
+ * executed log alone. The paper's table holds one reply; a session here has a window of
+ * requests, and a window of one is the paper's.
  */
 public final class ClientTable {
 

@@ -8,8 +8,8 @@ import dev.viewstamped.message.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's session in the client table: the latest replies, no more than the client may
- * have requests in flight.
+ * One client's entry in a replica's client table: caches the replies that the client has
+ * not acknowledged, to answer retried requests.
  */
 public final class Session {
 

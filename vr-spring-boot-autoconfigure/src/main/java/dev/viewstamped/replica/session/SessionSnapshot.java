@@ -10,7 +10,7 @@ import dev.viewstamped.Viewstamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of the client table at one moment.
+ * Immutable copy of one client's session and its cached replies, for a checkpoint.
  *
  * @param client identity of the client
  * @param opened identity of the entry that opened the session

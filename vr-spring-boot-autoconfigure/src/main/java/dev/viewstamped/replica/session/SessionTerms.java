@@ -6,10 +6,10 @@ import dev.viewstamped.message.QueryReply;
 import dev.viewstamped.replica.port.ReplicaOptions;
 
 /**
- * Limits of a session, fixed by the log entry that opens it. The primary writes its own
- * into it, so that all replicas decide alike, also where their settings differ. The
- * window is not among them: it decides what a primary takes into its log, and nothing
- * after that.
+ * Payload of the log entry that opens a client session: the limits on the number of
+ * sessions and on the size of a cached result. The primary writes its own into it, so
+ * that all replicas decide alike, also where their settings differ. The window is not
+ * among them: it decides what a primary takes into its log, and nothing after that.
  *
  * @param maxSessions sessions in the client table, of which this is to be one
  * @param maxResultBytes size of the largest result that is kept

@@ -4,7 +4,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.message.Reply.Outcome;
 
 /**
- * The reply to a request, kept until its client has seen it.
+ * A reply cached in the client table for retries, until its client acknowledges it.
  *
  * @param requestNumber the number of the request
  * @param viewstamp identity of the request's log entry

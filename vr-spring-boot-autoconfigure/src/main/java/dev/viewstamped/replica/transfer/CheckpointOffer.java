@@ -4,7 +4,8 @@ import dev.viewstamped.message.CheckpointId;
 import dev.viewstamped.message.History;
 
 /**
- * A checkpoint that another member has and can send. All that is in it is committed.
+ * A checkpoint that another replica has offered in state transfer, with a check that it
+ * matches the log being fetched. All that is in it is committed.
  *
  * @param id which one
  * @param view the view whose log that member has

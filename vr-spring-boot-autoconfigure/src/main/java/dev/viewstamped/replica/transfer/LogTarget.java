@@ -13,7 +13,8 @@ import dev.viewstamped.message.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log that a state transfer is to reach, to become normal in its view.
+ * The goal of a state transfer: describes the log that a replica must fetch, and from
+ * whom, before it can enter normal operation in a view.
  *
  * @param view the view to become normal in
  * @param history the viewstamps of the view's log

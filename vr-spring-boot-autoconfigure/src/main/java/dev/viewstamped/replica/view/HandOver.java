@@ -10,12 +10,12 @@ import dev.viewstamped.replica.normal.NormalCase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Planned hand-over of the primary's role, so that nobody waits for a time-out when it
- * stops. The primary takes no further request, waits until the command that runs has
- * ended and a backup has its whole log, and enters the first later view whose primary
- * that backup is. Any member may enter any view at any time: votes only keep one member
- * from disturbing the others, and this one ends nothing but its own work. Not in the
- * paper.
+ * Leadership transfer: the primary hands its role to an up-to-date backup by a planned
+ * view change, so that nobody waits for a time-out. The primary takes no further request,
+ * waits until the command that runs has ended and a backup has its whole log, and enters
+ * the first later view whose primary that backup is. Any member may enter any view at any
+ * time: votes only keep one member from disturbing the others, and this one ends nothing
+ * but its own work. Not in the paper.
  */
 public final class HandOver {
 

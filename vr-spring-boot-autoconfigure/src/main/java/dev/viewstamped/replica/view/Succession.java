@@ -4,10 +4,11 @@ import dev.viewstamped.replica.core.Releases;
 import dev.viewstamped.replica.core.ReplicaState;
 
 /**
- * Gives the primary's role to a backup of a newer release, once that has kept up for a
- * view-change timeout. So a rolling deployment moves the role once, and the new release
- * has its commands executed from its first member on. If such a backup does not keep the
- * role, this member waits twice as long before it tries again. Not in the paper.
+ * Triggers leadership transfer in a rolling upgrade: the primary hands over to a backup
+ * that runs a newer application release, once that has kept up for a view-change timeout.
+ * So a rolling deployment moves the role once, and the new release has its commands
+ * executed from its first member on. If such a backup does not keep the role, this member
+ * waits twice as long before it tries again. Not in the paper.
  */
 public final class Succession {
 

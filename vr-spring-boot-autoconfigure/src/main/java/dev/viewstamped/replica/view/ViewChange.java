@@ -14,12 +14,12 @@ import dev.viewstamped.replica.transfer.LogTarget;
 import dev.viewstamped.replica.transfer.StateTransfer;
 
 /**
- * View changes (§4.2). A member that suspects the primary votes to leave the view and
- * changes nothing; a quorum of votes enters the next view, and whoever is in a view can
- * prove to the others that a quorum voted for it. So one member that hears badly does not
- * disturb the others. Logs travel as histories, and entries are pulled (§5.3). A standby
- * (§7.5) has no vote and no part in any of this: it asks for the log of the view that the
- * members are normal in.
+ * The view change protocol (§4.2), by which replicas replace a failed primary. A member
+ * that suspects the primary votes to leave the view and changes nothing; a quorum of
+ * votes enters the next view, and whoever is in a view can prove to the others that a
+ * quorum voted for it. So one member that hears badly does not disturb the others. Logs
+ * travel as histories, and entries are pulled (§5.3). A standby (§7.5) has no vote and no
+ * part in any of this: it asks for the log of the view that the members are normal in.
  */
 public final class ViewChange {
 

@@ -6,8 +6,9 @@ import java.util.Map;
 import dev.viewstamped.replica.core.ReplicaState;
 
 /**
- * Votes to leave the current view. A vote counts for a view-change time-out, and only a
- * replica that has voted itself counts the votes of others.
+ * Tally of STARTVIEWCHANGE votes, which tells when a quorum wants to leave the view. A
+ * vote counts for a view-change time-out, and only a replica that has voted itself counts
+ * the votes of others.
  */
 final class Votes {
 
