@@ -3,7 +3,7 @@ package dev.viewstamped;
 import java.time.Duration;
 
 /**
- * Handle to an acquired distributed lock, with its lease and fencing token.
+ * Handle to an acquired distributed lock, with its lease and fencing number.
  * {@link ReplicatedLocks} grants it. Held until it is released, or lost because its lease
  * ran out or an operator took it away. Any thread may use it.
  */

@@ -47,7 +47,11 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 	/** Whose claims the group is asked for. */
 	private @Nullable LockSession session;
 
-	private volatile boolean answered;
+	/** Whether the latest question for them has failed. */
+	private volatile boolean failing;
+
+	/** Whether the next answer is acted on as a whole, also what is known of it. */
+	private boolean rechecking;
 
 	/**
 	 * Hear of nothing yet.
@@ -81,7 +85,7 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 	 * Whether it is heard if others want a lock, so that it may be kept.
 	 */
 	boolean isHeard() {
-		return this.listening || this.answered;
+		return !this.failing;
 	}
 
 	@Override
@@ -143,8 +147,32 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 	synchronized void askFor(LockSession open) {
 		if (!this.listening && open.isOpen() && this.session != open) {
 			this.session = open;
-			this.answered = false;
 			askFor(open, List.of());
+		}
+	}
+
+	/**
+	 * Catch up on what a process without a replica may have missed: the group may name a
+	 * claim twice with no answer in between, and names none whose session has ended. To
+	 * be called regularly, by the background thread.
+	 */
+	void recheck() {
+		if (this.listening) {
+			return;
+		}
+		this.rechecking = true;
+		for (LocalClaim claim : this.claims.values()) {
+			if (claim.outlastsSession() && !claim.session().isOpen()) {
+				this.operations.submitQuery(new FindClaim(claim.id(), 0), ReadOptions.linearizable())
+					.whenComplete((found, failure) -> {
+						if (failure != null) {
+							logger.debug("The group does not tell who has lock '" + claim.lock() + "'", failure);
+						}
+						else {
+							goOn(claim, found.value());
+						}
+					});
+			}
 		}
 	}
 
@@ -152,9 +180,9 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 		if (!open.isOpen()) {
 			return;
 		}
-		FindAsked question = new FindAsked(open.id(), known, this.answered ? WAIT_MILLIS : 0);
+		FindAsked question = new FindAsked(open.id(), known, this.failing ? 0 : WAIT_MILLIS);
 		this.operations.submitQuery(question, ReadOptions.linearizable()).whenComplete((found, failure) -> {
-			this.answered = failure == null;
+			this.failing = failure != null;
 			if (failure != null) {
 				logger.debug("The group does not tell which locks others want; it is asked again", failure);
 				this.background.schedule(() -> askFor(open, known), RETRY_MILLIS, TimeUnit.MILLISECONDS);
@@ -163,10 +191,11 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 				this.background.execute(() -> {
 					found.value()
 						.stream()
-						.filter((number) -> !known.contains(number))
+						.filter((number) -> this.rechecking || !known.contains(number))
 						.map((number) -> this.claims.get(new ClaimId(open.id(), number)))
 						.filter(Objects::nonNull)
 						.forEach(this.wanted);
+					this.rechecking = false;
 					askFor(open, found.value());
 				});
 			}

@@ -17,6 +17,7 @@ final class GrantedLock implements HeldLock {
 
 	private final LocalClaims claims;
 
+	/** Also guards what follows: users may synchronize on the lock itself. */
 	private final AtomicBoolean released = new AtomicBoolean();
 
 	/** What to do if the lock is lost. */
@@ -57,7 +58,7 @@ final class GrantedLock implements HeldLock {
 
 	@Override
 	public void onLoss(Runnable action) {
-		synchronized (this) {
+		synchronized (this.released) {
 			if (!this.lost && this.claim.isHeld()) {
 				this.actions = Stream.concat(this.actions.stream(), Stream.of(action)).toList();
 				return;
@@ -73,7 +74,7 @@ final class GrantedLock implements HeldLock {
 	 */
 	void lost() {
 		List<Runnable> due;
-		synchronized (this) {
+		synchronized (this.released) {
 			this.lost = true;
 			due = this.actions;
 			this.actions = List.of();

@@ -36,6 +36,8 @@ public final class LocalClaims {
 	/** Rounds of maintenance in the time of a lease. */
 	private static final int ROUNDS = 40;
 
+	private static final int ROUNDS_PER_RECHECK = 4;
+
 	/** So long at most does a user who releases a lock wait for the group. */
 	private static final long RELEASE_MILLIS = 1000;
 
@@ -56,6 +58,8 @@ public final class LocalClaims {
 	private final ClaimNews news;
 
 	private boolean maintained;
+
+	private long rounds;
 
 	/**
 	 * Create the claims of a process. Nothing happens before the first one is made.
@@ -213,7 +217,9 @@ public final class LocalClaims {
 		for (int first = 0; first < unused.size(); first += KeptLocks.BATCH) {
 			List<LocalClaim> some = unused.subList(first, Math.min(unused.size(), first + KeptLocks.BATCH));
 			some.forEach(LocalClaim::giveUp);
-			this.operations.submit(new ReleaseLocks(some.stream().map(LocalClaim::id).toList()))
+			// A call that throws, as inside a handler, is tried again like any that fails
+			CompletableFuture.completedFuture(new ReleaseLocks(some.stream().map(LocalClaim::id).toList()))
+				.thenCompose(this.operations::submit)
 				.whenComplete((released, failure) -> some.forEach((claim) -> told(claim, failure)));
 		}
 	}
@@ -234,7 +240,7 @@ public final class LocalClaims {
 	 */
 	boolean release(LocalClaim claim) {
 		claim.unused();
-		if (claim.isKeepable() && (this.kept.contains(claim) || keep(claim))) {
+		if (claim.isKeepable() && mayKeep() && (this.kept.contains(claim) || keep(claim))) {
 			claim.free();
 			if ((claim.isWanted() || claim.isOver()) && claim.takeFree()) {
 				giveUp(claim);
@@ -301,6 +307,9 @@ public final class LocalClaims {
 			this.claims.values().forEach(this::maintain);
 			giveUp(this.kept.expire(this.lease.toNanos()));
 			maintainSession();
+			if (++this.rounds % ROUNDS_PER_RECHECK == 0) {
+				this.news.recheck();
+			}
 		}
 		catch (RuntimeException ex) {
 			logger.error("The claims on locks were not maintained; the next round begins anew", ex);

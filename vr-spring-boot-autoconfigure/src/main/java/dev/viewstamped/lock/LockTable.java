@@ -131,8 +131,10 @@ public final class LockTable {
 	 */
 	private void ask(ClaimId id) {
 		List<Long> numbers = new ArrayList<>(asked(id.session()));
-		numbers.add(id.number());
-		this.asked.put(id.session(), numbers);
+		if (!numbers.contains(id.number())) {
+			numbers.add(id.number());
+			this.asked.put(id.session(), numbers);
+		}
 	}
 
 	private void answered(ClaimId id) {

@@ -1,0 +1,80 @@
+package dev.viewstamped.lock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.lock.LockCommands.ClaimLock;
+import dev.viewstamped.lock.LockCommands.RenewSession;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for what a process without a replica hears of its locks.
+ */
+class ClaimNewsTests {
+
+	private static final Duration MOMENT = Duration.ofMillis(100);
+
+	private static final Duration A_WHILE = Duration.ofMillis(2500);
+
+	private final LockWorld world = new LockWorld();
+
+	private final LockWorld.Process client = this.world.new Process(1, false);
+
+	@Test
+	void lockIsTakenAwayRightAfterSomebodyHasAskedForIt() throws Exception {
+		HeldLock lock = this.client.locks.lock("stock");
+		ClaimId waiting = new ClaimId(new UUID(9, 9), 1);
+		this.world.run(new RenewSession(waiting.session(), "waiting", Duration.ofDays(1).toMillis(), true));
+		this.world.run(new ClaimLock(waiting, lock.name(), "thread", true, false, 0));
+		this.world.pass(MOMENT);
+		takeAway(lock);
+		this.world.pass(A_WHILE);
+		assertThat(lock.isHeld()).isFalse();
+	}
+
+	@Test
+	void lockIsTakenAwayWhileCommandsGetNoAnswer() throws Exception {
+		HeldLock lock = this.client.locks.lock("stock");
+		this.client.underWay = new ArrayList<>();
+		takeAway(lock);
+		this.world.pass(MOMENT);
+		this.client.underWay = null;
+		this.world.pass(A_WHILE);
+		assertThat(lock.isHeld()).isFalse();
+	}
+
+	@Test
+	void lockIsTakenAwayThatHasOutlastedItsSession() throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.client.locks.tryLock("stock", Duration.ZERO, Duration.ofHours(1)));
+		this.client.cutOff = true;
+		this.world.pass(LockWorld.LEASE.multipliedBy(2));
+		this.client.cutOff = false;
+		this.world.pass(A_WHILE);
+		assertThat(lock.isHeld()).isTrue();
+		takeAway(lock);
+		this.world.pass(A_WHILE);
+		assertThat(lock.isHeld()).isFalse();
+	}
+
+	@Test
+	void lockIsTakenAwayWhileItsUserSynchronizesOnIt() throws Exception {
+		HeldLock lock = this.client.locks.lock("stock");
+		takeAway(lock);
+		synchronized (lock) {
+			assertThat(CompletableFuture.runAsync(() -> this.world.pass(MOMENT)))
+				.succeedsWithin(Duration.ofSeconds(20));
+		}
+		assertThat(lock.isHeld()).isFalse();
+	}
+
+	private void takeAway(HeldLock lock) {
+		assertThat(this.world.run(new BreakLock(lock.name(), lock.fencingNumber()))).isTrue();
+	}
+
+}
