@@ -36,6 +36,13 @@ public final class FileDirectory implements StorageDirectory {
 	/** After so long without progress on disk a replica stops by itself. */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+	/**
+	 * The directories that this process has, by their real paths. Their lock files must
+	 * not be opened again: on POSIX systems, closing any channel to a file releases the
+	 * process's lock on it.
+	 */
+	private static final Map<Path, FileChannel> LOCKS = new ConcurrentHashMap<>();
+
 	private final Path path;
 
 	private final FileChannel lock;
@@ -63,7 +70,7 @@ public final class FileDirectory implements StorageDirectory {
 	 * @throws StorageException if it cannot be read and written, or another process has
 	 * it
 	 */
-	public static FileDirectory open(Path path) {
+	public static synchronized FileDirectory open(Path path) {
 		Path directory = path.toAbsolutePath().normalize();
 		FileChannel channel = null;
 		try {
@@ -71,16 +78,18 @@ public final class FileDirectory implements StorageDirectory {
 			if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
 				throw unusable(directory, "it may not be read and written by this process", null);
 			}
+			Path real = directory.toRealPath();
+			LOCKS.values().removeIf((lock) -> !lock.isOpen());
+			if (LOCKS.containsKey(real)) {
+				throw inUse(directory);
+			}
 			channel = FileChannel.open(directory.resolve(LOCK),
 					Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnly.FILE.attributes(directory));
 			if (!isLocked(channel)) {
 				close(channel);
-				throw new StorageException(
-						"The directory %s (%s) is in use by another replica".formatted(directory, PROPERTY),
-						"Stop the other process, or give each replica a directory of its own: set " + PROPERTY
-								+ ". Tests have one with @EmbeddedVr",
-						null);
+				throw inUse(directory);
 			}
+			LOCKS.put(real, channel);
 			OwnerOnly.DIRECTORY.apply(directory);
 			OwnerOnly.FILE.apply(directory.resolve(LOCK));
 			return new FileDirectory(directory, channel);
@@ -99,6 +108,13 @@ public final class FileDirectory implements StorageDirectory {
 		catch (OverlappingFileLockException ex) {
 			return false;
 		}
+	}
+
+	private static StorageException inUse(Path directory) {
+		return new StorageException("The directory %s (%s) is in use by another replica".formatted(directory, PROPERTY),
+				"Stop the other process, or give each replica a directory of its own: set " + PROPERTY
+						+ ". Tests have one with @EmbeddedVr",
+				null);
 	}
 
 	private static StorageException unusable(Path directory, String reason, @Nullable Throwable cause) {

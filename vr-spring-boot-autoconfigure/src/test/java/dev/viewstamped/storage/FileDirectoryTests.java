@@ -24,12 +24,14 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.replica.port.StoredState;
 import dev.viewstamped.state.Checkpoint;
 import dev.viewstamped.state.Snapshot;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -81,6 +83,21 @@ class FileDirectoryTests {
 			assertThat(Samples.text(state.entries())).isEqualTo(Samples.text(Samples.entries(1, base + 1, count)));
 			assertThat(state.promises().view()).isEqualTo(2);
 			assertThat(state.promises().commitNumber()).isEqualTo(count);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void openWhenThisProcessHasTheDirectoryLeavesItLockedForOthers() throws Exception {
+		Path path = this.parent.resolve("member");
+		try (FileDirectory directory = FileDirectory.open(path)) {
+			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> FileDirectory.open(path))
+				.withMessageContaining("in use");
+			Process other = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+					"-cp", System.getProperty("java.class.path"), OtherProcess.class.getName(), directory.location())
+				.redirectErrorStream(true)
+				.start();
+			assertThat(other.getInputStream()).asString(StandardCharsets.UTF_8).contains("is in use");
 		}
 	}
 
@@ -324,6 +341,14 @@ class FileDirectoryTests {
 		@Override
 		public void noticed(String message) {
 			throw new AssertionError(message);
+		}
+
+	}
+
+	static final class OtherProcess {
+
+		public static void main(String[] args) {
+			FileDirectory.open(Path.of(args[0])).close();
 		}
 
 	}
