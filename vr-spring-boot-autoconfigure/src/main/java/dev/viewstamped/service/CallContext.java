@@ -119,7 +119,9 @@ final class CallContext implements CommandContext {
 	 * @param index which one of several
 	 */
 	static UUID next(UUID id, int index) {
-		return new UUID(id.getMostSignificantBits(), IETF_VARIANT | ((id.getLeastSignificantBits() + index) & MASK_62));
+		// Another step than that between timers, requests or sessions
+		long lower = id.getLeastSignificantBits() + index * SPREAD * SPREAD * SPREAD;
+		return new UUID(id.getMostSignificantBits(), IETF_VARIANT | (lower & MASK_62));
 	}
 
 	@Override
