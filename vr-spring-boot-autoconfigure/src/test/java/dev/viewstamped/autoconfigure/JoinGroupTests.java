@@ -1,16 +1,15 @@
 package dev.viewstamped.autoconfigure;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.FreePorts;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.ReplicaGroupTests.Append;
@@ -58,14 +57,8 @@ class JoinGroupTests {
 
 	@BeforeEach
 	void findPorts() throws IOException {
-		List<ServerSocket> sockets = new ArrayList<>();
-		for (int i = 0; i < 6; i++) {
-			sockets.add(new ServerSocket(0));
-		}
-		this.ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
-		for (ServerSocket socket : sockets) {
-			socket.close();
-		}
+		int first = FreePorts.find(17_000, 6);
+		this.ports = IntStream.range(first, first + 6).boxed().toList();
 	}
 
 	@AfterEach

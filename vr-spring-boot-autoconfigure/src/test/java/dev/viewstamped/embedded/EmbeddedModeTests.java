@@ -1,7 +1,6 @@
 package dev.viewstamped.embedded;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -12,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import dev.viewstamped.FreePorts;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -215,26 +214,7 @@ class EmbeddedModeTests {
 	}
 
 	private static int freePorts() throws IOException {
-		while (true) {
-			try (ServerSocket first = new ServerSocket(0)) {
-				int port = first.getLocalPort();
-				if (isFree(port + 1) && isFree(port + 2)) {
-					return port;
-				}
-			}
-		}
-	}
-
-	private static boolean isFree(int port) throws IOException {
-		if (port > 65535) {
-			return false;
-		}
-		try (ServerSocket socket = new ServerSocket(port)) {
-			return socket.isBound();
-		}
-		catch (BindException ex) {
-			return false;
-		}
+		return FreePorts.find(18_000, 3);
 	}
 
 }
