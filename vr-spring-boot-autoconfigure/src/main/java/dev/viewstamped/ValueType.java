@@ -5,8 +5,8 @@ import java.lang.reflect.Type;
 
 /**
  * Super type token that captures the generic type of a replicated value, which a
- * {@link Class} cannot express. Made as an anonymous subclass:
- * {@code new ValueType<List<Item>>() { }}.
+ * {@link Class} cannot express. Made as an anonymous subclass: {@code new
+ * ValueType<List<Item>>() { }}.
  *
  * @param <T> the type
  */

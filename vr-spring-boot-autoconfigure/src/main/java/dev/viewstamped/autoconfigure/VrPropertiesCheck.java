@@ -69,6 +69,7 @@ final class VrPropertiesCheck {
 				"Use a size such as '32MB', which is kept in memory, or 0B to keep no more than the checkpoints need.");
 		between("vr.limits.command-size", this.properties.limits().commandSize(), DataSize.ofBytes(1), LARGEST_COMMAND,
 				"Use at most '64MB', and keep large values elsewhere: a command must fit into one message.");
+		between("vr.limits.command-time", this.properties.limits().commandTime(), SHORTEST, LONGEST, DURATION);
 		between("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
 		if (this.properties.group() != null && this.properties.group().isBlank()) {

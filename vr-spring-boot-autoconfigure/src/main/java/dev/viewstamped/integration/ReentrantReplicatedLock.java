@@ -82,7 +82,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-		Duration wait = Duration.of(Math.max(time, 0), unit.toChronoUnit());
+		Duration wait = Duration.ofNanos(unit.toNanos(Math.max(time, 0)));
 		return acquire(null, () -> this.locks.tryLock(this.name, wait));
 	}
 

@@ -28,7 +28,10 @@ final class CompletionThreads implements Executor {
 
 	private static final int MOST_THREADS = 64;
 
-	/** For so long a call waits for those of the continuations that are next. */
+	/**
+	 * For so long a call waits for those of the continuations that are next. If one of
+	 * these blocks, the loop finds the call at its next tick.
+	 */
 	static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
 	/** A continuation that goes on for longer after its call would hold it up. */

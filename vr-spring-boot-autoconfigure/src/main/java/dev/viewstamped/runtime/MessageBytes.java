@@ -5,6 +5,7 @@ import java.util.List;
 import dev.viewstamped.message.Entry;
 import dev.viewstamped.message.Forward;
 import dev.viewstamped.message.Message;
+import dev.viewstamped.message.NewPages;
 import dev.viewstamped.message.NewState;
 import dev.viewstamped.message.Prepare;
 import dev.viewstamped.message.QueryReply;
@@ -34,6 +35,9 @@ final class MessageBytes {
 		}
 		if (message instanceof NewState state) {
 			return of(state.entries());
+		}
+		if (message instanceof NewPages pages) {
+			return pages.bytes();
 		}
 		if (message instanceof Forward forward) {
 			return of(forward.message());

@@ -117,8 +117,7 @@ final class NodeWatch {
 					+ ", none of which had any state. If there was data before, it is lost");
 		}
 		else {
-			this.log.info(name(report) + ": Recovered the state of group " + hex(replica.groupId())
-					+ " from its other members");
+			this.log.info(name(report) + ": Recovered the state of group " + hex(replica.groupId()));
 		}
 	}
 

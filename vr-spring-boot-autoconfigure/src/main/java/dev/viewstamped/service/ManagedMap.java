@@ -91,9 +91,9 @@ final class ManagedMap<V> {
 	 * command that empties a queue from its head does not pass them again and again.
 	 * @return a key from which on there are the same entries
 	 */
-	byte[] skipRemoved(byte[] from) {
+	byte[] skipRemoved(byte[] from, byte @Nullable [] to) {
 		byte[] begin = isInEmptyRange(from) ? this.emptyTo : from;
-		for (Map.Entry<byte[], ManagedValue<V>> next : this.values.tailMap(begin).entrySet()) {
+		for (Map.Entry<byte[], ManagedValue<V>> next : range(begin, to).entrySet()) {
 			if (next.getValue().value() != null || this.stored.cursor(begin, next.getKey()).next()) {
 				break;
 			}
@@ -115,13 +115,15 @@ final class ManagedMap<V> {
 	 */
 	TreeMap<byte[], @Nullable V> touched(byte[] from, byte @Nullable [] to) {
 		TreeMap<byte[], @Nullable V> now = new TreeMap<>(Arrays::compareUnsigned);
-		for (Map.Entry<byte[], ManagedValue<V>> next : this.values.tailMap(from).entrySet()) {
-			if (to != null && Arrays.compareUnsigned(next.getKey(), to) >= 0) {
-				break;
-			}
-			now.put(next.getKey(), next.getValue().value());
-		}
+		range(from, to).forEach((key, value) -> now.put(key, value.value()));
 		return now;
+	}
+
+	private Map<byte[], ManagedValue<V>> range(byte[] from, byte @Nullable [] to) {
+		if (to == null) {
+			return this.values.tailMap(from);
+		}
+		return (Arrays.compareUnsigned(from, to) < 0) ? this.values.subMap(from, to) : Map.of();
 	}
 
 	/**

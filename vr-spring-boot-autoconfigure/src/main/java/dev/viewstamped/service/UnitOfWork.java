@@ -92,7 +92,7 @@ final class UnitOfWork extends StateView {
 	@Override
 	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
 		ManagedMap<V> managed = managed(map);
-		byte[] begin = managed.skipRemoved((from != null) ? from : ManagedMap.LEAST_KEY);
+		byte[] begin = managed.skipRemoved((from != null) ? from : ManagedMap.LEAST_KEY, to);
 		return stream(
 				new EntrySpliterator<>(this, map, managed.stored().cursor(begin, to), managed.touched(begin, to)));
 	}

@@ -132,10 +132,6 @@ public final class SessionStore {
 	}
 
 	/**
-	 * Keep a session unless its time is over, and have a timer look after it then. Its
-	 * use only moves that time away, so it costs no timer.
-	 */
-	/**
 	 * Whether there is a timer that is due in time. One whose command has failed is gone.
 	 */
 	private static boolean hasTimer(StoredSession session, Instant end, Instant now) {
@@ -143,6 +139,10 @@ public final class SessionStore {
 		return due != null && due.isAfter(now) && !end.isBefore(due);
 	}
 
+	/**
+	 * Keep a session unless its time is over, and have a timer look after it then. Its
+	 * use only moves that time away, so it costs no timer.
+	 */
 	private void keep(UUID key, StoredSession session, CommandContext context) {
 		Instant end = session.end();
 		if (end != null && !end.isAfter(context.time())) {

@@ -10,7 +10,7 @@ public interface ClientTransportListener extends ReadingListener {
 
 	/**
 	 * Called with a message of a member.
-	 * @param target the member's id
+	 * @param target the index of its address among those that the client knows
 	 * @param message the message
 	 * @return {@code false} if there was no room for it
 	 */

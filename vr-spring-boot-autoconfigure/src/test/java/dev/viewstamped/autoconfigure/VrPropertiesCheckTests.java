@@ -25,6 +25,12 @@ class VrPropertiesCheckTests {
 	}
 
 	@Test
+	void runWithoutTimeForCommandsIsRefused() {
+		fails("Property 'vr.limits.command-time' has the value '0s': this is not between 1ms and 86400s",
+				"Use a positive duration such as '100ms' or '5s'.", "vr.limits.command-time=0");
+	}
+
+	@Test
 	void runOfClientIsRefused() {
 		fails("Property 'vr.join' has the value 'a:1,b:2': with 'vr.mode=client' there is no replica here that could "
 				+ "join", "Use 'vr.members' instead of 'vr.join': a client finds the group from any of its members.",

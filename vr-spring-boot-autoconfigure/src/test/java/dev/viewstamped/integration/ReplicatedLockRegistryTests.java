@@ -1,11 +1,11 @@
 package dev.viewstamped.integration;
 
 import java.util.ConcurrentModificationException;
+import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.lock.TwoProcesses;
 import org.junit.jupiter.api.Test;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 
@@ -58,6 +58,12 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 		this.lock.unlock();
 		assertThatExceptionOfType(IllegalMonitorStateException.class)
 			.isThrownBy(() -> this.registry.fencingNumber(KEY));
+	}
+
+	@Test
+	void waitMayBeOfAnyLength() throws InterruptedException {
+		assertThat(this.lock.tryLock(Long.MAX_VALUE, TimeUnit.DAYS)).isTrue();
+		this.lock.unlock();
 	}
 
 }

@@ -68,7 +68,7 @@ class ManagedMapTests {
 		ManagedMap<Integer> queue = new ManagedMap<>(this.map, stored(KEYS.stream()).entries());
 		for (String key : KEYS) {
 			queue.remove(this.map.keys().encode(key));
-			assertThat(queue.touched(queue.skipRemoved(ManagedMap.LEAST_KEY), null)).isEmpty();
+			assertThat(queue.touched(queue.skipRemoved(ManagedMap.LEAST_KEY, null), null)).isEmpty();
 		}
 	}
 
