@@ -52,7 +52,7 @@ public final class ClientSession {
 
 	private final Queries queries;
 
-	private final PendingTable<PendingOperation> operations;
+	private final PendingTable<PendingOperatorRequest> operations;
 
 	/** For operators, and for all sessions: the end of one loses no answer. */
 	private final UUID operator;
@@ -154,9 +154,8 @@ public final class ClientSession {
 			return;
 		}
 		long now = this.time.monotonicNanos();
-		this.operations.submit(
-				new PendingOperation(this.operator, command, expectedEpoch, members, timeoutNanos, now, completion),
-				now);
+		this.operations.submit(new PendingOperatorRequest(this.operator, command, expectedEpoch, members, timeoutNanos,
+				now, completion), now);
 	}
 
 	/**
@@ -339,7 +338,7 @@ public final class ClientSession {
 	}
 
 	private void onOperatorReply(OperatorReply reply, long now) {
-		PendingOperation operation = this.operations.get(reply.number());
+		PendingOperatorRequest operation = this.operations.get(reply.number());
 		if (operation == null || !reply.client().equals(this.operator)) {
 			return;
 		}

@@ -7,7 +7,7 @@ import java.util.List;
 import dev.viewstamped.message.HelloResponse;
 import dev.viewstamped.message.Standing;
 import dev.viewstamped.replica.core.ReplicaState;
-import dev.viewstamped.replica.epoch.NewGroup;
+import dev.viewstamped.replica.epoch.TargetMembers;
 import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.replica.port.TransferReport;
@@ -73,7 +73,7 @@ final class Conditions {
 					+ this.state.quorums().neededOthersToRecover() + " have said so), and then recovers from them");
 		}
 		String group = "This replica is no member of " + epoch + " any more; the members are "
-				+ NewGroup.list(this.state.configuration()) + ". ";
+				+ TargetMembers.list(this.state.configuration()) + ". ";
 		return new Condition(Condition.RETIRED,
 				group + ((this.state.status() == Status.RETIRED)
 						? "They have the state, so this process can be stopped."

@@ -151,10 +151,10 @@ final class Dispatch {
 		}
 		// Also members that have no state ask, and so they count as heard by no one
 		else if (message instanceof GetState getState) {
-			this.protocols.pageServer.on(getState);
+			this.protocols.stateServer.on(getState);
 		}
 		else if (message instanceof GetPages getPages) {
-			this.protocols.pageServer.on(getPages);
+			this.protocols.stateServer.on(getPages);
 		}
 		else {
 			this.protocols.liveness.heard(message.header().from());

@@ -178,7 +178,7 @@ public final class Replica {
 			}
 		}
 		this.protocols.stateTransfer.tick();
-		this.protocols.pageServer.tick();
+		this.protocols.stateServer.tick();
 		this.protocols.viewChange.tick();
 		this.protocols.liveness.tick();
 		this.protocols.normalCase.tick();

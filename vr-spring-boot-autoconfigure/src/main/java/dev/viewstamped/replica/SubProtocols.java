@@ -8,7 +8,7 @@ import dev.viewstamped.replica.boot.GroupFence;
 import dev.viewstamped.replica.boot.Restart;
 import dev.viewstamped.replica.checkpoint.Checkpoints;
 import dev.viewstamped.replica.checkpoint.FetchingMembers;
-import dev.viewstamped.replica.checkpoint.PageServer;
+import dev.viewstamped.replica.checkpoint.StateServer;
 import dev.viewstamped.replica.core.Execution;
 import dev.viewstamped.replica.core.PeerLiveness;
 import dev.viewstamped.replica.core.Releases;
@@ -60,7 +60,7 @@ final class SubProtocols {
 
 	final StateTransfer stateTransfer;
 
-	final PageServer pageServer;
+	final StateServer stateServer;
 
 	final NormalCase normalCase;
 
@@ -82,7 +82,7 @@ final class SubProtocols {
 
 	final ClientReads clientReads;
 
-	final ChangeReport changeReport;
+	final ReconfigurationProgress changeReport;
 
 	final Reconfiguration reconfiguration;
 
@@ -114,7 +114,7 @@ final class SubProtocols {
 		this.checkpoints = new Checkpoints(state, stateMachine, background, this.execution, fetching);
 		this.stateTransfer = new StateTransfer(state, this.checkpoints, new TransferSources(state, this.liveness),
 				background.forShortWork(), this::becameNormal);
-		this.pageServer = new PageServer(state, this.checkpoints, fetching);
+		this.stateServer = new StateServer(state, this.checkpoints, fetching);
 		this.normalCase = new NormalCase(state, this.stateTransfer, this.execution);
 		this.admission = new Admission(state, stateMachine, this.execution, this.normalCase, this.releases,
 				background.forCommands());
@@ -133,7 +133,7 @@ final class SubProtocols {
 		this.clientReads = new ClientReads(state, this.execution, this.routes, this.requests, this.reads, this.releases,
 				background.forQueries());
 		this.directReads = new DirectReads(state, this.execution, this.normalCase.announcements(), lease, this.reads);
-		this.changeReport = new ChangeReport(state, this);
+		this.changeReport = new ReconfigurationProgress(state, this);
 		OperatorReplies replies = new OperatorReplies(this.routes, this.changeReport::current);
 		this.reconfiguration = new Reconfiguration(state, this.liveness, this.execution, this.normalCase,
 				this.admission, this.reads, handOver, replies);

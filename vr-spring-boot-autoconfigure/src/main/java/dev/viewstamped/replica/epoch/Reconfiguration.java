@@ -90,7 +90,7 @@ public final class Reconfiguration {
 					+ " was the primary, and hears no quorum of the members. There may be another one. Ask again.", 0);
 			return;
 		}
-		NewGroup group = new NewGroup(this.state, this.liveness, request.members());
+		TargetMembers group = new TargetMembers(this.state, this.liveness, request.members());
 		long current = this.state.epoch();
 		if (request.expectedEpoch() != current) {
 			answerOtherEpoch(asked, group);
@@ -114,7 +114,7 @@ public final class Reconfiguration {
 		proceed();
 	}
 
-	private void answerOtherEpoch(OperatorReplies.Asked asked, NewGroup group) {
+	private void answerOtherEpoch(OperatorReplies.Asked asked, TargetMembers group) {
 		Membership membership = this.state.participants().membership();
 		long expected = asked.request().expectedEpoch();
 		if (membership.epoch() == expected + 1 && membership.epoch() == this.state.epoch()
@@ -125,36 +125,36 @@ public final class Reconfiguration {
 		}
 		this.replies.send(asked, Outcome.CONFLICT,
 				"The group is in epoch " + this.state.epoch() + ", and the request expects epoch " + expected
-						+ ". The members are " + NewGroup.list(this.state.configuration())
+						+ ". The members are " + TargetMembers.list(this.state.configuration())
 						+ ": if they are still to be changed, ask again with that epoch.",
 				0);
 	}
 
 	/** The same change is no other one: whoever asks again waits for it too. */
-	private @Nullable String whyUnderWay(NewGroup group) {
+	private @Nullable String whyUnderWay(TargetMembers group) {
 		WarmUp current = this.warmUp;
 		if (current != null) {
 			return current.group().isSame(group.addresses()) ? null
-					: "A change to the members " + NewGroup.list(current.group().addresses())
+					: "A change to the members " + TargetMembers.list(current.group().addresses())
 							+ " is under way: new members fetch the state. Wait until it is complete or has failed.";
 		}
 		if (this.state.participants().endsEpoch()) {
 			Configuration next = this.execution.lastMembership().configuration();
-			return group.isOf(next) ? null : "A change to the members " + NewGroup.list(next)
+			return group.isOf(next) ? null : "A change to the members " + TargetMembers.list(next)
 					+ " is under way: it is in the log, and not yet known to be committed. Wait until it is complete.";
 		}
 		Membership membership = this.state.participants().membership();
 		long epochNumber = this.state.epoch();
 		if (membership.epoch() != epochNumber || membership.checkedEpoch() < epochNumber) {
 			return "The change to epoch " + epochNumber + " is not complete: it is not yet shown that a quorum of "
-					+ NewGroup.list(this.state.configuration()) + " is normal. Wait until it is.";
+					+ TargetMembers.list(this.state.configuration()) + " is normal. Wait until it is.";
 		}
 		return this.handOver.isUnderWay()
 				? "The primary, member " + this.state.self() + ", is handing its role over. Ask again." : null;
 	}
 
 	/** A standby that is silent is waited for; a quorum that is not there is not. */
-	private @Nullable String whyUnavailable(NewGroup group) {
+	private @Nullable String whyUnavailable(TargetMembers group) {
 		return group.newcomers().stream().allMatch((standby) -> this.liveness.isInContact(standby.memberId()))
 				? group.whyUnavailable() : null;
 	}
@@ -232,7 +232,7 @@ public final class Reconfiguration {
 	}
 
 	private static String effect(Configuration next) {
-		return "The members of epoch " + next.epoch() + " are " + NewGroup.list(next) + ".";
+		return "The members of epoch " + next.epoch() + " are " + TargetMembers.list(next) + ".";
 	}
 
 }

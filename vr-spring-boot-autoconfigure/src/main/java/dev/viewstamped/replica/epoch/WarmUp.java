@@ -28,7 +28,7 @@ public final class WarmUp {
 
 	private final NormalCase normalCase;
 
-	private final NewGroup group;
+	private final TargetMembers group;
 
 	private final long sinceNanos;
 
@@ -36,7 +36,7 @@ public final class WarmUp {
 
 	private long leastLag = Long.MAX_VALUE;
 
-	WarmUp(ReplicaState state, PeerLiveness liveness, NormalCase normalCase, NewGroup group) {
+	WarmUp(ReplicaState state, PeerLiveness liveness, NormalCase normalCase, TargetMembers group) {
 		this.state = state;
 		this.liveness = liveness;
 		this.normalCase = normalCase;
@@ -45,7 +45,7 @@ public final class WarmUp {
 		this.progressNanos = state.nowNanos();
 	}
 
-	NewGroup group() {
+	TargetMembers group() {
 		return this.group;
 	}
 
@@ -98,7 +98,7 @@ public final class WarmUp {
 			}
 		}
 		if (!silent.isEmpty() && this.state.nowNanos() - this.sinceNanos > SILENT_TIMEOUTS * timeoutNanos) {
-			return "Nothing is heard of the standby at " + NewGroup.list(silent)
+			return "Nothing is heard of the standby at " + TargetMembers.list(silent)
 					+ ". See that the process runs and that its links to the members are open, and ask again.";
 		}
 		if (lag < this.leastLag) {

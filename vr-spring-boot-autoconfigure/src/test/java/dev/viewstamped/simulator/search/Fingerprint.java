@@ -60,7 +60,7 @@ final class Fingerprint {
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("DirectReads", "Participants", "PeerUpdates",
 			"Epochs", "EpochAnnouncements", "EpochGate", "Following", "HandOver", "Operators", "Reconfiguration",
-			"Joining", "ChangeReport", "Upgrade", "Succession");
+			"Joining", "ReconfigurationProgress", "Upgrade", "Succession");
 
 	/** What a replica that has state never looks at again. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Genesis", "CrashRecovery");

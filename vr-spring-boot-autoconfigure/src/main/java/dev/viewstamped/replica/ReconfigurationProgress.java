@@ -11,7 +11,7 @@ import dev.viewstamped.message.Member;
 import dev.viewstamped.message.Membership;
 import dev.viewstamped.message.Standby;
 import dev.viewstamped.replica.core.ReplicaState;
-import dev.viewstamped.replica.epoch.NewGroup;
+import dev.viewstamped.replica.epoch.TargetMembers;
 import dev.viewstamped.replica.epoch.WarmUp;
 
 import org.jspecify.annotations.Nullable;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * Reports the progress of the latest reconfiguration, as far as this replica knows. That
  * it is complete is known from CHECKEPOCH (§7.3) and never guessed.
  */
-final class ChangeReport {
+final class ReconfigurationProgress {
 
 	private final ReplicaState state;
 
 	private final SubProtocols protocols;
 
-	ChangeReport(ReplicaState state, SubProtocols protocols) {
+	ReconfigurationProgress(ReplicaState state, SubProtocols protocols) {
 		this.state = state;
 		this.protocols = protocols;
 	}
@@ -106,7 +106,7 @@ final class ChangeReport {
 			.map(MemberProgress::address)
 			.toList();
 		return "a quorum of the members of epoch " + this.state.participants().membership().epoch() + " to be normal"
-				+ (silent.isEmpty() ? "" : "; nothing is heard in it of " + NewGroup.list(silent));
+				+ (silent.isEmpty() ? "" : "; nothing is heard in it of " + TargetMembers.list(silent));
 	}
 
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The target configuration of a requested reconfiguration (§7.1): validates the member
  * addresses at the primary, and builds the payload of the log entry.
  */
-public final class NewGroup {
+public final class TargetMembers {
 
 	/** The smallest group that survives a failure (§7.1). */
 	private static final int MIN_MEMBERS = 3;
@@ -34,7 +34,7 @@ public final class NewGroup {
 
 	private final List<String> addresses;
 
-	NewGroup(ReplicaState state, PeerLiveness liveness, List<String> addresses) {
+	TargetMembers(ReplicaState state, PeerLiveness liveness, List<String> addresses) {
 		this.state = state;
 		this.liveness = liveness;
 		this.addresses = List.copyOf(addresses);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * pages of a checkpoint where the log begins later (§5.1), a bounded message at a time.
  * Pages are at hand as they travel, so an answer costs no more than sending it.
  */
-public final class PageServer {
+public final class StateServer {
 
 	private static final int MAX_ENTRIES = 4096;
 
@@ -34,7 +34,7 @@ public final class PageServer {
 
 	private final FetchingMembers fetching;
 
-	public PageServer(ReplicaState state, Checkpoints checkpoints, FetchingMembers fetching) {
+	public StateServer(ReplicaState state, Checkpoints checkpoints, FetchingMembers fetching) {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.fetching = fetching;

@@ -16,7 +16,7 @@ import dev.viewstamped.message.Refused.Reason;
  * reconfiguration (VR Revisited §7.1). It needs no session: a change is fenced by the
  * epoch that it expects, so it is asked again until a primary answers.
  */
-final class PendingOperation extends Pending<OperatorReply> {
+final class PendingOperatorRequest extends Pending<OperatorReply> {
 
 	private final UUID client;
 
@@ -28,8 +28,8 @@ final class PendingOperation extends Pending<OperatorReply> {
 
 	private @Nullable String lastRefusal;
 
-	PendingOperation(UUID client, OperatorCommand command, long expectedEpoch, List<String> members, long timeoutNanos,
-			long now, Completion<OperatorReply> completion) {
+	PendingOperatorRequest(UUID client, OperatorCommand command, long expectedEpoch, List<String> members,
+			long timeoutNanos, long now, Completion<OperatorReply> completion) {
 		super(timeoutNanos, now, completion);
 		this.client = client;
 		this.command = command;

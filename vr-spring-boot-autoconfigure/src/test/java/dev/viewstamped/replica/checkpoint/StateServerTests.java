@@ -22,9 +22,9 @@ import static dev.viewstamped.replica.CheckpointedGroup.TIMEOUT_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link PageServer}.
+ * Tests of {@link StateServer}.
  */
-class PageServerTests {
+class StateServerTests {
 
 	private static final int MAX_PAGE_BYTES = 1000;
 

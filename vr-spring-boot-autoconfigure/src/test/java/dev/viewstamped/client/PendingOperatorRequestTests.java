@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link PendingOperation}.
+ * Tests for {@link PendingOperatorRequest}.
  */
-class PendingOperationTests {
+class PendingOperatorRequestTests {
 
 	private static final List<String> MEMBERS = List.of("a:1", "b:1", "c:1");
 
