@@ -46,9 +46,9 @@
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
-		<!-- Tests load many classes and end soon: room for these and their code, so that none is compiled twice and
+		<!-- Tests load many classes and end soon: room for these, their names and their code, so that none is compiled twice and
 			nothing is collected for them, and large pages where the system has any. -->
-		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
+		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
 		<!-- The simulator, which has its turn after the other tests. -->
 		<excluded.tests>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</excluded.tests>
 	</properties>
@@ -109,17 +109,27 @@
 
 	<profiles>
 		<profile>
-			<!-- What a change needs first, in less than a minute: all tests without the tag "slow". Of the simulator
-				these are its stories and a few random runs. Nobody looks for nulls, which takes a while. -->
+			<!-- What a change needs first, in less than a minute: the core's tests without the tag "slow". Of the simulator
+				these are its stories and a few random runs. Nobody looks for nulls or at the format, which takes a while. -->
 			<id>quick</id>
 			<properties>
 				<null.checks>-parameters</null.checks>
+				<spring-javaformat.skip>true</spring-javaformat.skip>
 				<excludedGroups>slow</excludedGroups>
-				<!-- The README's examples, which start applications. -->
-				<excluded.tests>com/example/**</excluded.tests>
+				<!-- What needs an application or another framework, and the searches, is not even compiled. -->
+				<excluded.tests>%regex[(com/example|dev/viewstamped/(actuate|autoconfigure|embedded|faults|integration|kubernetes|manifests|sample|session|shedlock|simulator/search))/.*]</excluded.tests>
 			</properties>
 			<build>
 				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<configuration>
+							<testExcludes>
+								<testExclude>${excluded.tests}</testExclude>
+							</testExcludes>
+						</configuration>
+					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-surefire-plugin</artifactId>
@@ -128,7 +138,7 @@
 							<forkCount>2</forkCount>
 							<systemPropertyVariables>
 								<quick>true</quick>
-								<seeds>5</seeds>
+								<seeds>2</seeds>
 							</systemPropertyVariables>
 						</configuration>
 					</plugin>
@@ -445,6 +455,15 @@
 						</path>
 					</annotationProcessorPaths>
 				</configuration>
+				<executions>
+					<execution>
+						<!-- Tests declare no settings and no auto-configurations -->
+						<id>default-testCompile</id>
+						<configuration>
+							<proc>none</proc>
+						</configuration>
+					</execution>
+				</executions>
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link ApiAccess}, by which the rights in the manifests are checked, is what the code
  * asks of the API server.
  */
-@EnableKubernetesMockClient(crud = true)
+@EnableKubernetesMockClient(crud = true, https = false)
 @Tag("slow")
 class ApiAccessTests {
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.transport;
 
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,12 +34,14 @@ import dev.viewstamped.message.PrepareOk;
 import dev.viewstamped.message.RecoveryResponse;
 import dev.viewstamped.message.Request;
 import dev.viewstamped.message.Versions;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -284,13 +287,34 @@ class MessageCodecTests {
 				ByteBuffer frame = frame(spoken, List.of(message));
 				List<M> read = spoken.read(frame.duplicate());
 				assertThat(read).hasSize(1);
-				if (!read.get(0).equals(message)) {
-					// It may have arrays, which takes far longer
-					assertThat(read.get(0)).usingRecursiveComparison().isEqualTo(message);
-				}
+				assertThat(content(read.get(0))).isEqualTo(content(message));
 				assertThat(frame(spoken, read)).isEqualTo(frame);
 			}
 		}
+	}
+
+	/**
+	 * A value in a form that equals another one with the same bytes in its arrays.
+	 * AssertJ's recursive comparison takes ten times as long as all else here.
+	 */
+	private static @Nullable Object content(@Nullable Object value) {
+		if (value instanceof byte[] bytes) {
+			return ByteBuffer.wrap(bytes);
+		}
+		if (value instanceof List<?> list) {
+			return list.stream().map(MessageCodecTests::content).toList();
+		}
+		if (value instanceof Record) {
+			List<@Nullable Object> content = new ArrayList<>(List.of(value.getClass()));
+			ReflectionUtils.doWithLocalFields(value.getClass(), (field) -> {
+				if (!Modifier.isStatic(field.getModifiers())) {
+					field.setAccessible(true);
+					content.add(content(field.get(value)));
+				}
+			});
+			return content;
+		}
+		return value;
 	}
 
 	private ByteBuffer randomFrame(RandomMessages messages, Class<?> type) {

@@ -2,30 +2,46 @@ package dev.viewstamped.simulator.naive;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.viewstamped.Floors;
+import org.springframework.util.ClassUtils;
 
 /**
- * A world of its own for the project's classes, in which some of them are others. All
- * else is shared with the world of the test.
+ * Class loader in which some of the project's classes are replaced by changed ones.
+ * Packages below those of the changed classes cannot know these, and are shared with the
+ * test, as all libraries are: they are loaded and compiled already.
  */
 final class NaiveClassLoader extends ClassLoader {
 
-	private static final String OURS = "dev.viewstamped.";
+	private static final String ROOT = "dev.viewstamped";
 
 	/** The same for hundreds of worlds. */
 	private static final Map<String, byte[]> ORIGINALS = new ConcurrentHashMap<>();
 
 	private final Map<String, byte[]> changed;
 
+	private final Set<String> shared;
+
 	NaiveClassLoader(Map<String, byte[]> changed) {
 		super(NaiveClassLoader.class.getClassLoader());
 		this.changed = changed;
+		Set<String> packages = changed.keySet().stream().map(ClassUtils::getPackageName).collect(Collectors.toSet());
+		Stream<String> floors = Stream.concat(Floors.ALL.get(0).stream(),
+				Floors.PROTOCOL.stream().flatMap(List::stream));
+		this.shared = Stream.concat(Stream.of(ROOT), floors.map((name) -> ROOT + "." + name))
+			.takeWhile((name) -> !packages.contains(name))
+			.collect(Collectors.toSet());
 	}
 
 	@Override
 	protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-		if (!name.startsWith(OURS)) {
+		if (!name.startsWith(ROOT) || this.shared.contains(ClassUtils.getPackageName(name))) {
 			return super.loadClass(name, resolve);
 		}
 		synchronized (getClassLoadingLock(name)) {

@@ -70,26 +70,23 @@ final class Fingerprint {
 
 	private static final long NEVER = Long.MIN_VALUE;
 
-	private static final ClassValue<List<NamedField>> FIELDS = new ClassValue<>() {
+	private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
 
 		@Override
-		protected List<NamedField> computeValue(Class<?> type) {
+		protected Shape computeValue(Class<?> type) {
+			Kind kind = Kind.of(type);
 			List<NamedField> fields = new ArrayList<>();
-			for (Field field : type.getDeclaredFields()) {
+			for (Field field : (kind == Kind.OBJECT) ? type.getDeclaredFields() : new Field[0]) {
 				String name = type.getSimpleName() + "." + field.getName();
 				if (!Modifier.isStatic(field.getModifiers()) && !UNSEEN.contains(name)) {
 					field.setAccessible(true);
-					fields.add(new NamedField(name, field));
+					fields.add(new NamedField(name, field, SINCE.contains(name)));
 				}
 			}
-			return fields;
+			return new Shape(kind, type.getSimpleName(), fields.toArray(NamedField[]::new));
 		}
 
 	};
-
-	private record NamedField(String name, Field field) {
-
-	}
 
 	private final StringBuilder text = new StringBuilder();
 
@@ -162,31 +159,17 @@ final class Fingerprint {
 				.append(':')
 				.append(Long.toHexString(id.getLeastSignificantBits()));
 		}
-		else if (value instanceof Number || value instanceof Boolean || value instanceof Enum<?>
-				|| value instanceof String) {
-			this.text.append(value);
-		}
-		else if (isPort(value)) {
-			this.text.append('~');
-		}
-		else if (value instanceof Map<?, ?> map) {
-			addMap(map);
-		}
-		else if (value instanceof Collection<?> collection) {
-			addCollection(collection);
-		}
-		else if (value.getClass().isArray()) {
-			addArray(value);
-		}
 		else {
-			addObject(value);
+			Shape shape = SHAPES.get(value.getClass());
+			switch (shape.kind()) {
+				case PLAIN -> this.text.append(value);
+				case PORT -> this.text.append('~');
+				case MAP -> addMap((Map<?, ?>) value);
+				case COLLECTION -> addCollection((Collection<?>) value);
+				case ARRAY -> addArray(value);
+				case OBJECT -> addObject(value, shape);
+			}
 		}
-	}
-
-	private static boolean isPort(Object value) {
-		return value instanceof Network || value instanceof Time || value instanceof ReplicaOptions
-				|| value instanceof ReplicaTiming || value instanceof ReplicaLimits || value instanceof Configuration
-				|| value.getClass().isHidden() || value.getClass().isSynthetic();
 	}
 
 	private void addLong(long number) {
@@ -252,8 +235,8 @@ final class Fingerprint {
 		}
 	}
 
-	private void addObject(Object object) {
-		String type = object.getClass().getSimpleName();
+	private void addObject(Object object, Shape shape) {
+		String type = shape.name();
 		if (this.unseen.contains(type)) {
 			this.text.append('~');
 			return;
@@ -265,10 +248,10 @@ final class Fingerprint {
 		}
 		this.text.append(type).append('{');
 		try {
-			for (NamedField each : FIELDS.get(object.getClass())) {
+			for (NamedField each : shape.fields()) {
 				if (!this.unseen.contains(each.name())) {
 					Object value = each.field().get(object);
-					if (SINCE.contains(each.name())) {
+					if (each.since()) {
 						addSince(value);
 					}
 					else {
@@ -282,6 +265,39 @@ final class Fingerprint {
 			throw new IllegalStateException("Cannot read " + object.getClass(), ex);
 		}
 		this.text.append('}');
+	}
+
+	/** What is known of a class, since asking each object takes long. */
+	private record Shape(Kind kind, String name, NamedField[] fields) {
+
+	}
+
+	private record NamedField(String name, Field field, boolean since) {
+
+	}
+
+	private enum Kind {
+
+		PLAIN, PORT, MAP, COLLECTION, ARRAY, OBJECT;
+
+		static Kind of(Class<?> type) {
+			if (isAny(type, Number.class, Boolean.class, Enum.class, String.class)) {
+				return PLAIN;
+			}
+			if (type.isHidden() || type.isSynthetic() || isAny(type, Network.class, Time.class, ReplicaOptions.class,
+					ReplicaTiming.class, ReplicaLimits.class, Configuration.class)) {
+				return PORT;
+			}
+			if (isAny(type, Map.class, Collection.class)) {
+				return isAny(type, Map.class) ? MAP : COLLECTION;
+			}
+			return type.isArray() ? ARRAY : OBJECT;
+		}
+
+		private static boolean isAny(Class<?> type, Class<?>... others) {
+			return Stream.of(others).anyMatch((other) -> other.isAssignableFrom(type));
+		}
+
 	}
 
 }
