@@ -1,21 +1,29 @@
 package dev.viewstamped;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the order of the packages: each imports only those below it.
@@ -24,30 +32,18 @@ class ArchitectureTests {
 
 	private static final String ROOT = "dev.viewstamped";
 
-	/** Packages from the ground up; those in one list do not know each other. */
-	private static final List<List<String>> FLOORS = List.of(List.of("message", "state"), List.of("replica"),
-			List.of("client"), List.of("storage", "transport"), List.of("runtime"), List.of("service"),
-			List.of("event", "timer"), List.of("lock"), List.of("integration", "leader", "shedlock"),
-			List.of("actuate", "kubernetes", "session"), List.of("autoconfigure"), List.of("embedded"));
-
-	/** Packages of the protocol from the ground up. */
-	private static final List<List<String>> SUB_PROTOCOLS = List.of(List.of("replica.port"),
-			List.of("replica.log", "replica.session"), List.of("replica.core"), List.of("replica.checkpoint"),
-			List.of("replica.transfer"), List.of("replica.normal"), List.of("replica.read"), List.of("replica.view"),
-			List.of("replica.epoch"), List.of("replica.boot"));
-
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
 		.importPackages(ROOT);
 
 	@Test
 	void eachFloorImportsOnlyFloorsBelow() {
-		checkOrder(FLOORS);
+		checkOrder(Floors.ALL);
 	}
 
 	@Test
 	void eachSubProtocolKnowsOnlyThoseBelow() {
-		checkOrder(SUB_PROTOCOLS);
+		checkOrder(Floors.PROTOCOL);
 		noClasses().that()
 			.resideInAPackage(ROOT + ".replica.*..")
 			.should()
@@ -58,8 +54,8 @@ class ArchitectureTests {
 
 	@Test
 	void eachPackageHasItsPlace() {
-		checkPlaces(ROOT + ".*..", FLOORS);
-		checkPlaces(ROOT + ".replica.*..", SUB_PROTOCOLS);
+		checkPlaces(ROOT + ".*..", Floors.ALL);
+		checkPlaces(ROOT + ".replica.*..", Floors.PROTOCOL);
 	}
 
 	private static void checkPlaces(String packages, List<List<String>> floors) {
@@ -168,6 +164,17 @@ class ArchitectureTests {
 			.should()
 			.haveModifier(JavaModifier.VOLATILE)
 			.check(CLASSES);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "replica", "client" })
+	void protocolAndClientNameNoPropertyAndNoUrl(String name) throws IOException {
+		try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/viewstamped", name))) {
+			for (Path file : files.filter(Files::isRegularFile).toList()) {
+				assertThat(Files.readAllLines(file)).as("%s: leave it to Advice", file)
+					.noneMatch(Pattern.compile("\".*(\\bvr\\.[a-z]|/actuator)").asPredicate());
+			}
+		}
 	}
 
 }

@@ -216,7 +216,8 @@ class NodeSettings {
 				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
 				this.properties.limits().commandTime().toNanos());
 		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits, checkpoints())
-			.withUpgrades(upgrades());
+			.withUpgrades(upgrades())
+			.withAdvice(new OperatorAdvice(this.properties.storage().mode() != StorageMode.MEMORY));
 	}
 
 	private UpgradeOptions upgrades() {

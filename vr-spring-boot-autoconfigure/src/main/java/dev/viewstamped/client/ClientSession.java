@@ -96,10 +96,8 @@ public final class ClientSession {
 			return;
 		}
 		if (command.length > this.options.maxCommandBytes()) {
-			completion.failed(new CommandRejectedException(
-					"The command has " + command.length + " bytes, more than " + this.options.maxCommandBytes()
-							+ ": make it smaller or raise 'vr.limits.command-size' on all members; it was not sent",
-					CommandRejectedException.Reason.TOO_LARGE));
+			completion.failed(new CommandRejectedException("The command has " + command.length + " bytes, more than "
+					+ this.options.maxCommandBytes() + "; it was not sent", CommandRejectedException.Reason.TOO_LARGE));
 			return;
 		}
 		long now = this.time.inputNanos();
@@ -124,8 +122,7 @@ public final class ClientSession {
 		}
 		if (query.length > this.options.maxCommandBytes()) {
 			completion.failed(new CommandRejectedException(
-					"The query has " + query.length + " bytes, more than " + this.options.maxCommandBytes()
-							+ ": make it smaller or raise 'vr.limits.command-size' on all members",
+					"The query has " + query.length + " bytes, more than " + this.options.maxCommandBytes(),
 					CommandRejectedException.Reason.TOO_LARGE));
 			return;
 		}

@@ -166,7 +166,7 @@ final class PendingRequest extends Pending<Reply> {
 					refused + "there is no primary that takes it now; the command did not happen");
 			case TOO_LARGE -> new CommandRejectedException(
 					refused + "its " + this.payload.length
-							+ " bytes are more than 'vr.limits.command-size' allows there; the command did not happen",
+							+ " bytes are more than the replica accepts; the command did not happen",
 					CommandRejectedException.Reason.TOO_LARGE);
 			case UNKNOWN_COMMAND -> new CommandRejectedException(
 					refused + "the replica has no handler for it, add one to every replica; the command did not happen",

@@ -33,10 +33,10 @@ final class Queries extends PendingTable<PendingQuery> {
 							"the replica has more to answer than it can in time; try later");
 				}
 			}
-			case TOO_LARGE -> reject(query, CommandRejectedException.Reason.TOO_LARGE, "its own "
-					+ query.payload().length
-					+ " bytes are more than 'vr.limits.command-size' allows at the replica, or its result is larger than "
-					+ QueryReply.MAX_RESULT_BYTES + " bytes. Ask for less at once");
+			case TOO_LARGE -> reject(query, CommandRejectedException.Reason.TOO_LARGE,
+					"its own " + query.payload().length
+							+ " bytes are more than the replica accepts, or its result is larger than "
+							+ QueryReply.MAX_RESULT_BYTES + " bytes. Ask for less at once");
 			case UNKNOWN_COMMAND -> reject(query, CommandRejectedException.Reason.UNKNOWN_COMMAND,
 					"the replica has no handler for it, add one to every replica");
 		}

@@ -9,10 +9,10 @@ import dev.viewstamped.message.Standing;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.epoch.TargetMembers;
 import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.replica.port.TransferReport;
 import dev.viewstamped.replica.transfer.LogTarget;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,8 +89,7 @@ final class Conditions {
 				"Standby with id " + this.state.self() + " of epoch " + this.state.epoch() + ", "
 						+ (fetching ? "without the state yet: " + progress()
 								: this.protocols.normalCase.ownLag() + " ops behind")
-						+ ". It follows the group without a vote. To make it a member, name its address among the "
-						+ "members of the group (POST /actuator/vr/reconfiguration).");
+						+ ". It follows the group without a vote. " + this.state.advice(Remedy.PROMOTE));
 	}
 
 	private Condition withoutQuorum(int missing) {
@@ -101,7 +100,7 @@ final class Conditions {
 			return new Condition(Condition.STATE_LOST, "Members " + blank
 					+ " have restarted without state, and fewer than a quorum is left: acknowledged commands may be lost, "
 					+ "so only stale queries are answered. This replica still holds its copy up to op "
-					+ this.state.commitNumber() + ". To give the state up, " + this.state.durability().howToFormAnew());
+					+ this.state.commitNumber() + ". " + this.state.advice(Remedy.FORM_ANEW));
 		}
 		return new Condition(Condition.NO_QUORUM,
 				"Waiting for " + missing + " more of " + this.state.configuration().size() + " members");
@@ -155,10 +154,11 @@ final class Conditions {
 				|| this.state.options().located() != null;
 		int needed = neededWithState(!this.protocols.recovery.lacksPrimary());
 		if (longEnough && formed && others - blank < needed) {
-			return new Condition(Condition.STATE_LOST, "Too few members have the state for it to be trusted: members "
-					+ this.protocols.liveness.blank() + " have none either, and " + needed + " with state are needed. "
-					+ "Acknowledged commands may be lost. Bring a member with state back, or give the state up: "
-					+ this.state.durability().howToFormAnew());
+			return new Condition(Condition.STATE_LOST,
+					"Too few members have the state for it to be trusted: members " + this.protocols.liveness.blank()
+							+ " have none either, and " + needed + " with state are needed. "
+							+ "Acknowledged commands may be lost. Bring a member with state back if you can. "
+							+ this.state.advice(Remedy.FORM_ANEW));
 		}
 		return null;
 	}
@@ -172,17 +172,14 @@ final class Conditions {
 		String found = this.state.durability().whyStateLost();
 		if (found != null) {
 			return found + ". No other member has the state, and this one forms no new, empty group over what it "
-					+ "has had. If the data may be given up, stop this member, remove that directory "
-					+ "(vr.storage.directory) and start it with vr.bootstrap=auto."
+					+ "has had. " + this.state.advice(Remedy.DISCARD_DISK)
 					+ (refusing.size() > 1 ? " The same holds for members " + refusing + "." : "");
 		}
 		return "No member has a state that can be trusted, and members " + refusing
-				+ " take no part in forming a new, empty group: because of vr.bootstrap=never, because a marker "
+				+ " take no part in forming a new, empty group: because they are configured not to, because a marker "
 				+ "outside of them says that the group was formed, because what they had on disk is damaged or was "
-				+ "given up, or because they have heard of a group with other members. If the group has other "
-				+ "members by now, restart these with vr.join and the address of one of them. If the data may "
-				+ "be given up, restart them with vr.bootstrap=auto and, in durable mode, without what is in "
-				+ "vr.storage.directory.";
+				+ "given up, or because they have heard of a group with other members. "
+				+ this.state.advice(Remedy.JOIN_OR_FORM);
 	}
 
 	private String progress() {

@@ -29,6 +29,7 @@ import dev.viewstamped.message.StartViewChange;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.core.ViewGate;
 import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.port.Status;
 
 /**
@@ -332,7 +333,7 @@ final class Dispatch {
 				return false;
 			}
 			this.state.stop(Condition.superseded("A newer process has taken the place of member " + this.state.self(),
-					this.state.durability().howToStartOver()));
+					this.state.advice(Remedy.START_OVER)));
 			return false;
 		}
 		this.state.merge(known);

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import org.apache.commons.logging.Log;
@@ -25,6 +26,8 @@ final class PendingCall<A, T> {
 	private static final Log logger = LogFactory.getLog(PendingCall.class);
 
 	private static final String SUCCESS = "success";
+
+	private static final String SIZE_PROPERTY = "vr.limits.command-size";
 
 	private final HandlerKind kind;
 
@@ -68,7 +71,7 @@ final class PendingCall<A, T> {
 		CompletableFuture<T> future = new CompletableFuture<>();
 		this.reply.whenComplete((value, failure) -> {
 			if (failure != null) {
-				fail(future, unwrapped(failure));
+				fail(future, withCure(unwrapped(failure)));
 				return;
 			}
 			T ended;
@@ -108,7 +111,7 @@ final class PendingCall<A, T> {
 			throw giveUp("No answer to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
 		}
 		catch (ExecutionException ex) {
-			throw failed(unwrapped(ex));
+			throw failed(withCure(unwrapped(ex)));
 		}
 		catch (RuntimeException | Error ex) {
 			throw failed(ex);
@@ -155,6 +158,17 @@ final class PendingCall<A, T> {
 			logger.warn("The observer of the %s '%s' failed; the %s itself is not affected".formatted(this.kind,
 					this.name, this.kind), ex);
 		}
+	}
+
+	/** The client does not know by which property sizes are limited. */
+	private static Throwable withCure(Throwable failure) {
+		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE
+				&& !String.valueOf(rejection.getMessage()).contains(SIZE_PROPERTY)) {
+			return new CommandRejectedException(
+					"%s. What is sent is limited by %s, at each copy".formatted(rejection.getMessage(), SIZE_PROPERTY),
+					Reason.TOO_LARGE);
+		}
+		return failure;
 	}
 
 	private static Throwable unwrapped(Throwable failure) {

@@ -53,7 +53,7 @@ class CommandWindowTests {
 		ClientFixture client = ClientFixture.registered(1);
 		CommandRejectedException ex = client.submit("x".repeat(101)).failure(CommandRejectedException.class);
 		assertThat(ex.isRetryable()).isFalse();
-		assertThat(ex).hasMessageContaining("101 bytes").hasMessageContaining("vr.limits.command-size");
+		assertThat(ex).hasMessageContaining("101 bytes");
 		assertThat(client.network.isQuiet()).isTrue();
 	}
 

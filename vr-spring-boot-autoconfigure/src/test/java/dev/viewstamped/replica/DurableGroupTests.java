@@ -133,7 +133,7 @@ class DurableGroupTests {
 				assertThat(condition.code()).isEqualTo(Condition.STATE_LOST);
 				assertThat(condition.message()).contains(directory)
 					.contains("journal-1 is damaged")
-					.contains("vr.storage.directory");
+					.contains("DISCARD_DISK");
 			});
 		}
 	}
@@ -163,7 +163,7 @@ class DurableGroupTests {
 		assertThat(alone.storage.calls).isEmpty();
 		assertThat(alone.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Condition.STATE_LOST);
-			assertThat(condition.message()).contains("/data/0: journal-1 is damaged").contains("vr.storage.directory");
+			assertThat(condition.message()).contains("/data/0: journal-1 is damaged").contains("DISCARD_DISK");
 		});
 	}
 
@@ -176,7 +176,7 @@ class DurableGroupTests {
 		settle();
 		assertThat(superseded.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Condition.SUPERSEDED);
-			assertThat(condition.message()).contains("/actuator/vr/repair");
+			assertThat(condition.message()).contains("START_OVER");
 		});
 	}
 

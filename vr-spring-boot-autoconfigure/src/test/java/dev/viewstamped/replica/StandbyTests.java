@@ -42,9 +42,8 @@ class StandbyTests {
 		assertThat(report.available()).isFalse();
 		Condition condition = Objects.requireNonNull(report.condition());
 		assertThat(condition.code()).isEqualTo(Condition.STATE_TRANSFER);
-		assertThat(condition.message()).isEqualTo("Standby with id 3 of epoch 0, 0 ops behind. It follows the "
-				+ "group without a vote. To make it a member, name its address among the members of the group "
-				+ "(POST /actuator/vr/reconfiguration).");
+		assertThat(condition.message()).isEqualTo(
+				"Standby with id 3 of epoch 0, 0 ops behind. It follows the " + "group without a vote. [PROMOTE]");
 	}
 
 	@Test

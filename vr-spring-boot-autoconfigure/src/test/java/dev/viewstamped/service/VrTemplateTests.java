@@ -149,6 +149,15 @@ class VrTemplateTests {
 	}
 
 	@Test
+	void replicaThatAcceptsLessIsExplainedByTheProperty() {
+		this.client.replies.add(CompletableFuture
+			.failedFuture(new CommandRejectedException("Too much", CommandRejectedException.Reason.TOO_LARGE)));
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.template.execute(new Put("a", "1")))
+			.withMessage("Too much. What is sent is limited by vr.limits.command-size, at each copy");
+	}
+
+	@Test
 	@Tag("slow")
 	void executeWhenNobodyAnswersIsUnknown() {
 		this.client.replies.add(new CompletableFuture<>());

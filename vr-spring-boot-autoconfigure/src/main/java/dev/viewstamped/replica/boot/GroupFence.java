@@ -2,10 +2,10 @@ package dev.viewstamped.replica.boot;
 
 import java.util.UUID;
 
-import dev.viewstamped.message.PeerMessage;
 import dev.viewstamped.replica.core.PeerLiveness;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.replica.port.Remedy;
 
 /**
  * Fences off a stale replica: stops it when it has no quorum and hears that other members
@@ -42,7 +42,7 @@ public final class GroupFence {
 					"This replica belongs to group " + this.state.groupId() + ", and member " + memberId
 							+ " belongs to group " + group
 							+ ", which was formed since. This replica serves nothing any more. "
-							+ this.state.durability().howToStartOver()));
+							+ this.state.advice(Remedy.START_OVER)));
 		}
 	}
 

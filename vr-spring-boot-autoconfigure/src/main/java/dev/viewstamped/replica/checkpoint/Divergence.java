@@ -13,7 +13,7 @@ import dev.viewstamped.message.CheckpointId;
 import dev.viewstamped.message.Member;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Condition;
-
+import dev.viewstamped.replica.port.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +97,7 @@ final class Divergence {
 				+ " the state of this replica has digest " + own.digest() + ", and that of members " + members
 				+ ", a quorum, has " + digest + ". This replica serves nothing any more. No application can cause "
 				+ "that: the same entries give the same bytes everywhere, unless memory or disk of this machine or "
-				+ "vr-spring-boot itself is at fault. Call POST /actuator/vr/repair here, and the replica takes the "
-				+ "state of the others. If it happens again, test the machine's memory and disk, and if they are in "
-				+ "order, report it as a bug."));
+				+ "vr-spring-boot itself is at fault. " + this.state.advice(Remedy.REPAIR)));
 	}
 
 	private void remember(int memberId, CheckpointId id) {

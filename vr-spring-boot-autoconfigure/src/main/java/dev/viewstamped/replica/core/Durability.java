@@ -113,27 +113,6 @@ public final class Durability {
 	}
 
 	/**
-	 * What an operator does with a replica whose state must go.
-	 */
-	public String howToStartOver() {
-		return (this.durable)
-				? "A restart finds the same on its disk: repair this replica (POST /actuator/vr/repair), "
-						+ "and it takes the state of the others."
-				: "Restart this replica: it takes the state of the others.";
-	}
-
-	/**
-	 * What an operator does when too few members have the state.
-	 */
-	public String howToFormAnew() {
-		return (this.durable)
-				? "stop all copies, also standbys, delete their data directories, and start the members with "
-						+ "vr.bootstrap=auto: they form a new, empty group."
-				: "stop all copies, also standbys, and start the members with vr.bootstrap=auto: they form a new, "
-						+ "empty group.";
-	}
-
-	/**
 	 * Whether an entry counts only once it is on disk.
 	 */
 	public boolean isDurable() {

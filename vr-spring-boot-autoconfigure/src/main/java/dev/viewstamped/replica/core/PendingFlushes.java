@@ -11,6 +11,7 @@ import dev.viewstamped.message.Prepare;
 import dev.viewstamped.message.PrepareOk;
 import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.Network;
+import dev.viewstamped.replica.port.Remedy;
 
 /**
  * Queue of unfinished disk flushes and the outgoing messages that wait for them, with a
@@ -178,10 +179,9 @@ final class PendingFlushes {
 	}
 
 	private void stop(String what) {
-		this.state.stop(new Condition(Condition.STORAGE_ERROR, "The disk of this member " + what
-				+ ". The replica has stopped and acknowledges nothing any more. See to the disk of "
-				+ "vr.storage.directory, then restart the application: the replica goes on with what the disk has, "
-				+ "and takes the rest from the others."));
+		this.state.stop(new Condition(Condition.STORAGE_ERROR,
+				"The disk of this member " + what + ". The replica has stopped and acknowledges nothing any more. "
+						+ this.state.advice(Remedy.MEND_DISK)));
 	}
 
 	/**

@@ -5,9 +5,9 @@ import dev.viewstamped.replica.port.Readers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holder that publishes a read-only snapshot of the replica's state to threads outside
- * the event loop, and withdraws it when it is outdated. They are told when it is
- * withdrawn, because more is committed or the view ends.
+ * Remembers which snapshot of the state the application's threads may currently read
+ * without asking the replica, so that their queries bypass the event loop. The replica
+ * opens one while that is safe, and closes it when more is committed or the view ends.
  */
 public final class PublishedState {
 

@@ -14,11 +14,11 @@ import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.Network;
 import dev.viewstamped.replica.port.Promises;
 import dev.viewstamped.replica.port.Readers;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.port.ReplicaOptions;
 import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.replica.port.Storage;
 import dev.viewstamped.replica.port.Time;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +114,11 @@ public final class ReplicaState extends ReplicaContext {
 	 */
 	public Configuration configuration() {
 		return this.configuration;
+	}
+
+	/** How an operator applies a remedy. */
+	public String advice(Remedy remedy) {
+		return options().advice().on(remedy, this.configuration);
 	}
 
 	/**

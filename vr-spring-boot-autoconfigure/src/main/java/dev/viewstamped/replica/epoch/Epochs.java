@@ -1,7 +1,6 @@
 package dev.viewstamped.replica.epoch;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 import dev.viewstamped.Viewstamp;
@@ -19,11 +18,11 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.log.LogBase;
 import dev.viewstamped.replica.normal.NormalCase;
 import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.replica.read.Reads;
 import dev.viewstamped.replica.transfer.LogTarget;
 import dev.viewstamped.replica.transfer.StateTransfer;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,7 +191,7 @@ public final class Epochs {
 		if (later && !this.state.isStandby()) {
 			this.state.stop(Condition.superseded(
 					"Epoch " + membership.epoch() + " began with a newer process of member " + this.state.self(),
-					this.state.durability().howToStartOver()));
+					this.state.advice(Remedy.START_OVER)));
 			return;
 		}
 		if (later || (listed < 0 && !isReplacedIn(membership) && membership.nextMemberId() > this.state.self())) {

@@ -16,7 +16,7 @@ import dev.viewstamped.replica.core.MembershipPayload;
 import dev.viewstamped.replica.core.PeerLiveness;
 import dev.viewstamped.replica.core.Quorums;
 import dev.viewstamped.replica.core.ReplicaState;
-
+import dev.viewstamped.replica.port.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,12 +99,11 @@ public final class TargetMembers {
 		return unknown.isEmpty() ? null : whyUnknown(unknown, membership);
 	}
 
-	private static String whyUnknown(List<String> unknown, Membership membership) {
+	private String whyUnknown(List<String> unknown, Membership membership) {
 		List<String> standbys = membership.standbys().stream().map(Standby::address).toList();
 		return "No process of the group is known at " + list(unknown) + "; "
-				+ (standbys.isEmpty() ? "there are no standbys" : "the standbys are at " + list(standbys))
-				+ ". Start a process there with vr.join=" + list(membership.configuration())
-				+ " and ask again once it is a standby.";
+				+ (standbys.isEmpty() ? "there are no standbys" : "the standbys are at " + list(standbys)) + ". "
+				+ this.state.advice(Remedy.JOIN);
 	}
 
 	/**

@@ -14,9 +14,9 @@ import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.normal.Admission;
 import dev.viewstamped.replica.normal.NormalCase;
 import dev.viewstamped.replica.normal.Requests;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.port.UpgradeOptions;
 import dev.viewstamped.replica.port.UpgradeReport;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,7 +231,7 @@ public final class Upgrade {
 		}
 		long leftNanos = leftNanos();
 		if (leftNanos == UpgradeOptions.NEVER) {
-			return "an operator to have the group go on to " + next + " (POST /actuator/vr/upgrade)";
+			return "an operator to have the group go on to " + next + " " + this.state.advice(Remedy.UPGRADE);
 		}
 		long seconds = leftNanos / 1_000_000_000;
 		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass until the group goes on to "

@@ -18,6 +18,7 @@ import dev.viewstamped.replica.core.MembershipPayload;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.log.Log;
 import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.transfer.StateTransfer;
 
 /**
@@ -293,7 +294,7 @@ public final class NormalCase {
 		if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {
 			this.state.stop(new Condition(Condition.DIVERGED,
 					"The log of this replica has " + log.viewstamp(parent.opNumber()) + " where the primary of view "
-							+ this.state.view() + " has " + parent + ". " + this.state.durability().howToStartOver()));
+							+ this.state.view() + " has " + parent + ". " + this.state.advice(Remedy.START_OVER)));
 			return false;
 		}
 		long opNumberBefore = log.opNumber();

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param limits how much it takes
  * @param checkpoints settings of checkpoints and of the log's length
  * @param upgrades what it runs, and when the group goes on to newer versions
+ * @param advice what it tells operators to do
  */
 public record ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm,
 		long formationDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
-		CheckpointOptions checkpoints, UpgradeOptions upgrades) {
+		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice) {
 
 	/** So that the rest of the log may have the other parts. */
 	private static final int UNCOMMITTED_PART_OF_LOG = 4;
@@ -44,7 +45,8 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 */
 	public ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm, ReplicaTiming timing,
 			ReplicaLimits limits, CheckpointOptions checkpoints) {
-		this(memberId, boot, configuration, mayForm, 0, null, timing, limits, checkpoints, UpgradeOptions.OLDEST);
+		this(memberId, boot, configuration, mayForm, 0, null, timing, limits, checkpoints, UpgradeOptions.OLDEST,
+				Advice.NAMES);
 	}
 
 	/**
@@ -57,7 +59,7 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 */
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newBoot) {
 		return new ReplicaOptions(id, newBoot, location.membership().configuration(), false, this.formationDelayNanos,
-				location, this.timing, this.limits, this.checkpoints, this.upgrades);
+				location, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
 	}
 
 	/**
@@ -68,7 +70,7 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 */
 	public ReplicaOptions ofNextIncarnation(UUID newBoot) {
 		return new ReplicaOptions(this.memberId, newBoot, this.configuration, false, this.formationDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades);
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
 	}
 
 	/**
@@ -78,7 +80,7 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 */
 	public ReplicaOptions withFormationDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, delayNanos, this.located,
-				this.timing, this.limits, this.checkpoints, this.upgrades);
+				this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
 	}
 
 	/**
@@ -88,7 +90,17 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 */
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, this.formationDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, newUpgrades);
+				this.located, this.timing, this.limits, this.checkpoints, newUpgrades, this.advice);
+	}
+
+	/**
+	 * These settings with instructions for operators.
+	 * @param newAdvice has the instructions
+	 * @return the settings
+	 */
+	public ReplicaOptions withAdvice(Advice newAdvice) {
+		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, this.formationDelayNanos,
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, newAdvice);
 	}
 
 	/**

@@ -12,10 +12,10 @@ import dev.viewstamped.replica.checkpoint.Checkpoints;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Background;
 import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.replica.port.TransferReport;
 import dev.viewstamped.state.Checkpoint;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -278,7 +278,7 @@ public final class StateTransfer {
 			this.state.stop(new Condition(Condition.DIVERGED,
 					"The log of view " + current.view() + " is the same as this replica's up to op " + this.common
 							+ " only, and op " + this.state.commitNumber() + " is committed here. "
-							+ this.state.durability().howToStartOver()));
+							+ this.state.advice(Remedy.START_OVER)));
 			return;
 		}
 		Checkpoint held = this.checkpoint.aside();

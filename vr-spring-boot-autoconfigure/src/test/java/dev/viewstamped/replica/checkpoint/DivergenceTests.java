@@ -41,7 +41,7 @@ class DivergenceTests {
 			.contains(digest(MINE).toString())
 			.contains(digest(THEIRS).toString())
 			.contains("members [1, 2]")
-			.contains("/actuator/vr/repair");
+			.contains("REPAIR");
 		assertThat(group.divergence.count()).isEqualTo(2);
 	}
 

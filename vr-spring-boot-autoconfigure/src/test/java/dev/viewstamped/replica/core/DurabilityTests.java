@@ -262,7 +262,7 @@ class DurabilityTests {
 		backup.pass(1);
 		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Condition.STORAGE_ERROR);
-			assertThat(condition.message()).contains("30 s").contains("vr.storage.directory").contains("restart");
+			assertThat(condition.message()).contains("30 s").contains("MEND_DISK");
 		});
 		backup.sent.clear();
 		backup.stored();

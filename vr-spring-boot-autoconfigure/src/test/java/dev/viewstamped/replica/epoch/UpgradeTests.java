@@ -47,9 +47,8 @@ class UpgradeTests {
 		replace(UpgradeOptions.NEVER, 1, 2, 0);
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
 		int primary = this.group.primary();
-		assertThat(upgrade(primary))
-			.isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER, "an operator to have the group go on to "
-					+ "protocol 10 and application level 1 (POST /actuator/vr/upgrade)"));
+		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER,
+				"an operator to have the group go on to " + "protocol 10 and application level 1 [UPGRADE]"));
 		OperatorReply reply = ask(0);
 		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 10 and application level 1.");
