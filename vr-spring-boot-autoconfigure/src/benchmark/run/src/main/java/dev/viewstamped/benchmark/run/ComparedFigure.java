@@ -1,7 +1,6 @@
 package dev.viewstamped.benchmark.run;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * One figure of two builds, of which one may have none.
@@ -20,6 +19,12 @@ final class ComparedFigure {
 
 	private final Figure after = new Figure();
 
+	/** Of measurements that were made next to each other. */
+	private final Figure ratios = new Figure();
+
+	/** The first of two such measurements. */
+	private double unpaired = Double.NaN;
+
 	ComparedFigure(String row, String name, Limit limit) {
 		this.row = row;
 		this.name = name;
@@ -32,6 +37,13 @@ final class ComparedFigure {
 
 	void add(Build build, double value) {
 		((build == Build.BEFORE) ? this.before : this.after).add(value);
+		if (Double.isNaN(this.unpaired)) {
+			this.unpaired = value;
+		}
+		else {
+			this.ratios.add((build == Build.AFTER) ? value / this.unpaired : this.unpaired / value);
+			this.unpaired = Double.NaN;
+		}
 	}
 
 	/**
@@ -39,10 +51,9 @@ final class ComparedFigure {
 	 */
 	List<String> texts() {
 		boolean both = !this.before.isEmpty() && !this.after.isEmpty();
-		double ratio = both ? this.after.median() / this.before.median() : Double.NaN;
 		return List.of(this.row, this.name, this.before.toString(), this.after.toString(),
-				both ? String.format(Locale.ROOT, "%.2f", ratio) : "", this.limit.toString(),
-				(both && this.limit != Limit.NONE) ? (this.limit.holds(ratio) ? "yes" : "no") : "");
+				both ? this.ratios.toString() : "", this.limit.toString(),
+				(both && this.limit != Limit.NONE) ? (this.limit.holds(this.ratios.median()) ? "yes" : "no") : "");
 	}
 
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -72,9 +73,7 @@ public final class Comparison {
 	private void run(String name, Trial trial) {
 		try {
 			for (int round = 1; round <= rounds(name); round++) {
-				for (Build build : builds(name)) {
-					measure(name, trial, build, round);
-				}
+				measure(name, trial, round);
 			}
 		}
 		catch (Exception ex) {
@@ -85,12 +84,15 @@ public final class Comparison {
 		}
 	}
 
-	private void measure(String name, Trial trial, Build build, int round) throws Exception {
-		System.out.printf("%s, %s, round %d%n", name, build.label(), round);
-		Options here = this.options.at(Path.of(System.getProperty("bench." + build.label())),
-				this.options.output().resolve(build.label() + "-" + round));
-		trial.measure(here, (figure, value, limit) -> {
-			System.out.printf(Locale.ROOT, "  %s: %.2f%n", figure, value);
+	private void measure(String name, Trial trial, int round) throws Exception {
+		System.out.printf("%s, round %d%n", name, round);
+		Map<Build, Options> builds = new EnumMap<>(Build.class);
+		for (Build build : builds(name)) {
+			builds.put(build, this.options.at(Path.of(System.getProperty("bench." + build.label())),
+					this.options.output().resolve(build.label() + "-" + round)));
+		}
+		trial.measure(builds, (build) -> (figure, value, limit) -> {
+			System.out.printf(Locale.ROOT, "  %s, %s: %.2f%n", build.label(), figure, value);
 			this.figures.computeIfAbsent(name + figure, (key) -> new ComparedFigure(name, figure, limit))
 				.add(build, value);
 		});

@@ -40,7 +40,7 @@ final class Figure {
 	}
 
 	private static String text(double value) {
-		return String.format(Locale.ROOT, (value < 100) ? "%.1f" : "%,.0f", value);
+		return String.format(Locale.ROOT, (value < 10) ? "%.2f" : (value < 100) ? "%.1f" : "%,.0f", value);
 	}
 
 }

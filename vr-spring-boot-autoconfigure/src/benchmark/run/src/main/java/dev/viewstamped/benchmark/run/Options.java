@@ -44,6 +44,15 @@ record Options(List<String> rows, List<Integer> clients, int rounds, int seconds
 				this.port, this.flags, otherSystems, otherOutput, this.data);
 	}
 
+	/**
+	 * The same with other ports.
+	 * @param offset what is added to them
+	 */
+	Options withPortPlus(int offset) {
+		return new Options(this.rows, this.clients, this.rounds, this.seconds, this.warmupSeconds, this.burnInSeconds,
+				this.port + offset, this.flags, this.systems, this.output, this.data);
+	}
+
 	private static List<String> list(String name) {
 		return Arrays.stream(text(name).split(",")).map(String::strip).filter((item) -> !item.isEmpty()).toList();
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.benchmark.run;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.run.LargeGroup.Taken;
@@ -25,7 +26,7 @@ final class Trials {
 
 	private static final int STOP_SECONDS = 6;
 
-	private static final List<Integer> CLIENTS = List.of(64);
+	private static final int CLIENTS = 64;
 
 	private static final long START_SECONDS = 20;
 
@@ -38,15 +39,15 @@ final class Trials {
 	private final Map<String, Trial> trials = new LinkedHashMap<>();
 
 	Trials() {
-		this.trials.put("heap", this::heap);
-		this.trials.put(MOST_ENTRIES, this::mostEntries);
-		this.trials.put("restart", this::restart);
-		this.trials.put("durable-start", this::durableStart);
-		this.trials.put("commands", this::commands);
-		this.trials.put("large-value", this::largeValue);
-		this.trials.put("reads", this::reads);
-		this.trials.put("storm", this::storm);
-		this.trials.put("stops", this::stops);
+		this.trials.put("heap", Trial.ofEach(this::heap));
+		this.trials.put(MOST_ENTRIES, Trial.ofEach(this::mostEntries));
+		this.trials.put("restart", Trial.ofEach(this::restart));
+		this.trials.put("durable-start", Trial.ofEach(this::durableStart));
+		this.trials.put(CommandsInTurns.NAME, CommandsInTurns::measure);
+		this.trials.put("large-value", Trial.ofEach(this::largeValue));
+		this.trials.put("reads", Trial.ofEach(this::reads));
+		this.trials.put("storm", Trial.ofEach(this::storm));
+		this.trials.put("stops", Trial.ofEach(this::stops));
 	}
 
 	/**
@@ -82,7 +83,8 @@ final class Trials {
 		long load = options.warmupSeconds() + options.seconds();
 		return switch (name) {
 			case MOST_ENTRIES -> START_SECONDS + this.mostEntries / ENTRIES_IN_SECOND;
-			case "commands" -> burnIn + load * options.clients().size();
+			case CommandsInTurns.NAME -> burnIn + (long) CommandsInTurns.TURNS * options.clients().size()
+					* (CommandsInTurns.WARMUP_SECONDS + CommandsInTurns.SECONDS);
 			case "large-value" -> 2 * (burnIn + load);
 			case "reads" -> 5 * (burnIn + load);
 			case "stops" -> START_SECONDS + STOPS * STOP_SECONDS;
@@ -138,19 +140,10 @@ final class Trials {
 		}
 	}
 
-	private void commands(Options options, Figures figures) throws Exception {
-		load(options, options.clients(), List.of(row("commands", "ours.ClientKv", "")), (row, clients, result) -> {
-			figures.add("clients: " + clients + ", ops/s", result.throughput(), Limit.atLeast(1));
-			figures.add("clients: " + clients + ", p50 us", result.micros(50), Limit.atMost(1));
-			figures.add("clients: " + clients + ", replica CPU ms/1,000", result.replicaCpuMillisPerThousand(),
-					Limit.atMost(1));
-		});
-	}
-
 	private void largeValue(Options options, Figures figures) throws Exception {
 		List<Row> rows = List.of(row("large-value", "compared.TextKv$Edits", "edit").valueBytes(LARGE),
 				row("large-value", "compared.TextKv", "whole text").valueBytes(LARGE));
-		load(options, CLIENTS, rows, (row, clients, result) -> {
+		load(options, rows, (row, result) -> {
 			figures.add(row.settings() + ", replica CPU ms/1,000", result.replicaCpuMillisPerThousand(),
 					Limit.atMost(0.2));
 			figures.add(row.settings() + ", ops/s", result.throughput(), Limit.NONE);
@@ -164,8 +157,7 @@ final class Trials {
 				row("reads", "ours.OperationsKv-stale", "64 KB, stale").valueBytes(LARGE),
 				row("reads", "ours.OperationsKv-linearizable", "64 KB, linearizable").valueBytes(LARGE));
 		rows.forEach((row) -> row.reads().place(Place.REPLICAS));
-		load(options, CLIENTS, rows,
-				(row, clients, result) -> figures.add(row.settings() + ", ops/s", result.throughput(), Limit.NONE));
+		load(options, rows, (row, result) -> figures.add(row.settings() + ", ops/s", result.throughput(), Limit.NONE));
 	}
 
 	/**
@@ -217,31 +209,30 @@ final class Trials {
 	/**
 	 * Load the same processes in some ways, one after the other.
 	 */
-	private static void load(Options options, List<Integer> clients, List<Row> rows, Results results) throws Exception {
+	private static void load(Options options, List<Row> rows, BiConsumer<Row, LoadResult> results) throws Exception {
 		try (Cluster cluster = new Cluster(rows.get(0), options)) {
 			for (Row row : rows) {
 				cluster.use(row);
 				cluster.burnIn();
-				for (int number : clients) {
-					LoadResult result = cluster.load(number, options.warmupSeconds(), options.seconds(), () -> {
-					});
-					cluster.checkAlive();
-					if (result.errors() + result.violations() > 0 || !result.drained()) {
-						throw new IllegalStateException(
-								"%d errors, %d wrong answers%s, with %d clients".formatted(result.errors(),
-										result.violations(), result.drained() ? "" : ", some without any", number));
-					}
-					results.add(row, number, result);
-				}
+				results.accept(row, checkedLoad(cluster, CLIENTS, options.warmupSeconds(), options.seconds()));
 			}
 		}
 	}
 
-	@FunctionalInterface
-	private interface Results {
-
-		void add(Row row, int clients, LoadResult result);
-
+	/**
+	 * Make load, and measure.
+	 * @throws IllegalStateException unless all operations had the right answers
+	 */
+	static LoadResult checkedLoad(Cluster cluster, int clients, int warmupSeconds, int seconds)
+			throws InterruptedException {
+		LoadResult result = cluster.load(clients, warmupSeconds, seconds, () -> {
+		});
+		cluster.checkAlive();
+		if (result.errors() + result.violations() > 0 || !result.drained()) {
+			throw new IllegalStateException("%d errors, %d wrong answers%s, with %d clients".formatted(result.errors(),
+					result.violations(), result.drained() ? "" : ", some without any", clients));
+		}
+		return result;
 	}
 
 }
