@@ -4,8 +4,9 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Context of a command, for its handler: the position in the log, the replicated time, an
- * id of the call, and timers. A handler takes it as its second parameter.
+ * Gives a command's handler, which runs only at the primary, the command's op-number,
+ * timestamp and idempotency key, and lets it schedule timers and publish events. A
+ * handler takes it as its second parameter.
  */
 public interface CommandContext {
 

@@ -12,8 +12,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Delays the stop of an application until the other members of the group can do without
- * its replica.
+ * Delays the application's shutdown, up to a timeout, until this replica can stop safely,
+ * and first hands over the primary's role.
  */
 final class Drain {
 

@@ -12,8 +12,8 @@ import dev.viewstamped.transport.TransportCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Status snapshot of this application's replica or client: the known primary, its
- * availability, connections and storage.
+ * Status snapshot of the local node, a replica or a client: whether it is available,
+ * which replica it takes for the primary, and the state of its connections and storage.
  *
  * @param group the group's name
  * @param replica the replica; {@code null} in an application that is only a client

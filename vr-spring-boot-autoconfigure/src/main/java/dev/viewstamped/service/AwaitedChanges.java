@@ -11,8 +11,8 @@ import dev.viewstamped.state.News;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's index of pending long polls by map and key, so that a change wakes only
- * those that watch it.
+ * A replica's pending long polls, indexed by map and key so that a change wakes only the
+ * polls that watch its key or its whole map.
  */
 final class AwaitedChanges {
 

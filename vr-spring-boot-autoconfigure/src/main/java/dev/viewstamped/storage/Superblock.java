@@ -10,9 +10,9 @@ import dev.viewstamped.replica.port.Promises;
 import dev.viewstamped.state.ByteWriter;
 
 /**
- * Root metadata record of a storage directory: its owner, and which journal segments and
- * checkpoint files hold its state. What has been promised is not in it, but at the begin
- * of each segment.
+ * Root metadata record of a storage directory: which group and replica it belongs to, and
+ * which journal segments and checkpoint files hold that replica's state. What has been
+ * promised is not in it, but at the begin of each segment.
  *
  * @param format the format of all files in the directory
  * @param identity whose directory it is

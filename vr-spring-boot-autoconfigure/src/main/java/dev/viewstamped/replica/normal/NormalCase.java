@@ -22,10 +22,10 @@ import dev.viewstamped.replica.port.Remedy;
 import dev.viewstamped.replica.transfer.StateTransfer;
 
 /**
- * Normal operation (§4.1): the primary sends its new entries in Prepares, several at a
- * time (§6.2), and commits what a quorum has acknowledged; backups append and
- * acknowledge. Lost messages are made good by the backups, which learn from the next
- * Prepare or Commit that they lack something.
+ * The normal-case protocol (§4.1): the primary sends batches of entries in Prepare
+ * messages (§6.2), and commits those that a quorum has acknowledged. Lost messages are
+ * made good by the backups, which learn from the next Prepare or Commit that they lack
+ * something.
  */
 public final class NormalCase {
 

@@ -5,7 +5,8 @@ import dev.viewstamped.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report on the checkpoints of a replica.
+ * A replica's checkpoint statistics: op-number, digest and age of the latest checkpoint,
+ * the number taken, the longest pause, and the divergences found.
  *
  * @param opNumber op-number up to which the latest one holds the effects of the log, 0 if
  * there is none
