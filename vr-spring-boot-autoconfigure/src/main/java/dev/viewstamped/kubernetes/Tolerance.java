@@ -1,7 +1,8 @@
 package dev.viewstamped.kubernetes;
 
 /**
- * Thresholds for a healthy member: how silent it may be, and how far behind.
+ * Health thresholds of the Kubernetes controllers: a member's longest time without
+ * contact, its largest replication lag, and how long scaling waits for it.
  *
  * @param silenceNanos for how long it may be silent
  * @param lag how many ops it may lag behind

@@ -1,8 +1,9 @@
 package dev.viewstamped.message;
 
 /**
- * PREPAREOK (§4.1 step 4): the backup has every entry of the view's log up to an
- * op-number. Also the answer to {@link Commit}, so that a lost one is made good.
+ * PREPAREOK (§4.1 step 4): a backup's acknowledgement that it has all log entries of the
+ * current view up to an op-number. Also the answer to {@link Commit}, so that a lost one
+ * is made good.
  *
  * @param header the backup
  * @param opNumber the backup's op-number

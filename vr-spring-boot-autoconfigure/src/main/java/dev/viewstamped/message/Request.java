@@ -3,7 +3,8 @@ package dev.viewstamped.message;
 import java.util.UUID;
 
 /**
- * REQUEST (§4.1 step 1): a client asks for a command, or for an operation on its session.
+ * REQUEST (§4.1 step 1): a client's request to execute a command or a session operation,
+ * such as registering.
  *
  * @param groupId the group that the session belongs to; {@link Header#NO_GROUP} to
  * register

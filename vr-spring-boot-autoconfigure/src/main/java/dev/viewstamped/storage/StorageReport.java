@@ -1,7 +1,8 @@
 package dev.viewstamped.storage;
 
 /**
- * Report on a durable storage, for operators.
+ * Status and statistics of a replica's disk storage, its journal and checkpoints, for
+ * operators.
  *
  * @param location the directory
  * @param stateLost whether what was on the disk when the replica started could not be

@@ -7,7 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The property sources of an application, as a Spring Cloud Config client reads them.
+ * Response body for Spring Cloud Config clients: an application's property sources, in
+ * the format of Config Server's {@code Environment}.
  *
  * @param name name of the application, or several
  * @param profiles its profiles

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes the response headers that say which replica answered, and from which state.
+ * Writes the {@code VR-*} HTTP response headers: the responding replica, its view and
+ * epoch, and the token for causal reads.
  */
 @Component
 class VrHeaders {
