@@ -66,7 +66,7 @@ public interface HeldLock extends AutoCloseable {
 
 	/**
 	 * Release the lock when some time has passed, whatever becomes of this process until
-	 * then.
+	 * then. A quorum of wall clocks that is set forward shortens that time.
 	 * @param rest for how long nobody else gets the lock
 	 * @return {@code false} if the lock was lost or released before
 	 * @throws VrException if the group did not answer; the lock lasts until then or until

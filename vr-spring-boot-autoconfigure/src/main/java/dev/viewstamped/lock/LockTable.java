@@ -183,6 +183,11 @@ public final class LockTable {
 				command.last() ? Standing.LEAVING : Standing.USED);
 		this.claims.put(command.id(), renewed);
 		lease(command.id(), renewed, context);
+		if (command.last()) {
+			// Replicas that restart count a lease anew. Nobody relies on this one
+			context.schedule(context.time().plusNanos(Term.watchedNanos(command.leaseMillis())),
+					new EndLease(command.id(), context.opNumber()));
+		}
 		return true;
 	}
 

@@ -1,17 +1,19 @@
 package dev.viewstamped.lock;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.lock.Answer.Outcome;
 import dev.viewstamped.lock.ListLocks.ListedLock;
 import dev.viewstamped.lock.LockCommands.ClaimLock;
 import dev.viewstamped.lock.LockCommands.EndLease;
-import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.lock.LockCommands.FindAsked;
+import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.lock.LockCommands.ReleaseLock;
 import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.lock.LockCommands.RenewSession;
@@ -142,6 +144,16 @@ class LockTableTests {
 		run(new EndLease(ClaimId.ofSession(SHOP), 0));
 		assertThat(claim(DEPOT, 1, false).outcome()).isEqualTo(Outcome.REFUSED);
 		run(new EndLease(new ClaimId(SHOP, 1), left));
+		assertThat(locks()).isEmpty();
+	}
+
+	@Test
+	void lockThatIsReleasedForLaterIsFreeOnTimeThoughNoReplicaHasWatchedIt() {
+		claim(SHOP, 1, true);
+		run(new RenewLock(new ClaimId(SHOP, 1), 1, Term.restMillis(Duration.ofHours(23)), true));
+		this.group.runTimer(this.opNumber += TimeUnit.HOURS.toMicros(23) - 1000);
+		assertThat(locks()).hasSize(1);
+		this.group.runTimer(this.opNumber += 10_000);
 		assertThat(locks()).isEmpty();
 	}
 

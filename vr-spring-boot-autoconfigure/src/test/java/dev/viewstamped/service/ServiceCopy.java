@@ -55,14 +55,14 @@ public final class ServiceCopy {
 	 * @param nanoTime the clock that says how long handlers take
 	 */
 	ServiceCopy(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
-		this(nanoTime, (state) -> List.of(release.apply(state)));
+		this(nanoTime, (copy) -> List.of(release.apply(copy.maps)));
 	}
 
-	private ServiceCopy(LongSupplier nanoTime, Function<ReplicatedState, List<Object>> release) {
+	private ServiceCopy(LongSupplier nanoTime, Function<ServiceCopy, List<Object>> release) {
 		DefaultListableBeanFactory factory = new DefaultListableBeanFactory();
 		this.registry = new HandlerRegistry(factory, this.mapper);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, nanoTime);
-		List<Object> beans = release.apply(this.maps);
+		List<Object> beans = release.apply(this);
 		for (int i = 0; i < beans.size(); i++) {
 			factory.registerSingleton((i == 0) ? "bean" : "bean" + i, beans.get(i));
 		}
@@ -74,6 +74,14 @@ public final class ServiceCopy {
 	 * @param release creates the beans with the handlers
 	 */
 	public static ServiceCopy of(Function<ReplicatedState, List<Object>> release) {
+		return withBeans((copy) -> release.apply(copy.maps));
+	}
+
+	/**
+	 * Create a copy with beans that need more than its maps.
+	 * @param release creates the beans with the handlers
+	 */
+	public static ServiceCopy withBeans(Function<ServiceCopy, List<Object>> release) {
 		return new ServiceCopy(new AtomicLong()::incrementAndGet, release);
 	}
 
@@ -92,7 +100,7 @@ public final class ServiceCopy {
 		return this.service;
 	}
 
-	ReplicatedMaps maps() {
+	public ReplicatedMaps maps() {
 		return this.maps;
 	}
 
@@ -102,6 +110,14 @@ public final class ServiceCopy {
 	 */
 	public <R> @Nullable R run(long opNumber, Command<R> command) {
 		return decode(command, apply(opNumber, execute(opNumber, command)));
+	}
+
+	/**
+	 * Execute the first timer if it is due, and commit that.
+	 * @param opNumber also the time of the group, in microseconds
+	 */
+	public void runTimer(long opNumber) {
+		apply(opNumber, execute(opNumber, TimerQueue.runCommand()));
 	}
 
 	/**
