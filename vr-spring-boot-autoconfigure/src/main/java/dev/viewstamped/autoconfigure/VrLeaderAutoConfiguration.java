@@ -16,14 +16,15 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * election, which picks the instance that runs the {@link LeaderLifecycle} beans.
  */
 @AutoConfiguration(after = VrLocksAutoConfiguration.class)
-@ConditionalOnBean({ ReplicatedLocks.class, LeaderLifecycle.class })
+@ConditionalOnBean({ ReplicatedLocks.class, VrProperties.class, LeaderLifecycle.class })
 public final class VrLeaderAutoConfiguration {
 
 	@Bean
-	LeaderElection vrLeaderElection(ReplicatedLocks locks, ObjectProvider<LeaderLifecycle> beans) {
+	LeaderElection vrLeaderElection(ReplicatedLocks locks, VrProperties properties,
+			ObjectProvider<LeaderLifecycle> beans) {
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("vr-leader-");
 		threads.setDaemon(true);
-		return new LeaderElection(locks, beans.orderedStream().toList(), threads);
+		return new LeaderElection(locks, properties.locks().lease(), beans.orderedStream().toList(), threads);
 	}
 
 }

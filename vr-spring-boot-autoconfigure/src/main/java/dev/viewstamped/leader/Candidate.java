@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.LeaderLifecycle;
@@ -33,6 +34,9 @@ final class Candidate implements Runnable {
 
 	private final ReplicatedLocks locks;
 
+	/** What is left of the lease when beans are stopped. */
+	private final Duration timeToStop;
+
 	private final ThreadFactory threads;
 
 	private final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -42,7 +46,8 @@ final class Candidate implements Runnable {
 	/** This candidate's thread, except while it stops beans. */
 	private @Nullable Thread interruptible;
 
-	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, ThreadFactory threads) {
+	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, Duration lease, ThreadFactory threads) {
+		this.timeToStop = lease.dividedBy(4);
 		this.role = role;
 		this.beans = beans;
 		this.locks = locks;
@@ -96,7 +101,9 @@ final class Candidate implements Runnable {
 
 	private boolean stand() throws InterruptedException {
 		try (HeldLock leadership = this.locks.lock(PREFIX + this.role)) {
-			lead(leadership);
+			if (awaitRenewal(leadership)) {
+				lead(leadership);
+			}
 			return true;
 		}
 		catch (InterruptedException ex) {
@@ -108,10 +115,21 @@ final class Candidate implements Runnable {
 		}
 	}
 
+	/**
+	 * A process that is cut off gets the lock that it has kept, with little of the lease
+	 * left. Beans would only be started to be stopped again.
+	 * @return {@code false} if the lock is lost
+	 */
+	private boolean awaitRenewal(HeldLock leadership) throws InterruptedException {
+		while (leadership.isHeld() && leadership.remaining().compareTo(this.timeToStop.multipliedBy(2)) < 0) {
+			TimeUnit.NANOSECONDS.sleep(this.timeToStop.toNanos() / 10);
+		}
+		return leadership.isHeld();
+	}
+
 	private void lead(HeldLock leadership) throws Exception {
-		Duration timeToStop = leadership.remaining().dividedBy(3);
 		Deque<LeaderLifecycle> started = new ArrayDeque<>();
-		Thread watch = this.threads.newThread(() -> watch(leadership, timeToStop));
+		Thread watch = this.threads.newThread(() -> watch(leadership));
 		leadership.onLoss(this::interrupt);
 		watch.start();
 		logger.info("This copy has role '" + this.role + "', with fencing number " + leadership.fencingNumber());
@@ -119,7 +137,7 @@ final class Candidate implements Runnable {
 			for (LeaderLifecycle bean : this.beans) {
 				started.push(bean);
 				bean.start(leadership.fencingNumber());
-				if (this.stopped || leadership.remaining().compareTo(timeToStop) <= 0) {
+				if (this.stopped || leadership.remaining().compareTo(this.timeToStop) <= 0) {
 					// The bean may have returned because it was interrupted
 					return;
 				}
@@ -139,11 +157,11 @@ final class Candidate implements Runnable {
 	 * Interrupt the beans, which may work on the candidate's own thread, while there is
 	 * time left to stop.
 	 */
-	private void watch(HeldLock leadership, Duration timeToStop) {
+	private void watch(HeldLock leadership) {
 		try {
-			for (Duration left = leadership.remaining(); left.compareTo(timeToStop) > 0; left = leadership
+			for (Duration left = leadership.remaining(); left.compareTo(this.timeToStop) > 0; left = leadership
 				.remaining()) {
-				Thread.sleep(left.minus(timeToStop).toMillis() + 1);
+				Thread.sleep(left.minus(this.timeToStop).toMillis() + 1);
 			}
 			logger.warn("This copy gives role '" + this.role + "' up: it cannot renew its lease");
 			interrupt();

@@ -1,5 +1,6 @@
 package dev.viewstamped.leader;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.concurrent.ThreadFactory;
 
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
-
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -21,6 +21,8 @@ public final class LeaderElection implements SmartLifecycle {
 
 	private final ReplicatedLocks locks;
 
+	private final Duration lease;
+
 	private final Map<String, List<LeaderLifecycle>> roles = new LinkedHashMap<>();
 
 	private final ThreadFactory threads;
@@ -30,11 +32,13 @@ public final class LeaderElection implements SmartLifecycle {
 	/**
 	 * Create an election.
 	 * @param locks grants leadership
+	 * @param lease how long the locks of a process last unless it renews them
 	 * @param beans what a leader starts, in this order
 	 * @param threads makes a thread for each role
 	 */
-	public LeaderElection(ReplicatedLocks locks, List<LeaderLifecycle> beans, ThreadFactory threads) {
+	public LeaderElection(ReplicatedLocks locks, Duration lease, List<LeaderLifecycle> beans, ThreadFactory threads) {
 		this.locks = locks;
+		this.lease = lease;
 		this.threads = threads;
 		beans.forEach((bean) -> this.roles.computeIfAbsent(bean.role(), (role) -> new ArrayList<>()).add(bean));
 	}
@@ -42,7 +46,8 @@ public final class LeaderElection implements SmartLifecycle {
 	@Override
 	public void start() {
 		List<Candidate> candidates = new ArrayList<>();
-		this.roles.forEach((role, beans) -> candidates.add(new Candidate(role, beans, this.locks, this.threads)));
+		this.roles
+			.forEach((role, beans) -> candidates.add(new Candidate(role, beans, this.locks, this.lease, this.threads)));
 		this.candidates = candidates;
 		candidates.forEach((candidate) -> this.threads.newThread(candidate).start());
 	}

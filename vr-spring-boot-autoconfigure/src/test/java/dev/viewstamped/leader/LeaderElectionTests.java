@@ -27,7 +27,7 @@ class LeaderElectionTests {
 	private final LeaderElection second = copy(new Bean("a2"), new Bean("b2"));
 
 	private LeaderElection copy(LeaderLifecycle... beans) {
-		return new LeaderElection(this.locks, List.of(beans), Thread::new);
+		return new LeaderElection(this.locks, MemoryLocks.LEASE, List.of(beans), Thread::new);
 	}
 
 	@AfterEach
@@ -59,8 +59,12 @@ class LeaderElectionTests {
 	void beansStopBeforeALeaseEndsThatIsNotRenewed() throws InterruptedException {
 		this.first.start();
 		assertNext("a1 starts with 1", "b1 starts with 1");
-		this.locks.cutOff(ROLE);
-		assertNext("b1 stops", "a1 stops", "a1 starts with 2", "b1 starts with 2");
+		this.locks.cutOff();
+		assertNext("b1 stops", "a1 stops");
+		this.locks.awaitLooks(ROLE, 2);
+		assertThat(this.events).as("the lock that its process has kept is no reason to start again").isEmpty();
+		this.locks.connect();
+		assertNext("a1 starts with 2", "b1 starts with 2");
 	}
 
 	@Test
@@ -112,8 +116,8 @@ class LeaderElectionTests {
 		});
 		working.start();
 		assertNext("a0 starts with 1");
-		this.locks.cutOff(ROLE);
-		assertNext("a0 stops", "a0 starts with 2");
+		this.locks.cutOff();
+		assertNext("a0 stops");
 		working.stop();
 	}
 

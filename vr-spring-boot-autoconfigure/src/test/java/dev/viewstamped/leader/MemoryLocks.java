@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryLocks implements ReplicatedLocks {
 
+	static final Duration LEASE = Duration.ofMillis(40);
+
 	private final Map<String, MemoryLock> held = new HashMap<>();
 
 	private long grants;
+
+	/** What is left of the lease on all locks. */
+	private volatile Duration remaining = LEASE;
 
 	@Override
 	public HeldLock lock(String name) throws InterruptedException {
@@ -49,8 +55,28 @@ public final class MemoryLocks implements ReplicatedLocks {
 	/**
 	 * Let the lease run out slowly, as if it could not be renewed.
 	 */
-	public synchronized void cutOff(String name) {
-		Objects.requireNonNull(this.held.get(name)).remaining = Duration.ofMillis(1);
+	void cutOff() {
+		this.remaining = Duration.ofMillis(1);
+	}
+
+	/**
+	 * Renew the lease again.
+	 */
+	void connect() {
+		this.remaining = LEASE;
+	}
+
+	/**
+	 * Wait until the holder of a grant has looked at its lease several times, or there is
+	 * a later grant.
+	 */
+	void awaitLooks(String name, long fencingNumber) {
+		Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> {
+			synchronized (this) {
+				MemoryLock lock = this.held.get(name);
+				return this.grants > fencingNumber || (this.grants == fencingNumber && lock != null && lock.looks > 2);
+			}
+		});
 	}
 
 	/**
@@ -60,7 +86,7 @@ public final class MemoryLocks implements ReplicatedLocks {
 		Runnable action;
 		synchronized (this) {
 			MemoryLock lock = Objects.requireNonNull(this.held.remove(name));
-			lock.remaining = Duration.ZERO;
+			lock.over = true;
 			action = lock.onLoss;
 			notifyAll();
 		}
@@ -77,7 +103,9 @@ public final class MemoryLocks implements ReplicatedLocks {
 
 		private final long fencingNumber;
 
-		private volatile Duration remaining = Duration.ofMillis(30);
+		private volatile boolean over;
+
+		private volatile int looks;
 
 		private Runnable onLoss = () -> {
 		};
@@ -99,12 +127,13 @@ public final class MemoryLocks implements ReplicatedLocks {
 
 		@Override
 		public boolean isHeld() {
-			return !this.remaining.isZero();
+			return !this.over;
 		}
 
 		@Override
 		public Duration remaining() {
-			return this.remaining;
+			this.looks++;
+			return this.over ? Duration.ZERO : MemoryLocks.this.remaining;
 		}
 
 		@Override
@@ -122,7 +151,7 @@ public final class MemoryLocks implements ReplicatedLocks {
 		@Override
 		public boolean release() {
 			synchronized (MemoryLocks.this) {
-				this.remaining = Duration.ZERO;
+				this.over = true;
 				MemoryLocks.this.notifyAll();
 				return MemoryLocks.this.held.remove(this.name, this);
 			}
