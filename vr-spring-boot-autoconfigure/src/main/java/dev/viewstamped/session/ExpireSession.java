@@ -5,7 +5,8 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 
 /**
- * Scheduled command that expires an HTTP session, unless it was used in the meantime.
+ * Command that ends an HTTP session if it was not used for too long, as a rule sent by
+ * its timer.
  *
  * @param session the session
  */

@@ -68,6 +68,11 @@ public final class ReplicatedSession implements Session {
 		this.saved = new Saved(id, this.usedAt, this.timeout);
 	}
 
+	/** What stays the same when its id changes. */
+	UUID key() {
+		return this.key;
+	}
+
 	@Override
 	public String getId() {
 		return this.id;

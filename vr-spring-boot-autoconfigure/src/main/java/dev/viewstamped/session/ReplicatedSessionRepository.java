@@ -104,6 +104,16 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 
 	@Override
 	public @Nullable ReplicatedSession findById(String id) {
+		ReplicatedSession session = find(id);
+		if (session == null || !session.isExpired()) {
+			return session;
+		}
+		// Its timer is late, or this copy's clock is early: the group's time decides
+		this.vr.execute(new ExpireSession(session.key()));
+		return find(id);
+	}
+
+	private @Nullable ReplicatedSession find(String id) {
 		FoundSession found = this.vr.query(new FindSession(id), ReadOptions.lease());
 		return (found != null) ? new ReplicatedSession(this, id, found) : null;
 	}

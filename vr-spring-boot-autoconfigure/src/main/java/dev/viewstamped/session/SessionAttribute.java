@@ -27,6 +27,12 @@ final class SessionAttribute {
 	/** What the group is to have. */
 	private byte @Nullable [] current;
 
+	/**
+	 * What the value is written as while it is what the group has. It may differ from
+	 * {@link #saved}, as by the capacity of a hash table.
+	 */
+	private byte @Nullable [] unchanged;
+
 	/** {@code null} if there is none, or nobody has asked for it. */
 	private @Nullable Object value;
 
@@ -40,6 +46,7 @@ final class SessionAttribute {
 		this.serializer = serializer;
 		this.saved = saved;
 		this.current = saved;
+		this.unchanged = saved;
 	}
 
 	boolean exists() {
@@ -55,6 +62,7 @@ final class SessionAttribute {
 		if (!this.deserialized) {
 			this.value = convert(this.saved, BYTES, OBJECT);
 			this.deserialized = true;
+			this.unchanged = mayChange ? (byte[]) convert(this.value, OBJECT, BYTES) : this.saved;
 		}
 		this.touched |= mayChange;
 		return this.value;
@@ -72,7 +80,8 @@ final class SessionAttribute {
 	 */
 	boolean isChanged() {
 		if (this.touched) {
-			this.current = (byte[]) convert(this.value, OBJECT, BYTES);
+			byte[] written = (byte[]) convert(this.value, OBJECT, BYTES);
+			this.current = Arrays.equals(written, this.unchanged) ? this.saved : written;
 			this.touched = false;
 		}
 		return !Arrays.equals(this.current, this.saved);
@@ -87,7 +96,10 @@ final class SessionAttribute {
 	}
 
 	void saved() {
-		this.saved = this.current;
+		if (!Arrays.equals(this.current, this.saved)) {
+			this.saved = this.current;
+			this.unchanged = this.current;
+		}
 	}
 
 	private @Nullable Object convert(@Nullable Object from, TypeDescriptor fromType, TypeDescriptor toType) {

@@ -54,6 +54,11 @@ public final class SessionStore {
 	void save(SaveSession command, CommandContext context) {
 		UUID key = command.session();
 		StoredSession before = this.sessions.get(key);
+		if (before != null && before.hasEnded(context.time())) {
+			// Its timer is late
+			end(Kind.EXPIRED, key, before, context);
+			return;
+		}
 		if (before != null) {
 			removeFromIndexes(key, before);
 		}
@@ -95,7 +100,7 @@ public final class SessionStore {
 	void expire(ExpireSession command, CommandContext context) {
 		StoredSession session = this.sessions.get(command.session());
 		if (session != null) {
-			keep(command.session(), session.withTimer(null, null), context);
+			keep(command.session(), session, context);
 		}
 	}
 
@@ -145,7 +150,7 @@ public final class SessionStore {
 	 */
 	private void keep(UUID key, StoredSession session, CommandContext context) {
 		Instant end = session.end();
-		if (end != null && !end.isAfter(context.time())) {
+		if (session.hasEnded(context.time())) {
 			end(Kind.EXPIRED, key, session, context);
 		}
 		else if (end != null && !hasTimer(session, end, context.time())) {

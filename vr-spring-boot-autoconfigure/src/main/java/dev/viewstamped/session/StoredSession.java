@@ -44,6 +44,11 @@ record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutM
 		return end(this.usedAt, Duration.ofMillis(this.timeoutMillis));
 	}
 
+	boolean hasEnded(Instant now) {
+		Instant end = end();
+		return end != null && !end.isAfter(now);
+	}
+
 	/**
 	 * The session after a request.
 	 * @param command what the request has changed
@@ -59,7 +64,7 @@ record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutM
 				this.timerAt);
 	}
 
-	StoredSession withTimer(@Nullable UUID newTimer, @Nullable Instant newTimerAt) {
+	StoredSession withTimer(UUID newTimer, Instant newTimerAt) {
 		return new StoredSession(this.id, this.createdAt, this.usedAt, this.timeoutMillis, this.user,
 				this.attributeBytes, newTimer, newTimerAt);
 	}
