@@ -58,6 +58,9 @@ public final class TimerDispatcher implements LongConsumer {
 
 	private long sentNanos;
 
+	/** What the quickest batch took since the last one of a single timer. */
+	private long commitNanos;
+
 	/**
 	 * Create a dispatcher.
 	 * @param client sends the commands
@@ -123,8 +126,7 @@ public final class TimerDispatcher implements LongConsumer {
 			this.size = 0;
 			return TAKEOVER_NANOS;
 		}
-		boolean quick = now - this.sentNanos < QUICK_NANOS;
-		this.size = quick ? Math.min(Math.max(1, 2 * this.size), MOST_AT_ONCE) : 1;
+		this.size = (this.size > 0 && this.changed) ? nextSize(Math.max(1, now - this.sentNanos)) : 1;
 		this.sentNanos = now;
 		this.changed = false;
 		this.batch = CompletableFuture
@@ -136,6 +138,17 @@ public final class TimerDispatcher implements LongConsumer {
 			wake();
 		});
 		return LONGEST_WAIT_NANOS;
+	}
+
+	/**
+	 * As many as take little longer than one: what a commit takes holds up nobody.
+	 * @param tookNanos what the last batch took
+	 */
+	private int nextSize(long tookNanos) {
+		this.commitNanos = (this.size == 1) ? tookNanos : Math.min(this.commitNanos, tookNanos);
+		long allowedNanos = this.commitNanos + QUICK_NANOS;
+		return (tookNanos < allowedNanos) ? Math.min(2 * this.size, MOST_AT_ONCE)
+				: (int) Math.max(1, this.size * allowedNanos / tookNanos);
 	}
 
 	private CompletableFuture<?> submit() {

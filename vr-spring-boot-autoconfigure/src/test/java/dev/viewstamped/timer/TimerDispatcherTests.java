@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntToLongFunction;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.client.Question;
@@ -61,10 +62,31 @@ class TimerDispatcherTests {
 		List<Integer> sizes = new ArrayList<>();
 		for (int i = 0; i < 9; i++) {
 			this.dispatcher.send();
-			this.nowNanos += (i == 7) ? 20 * MILLI : MILLI;
+			this.nowNanos += (i == 7) ? SECOND : MILLI;
 			sizes.add(answer(0));
 		}
 		assertThat(sizes).containsExactly(1, 2, 4, 8, 16, 32, 64, 64, 1);
+	}
+
+	@Test
+	void manyAreSentAtOnceThoughEachCommitTakesLong() {
+		assertThat(sizes((size) -> 30 * MILLI)).containsExactly(1, 2, 4, 8, 16, 32, 64, 64);
+	}
+
+	@Test
+	void fewAreSentAtOnceIfTheirHandlersTakeLong() {
+		assertThat(sizes((size) -> size * 50 * MILLI)).allMatch((size) -> size <= 2);
+	}
+
+	private List<Integer> sizes(IntToLongFunction nanosOfBatch) {
+		this.dispatcher.accept(0);
+		List<Integer> sizes = new ArrayList<>();
+		for (int i = 0; i < 8; i++) {
+			this.dispatcher.send();
+			this.nowNanos += nanosOfBatch.applyAsLong(this.sent.size());
+			sizes.add(answer(0));
+		}
+		return sizes;
 	}
 
 	@Test
