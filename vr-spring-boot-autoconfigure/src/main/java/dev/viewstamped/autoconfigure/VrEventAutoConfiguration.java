@@ -5,13 +5,13 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.event.EventListeners;
 import dev.viewstamped.event.Outbox;
 import dev.viewstamped.event.RecentChanges;
+import dev.viewstamped.event.RemoteSubscriptions;
 import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.replica.port.Role;
 import dev.viewstamped.runtime.ReplicaRuntime;
 import dev.viewstamped.runtime.VrNode;
 import dev.viewstamped.service.ReplicatedMaps;
 import dev.viewstamped.service.ServiceStateMachine;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -32,6 +32,11 @@ public final class VrEventAutoConfiguration {
 	@Bean
 	RecentChanges vrRecentChanges(ReplicatedMaps maps, ServiceStateMachine service) {
 		return new RecentChanges(maps, service.changes());
+	}
+
+	@Bean
+	RemoteSubscriptions vrRemoteSubscriptions(ReplicatedMaps maps, ServiceStateMachine service, RecentChanges recent) {
+		return new RemoteSubscriptions(maps, service.changes(), recent);
 	}
 
 	@Bean

@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.service.EncodedChange;
 import dev.viewstamped.service.LongPoll;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Long-poll query by which a client-only application fetches the changes to replicated
@@ -27,8 +28,10 @@ record FindChanges(List<String> maps, long after, long waitMillis) implements Lo
 	 * have changed then
 	 * @param upTo position in the log from which to go on
 	 * @param changes the changes, in the order of the log
+	 * @param unknown the maps that the replica's release does not have, and tells nothing
+	 * of; {@code null} if there are none
 	 */
-	record Page(boolean missed, long upTo, List<EncodedChange> changes) {
+	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown) {
 
 		boolean isNews() {
 			return this.missed || !this.changes.isEmpty();

@@ -6,15 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.service.ChangeFeed;
 import dev.viewstamped.service.ChangeListener;
 import dev.viewstamped.service.EncodedChange;
 import dev.viewstamped.service.ReplicatedMaps;
-
-import org.springframework.core.ResolvableType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the recent committed changes to watched maps, and serves them to local
@@ -80,39 +78,60 @@ public final class RecentChanges {
 	}
 
 	/**
-	 * Find changes for an application without a replica. That somebody asks is why the
-	 * changes of a map are kept.
+	 * Keep the changes of a map for applications without a replica.
+	 * @return position in the log from which on they are here; {@code null} if this
+	 * release has no such map
+	 */
+	@Nullable Long share(String name) {
+		this.ring.share();
+		ReplicatedMap<?, ?> map = this.maps.find(name);
+		return (map != null) ? observe(map) : null;
+	}
+
+	/**
+	 * Find changes for an application without a replica.
 	 * @param query what it wants
 	 * @return the changes
 	 */
 	@ReplicatedQuery("vr.changes")
 	FindChanges.Page find(FindChanges query) {
-		this.ring.share();
 		long upTo = this.feed.appliedNumber();
 		long incomplete = 0;
+		List<String> unknown = new ArrayList<>();
 		for (String name : query.maps()) {
-			incomplete = Math.max(incomplete,
-					observe(this.maps.listenedTo(name, ResolvableType.forClass(MapChange.class), false)));
+			Long since = share(name);
+			if (since != null) {
+				incomplete = Math.max(incomplete, since);
+			}
+			else {
+				unknown.add(name);
+			}
 		}
-		FindChanges.Page page = read(query, upTo);
+		List<EncodedChange> changes = new ArrayList<>();
+		long last = read(query, upTo, changes);
 		// Asked last, as changes may have been dropped meanwhile
 		incomplete = Math.max(incomplete, this.ring.droppedNumber());
-		return (query.after() >= incomplete) ? page : new FindChanges.Page(true, Math.max(upTo, incomplete), List.of());
+		boolean missed = query.after() < incomplete;
+		return new FindChanges.Page(missed, missed ? Math.max(upTo, incomplete) : last, missed ? List.of() : changes,
+				unknown.isEmpty() ? null : unknown);
 	}
 
-	private FindChanges.Page read(FindChanges query, long upTo) {
+	/**
+	 * Add the next changes to a list.
+	 * @return position in the log from which to go on
+	 */
+	private long read(FindChanges query, long upTo, List<EncodedChange> changes) {
 		long end = this.ring.end();
 		long first = end;
 		while (first > this.ring.begin() && opNumber(first - 1) > query.after()) {
 			first--;
 		}
-		List<EncodedChange> changes = new ArrayList<>();
 		long bytes = 0;
 		long last = query.after();
 		for (long position = first; position < end && opNumber(position) <= upTo; position++) {
 			Occurrence next = this.ring.get(position);
 			if (next == null || (bytes > MOST_BYTES_OF_PAGE && next.change().opNumber() > last)) {
-				return new FindChanges.Page(false, last, changes);
+				return last;
 			}
 			last = next.change().opNumber();
 			if (query.maps().contains(next.change().map())) {
@@ -120,7 +139,7 @@ public final class RecentChanges {
 				bytes += next.change().bytes();
 			}
 		}
-		return new FindChanges.Page(false, Math.max(query.after(), upTo), changes);
+		return Math.max(query.after(), upTo);
 	}
 
 	private long opNumber(long position) {

@@ -1,22 +1,21 @@
 package dev.viewstamped.event;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.MapChange;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
-import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.event.RemoteSubscriptions.Subscribe;
 import dev.viewstamped.service.ChangeListener.Change;
 import dev.viewstamped.service.EncodedChange;
 import dev.viewstamped.service.ReplicatedMaps;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.core.ResolvableType;
 
 /**
  * Polling loop of a client-only application that fetches committed changes from the group
@@ -42,6 +41,14 @@ final class RemoteChanges implements Runnable {
 	private long position = -1;
 
 	private @Nullable String token;
+
+	/** Asks all replicas to keep the changes; {@code null} until that is sent. */
+	private @Nullable CompletableFuture<?> subscription;
+
+	/** Maps of which the replica that was asked last tells nothing. */
+	private List<String> unknown = List.of();
+
+	private boolean failing;
 
 	RemoteChanges(RecentChanges recent, ReplicatedMaps maps, VrOperations operations) {
 		this.recent = recent;
@@ -73,37 +80,57 @@ final class RemoteChanges implements Runnable {
 	 * Ask once.
 	 * @return whether there was anything new
 	 */
-	private boolean ask(long waitMillis) throws InterruptedException {
+	boolean ask(long waitMillis) throws InterruptedException {
+		List<String> observed = List.copyOf(this.recent.observed());
+		if (this.subscription == null || this.subscription.isCompletedExceptionally()) {
+			this.subscription = this.operations.submit(new Subscribe(observed)).whenComplete((done, failure) -> {
+				if (failure != null) {
+					logger.debug("The group is yet to hear which maps this application listens to", failure);
+				}
+			});
+		}
 		try {
 			// A replica that is behind the last one could not tell what comes next
 			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
-			QueryResult<FindChanges.Page> answer = this.operations.queryForResult(
-					new FindChanges(List.copyOf(this.recent.observed()), this.position, waitMillis), options);
+			QueryResult<FindChanges.Page> answer = this.operations
+				.queryForResult(new FindChanges(observed, this.position, waitMillis), options);
 			this.token = answer.token();
+			this.failing = false;
 			take(answer.value());
 			return answer.value().isNews();
 		}
 		catch (VrException ex) {
-			logger.debug("The group does not tell its changes now. They are asked for again", ex);
+			if (!this.failing && !Thread.currentThread().isInterrupted()) {
+				logger.warn("Listeners of this application are told nothing until the group answers again: " + ex);
+			}
+			this.failing = true;
 			TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			return false;
 		}
 		catch (IllegalArgumentException ex) {
 			logger.info("The group was formed anew, so that all may have changed: " + ex.getMessage());
 			this.token = null;
+			this.subscription = null;
 			this.position = -1;
 			return true;
 		}
 	}
 
 	private void take(FindChanges.Page page) {
-		if (page.missed()) {
+		List<String> before = this.unknown;
+		this.unknown = (page.unknown() != null) ? page.unknown() : List.of();
+		if (!before.containsAll(this.unknown)) {
+			logger.warn(("The replica that this application asks has no replicated maps %s, so their listeners are told"
+					+ " nothing. Check 'map' in their annotations, or deploy the release that has them")
+				.formatted(this.unknown));
+		}
+		if (page.missed() || !this.unknown.containsAll(before)) {
 			this.recent.ring().restart(page.upTo());
 		}
-		for (EncodedChange change : page.changes()) {
-			ReplicatedMap<?, ?> map = this.maps.listenedTo(change.map(), ResolvableType.forClass(MapChange.class),
-					false);
-			this.recent.ring().add(Change.of(map, change));
+		else {
+			for (EncodedChange change : page.changes()) {
+				this.recent.ring().add(Change.of(Objects.requireNonNull(this.maps.find(change.map())), change));
+			}
 		}
 		this.position = page.upTo();
 	}

@@ -167,19 +167,24 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * Go on where changes are known again.
+	 * Go on where changes are known again. A bean that rebuilds what it derives goes on
+	 * after the latest one: the oldest one would be dropped before it has done that.
 	 * @return the new position
 	 */
 	private long miss(long from) {
-		long begin = this.ring.begin();
-		EventsMissed event = new EventsMissed(this.ring.droppedNumber());
-		if (!this.ring.isAtGap(from)) {
-			this.missed.add(begin - from);
-			this.missedSinceWarning += begin - from;
+		long end = this.ring.end();
+		boolean slow = !this.ring.isAtGap(from);
+		Occurrence latest = (slow && !this.whenMissed.isEmpty()) ? this.ring.get(end - 1) : null;
+		long next = (latest != null) ? end : this.ring.begin();
+		EventsMissed event = new EventsMissed(
+				(latest != null) ? latest.change().opNumber() : this.ring.droppedNumber());
+		if (slow) {
+			this.missed.add(next - from);
+			this.missedSinceWarning += next - from;
 			warn();
 		}
 		this.whenMissed.forEach((method) -> method.tell(event));
-		return begin;
+		return next;
 	}
 
 	private void warn() {

@@ -9,6 +9,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.service.ChangeListener.Change;
 import dev.viewstamped.state.ChangeObserver;
+import dev.viewstamped.state.Cursor;
+import dev.viewstamped.state.StateMaps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private final Map<String, List<Subscription<?, ?>>> subscriptions = new ConcurrentHashMap<>();
 
+	private final StateMaps applied;
+
 	private final AwaitedChanges awaited = new AwaitedChanges();
 
 	/** What the entry has changed that is being applied. */
@@ -28,7 +32,8 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private volatile long appliedNumber;
 
-	ChangeFeed() {
+	ChangeFeed(StateMaps applied) {
+		this.applied = applied;
 	}
 
 	/**
@@ -50,12 +55,31 @@ public final class ChangeFeed implements ChangeObserver {
 	 * @return the op-number of the last command of which the listener may not be told
 	 */
 	public <K, V> long listen(ReplicatedMap<K, V> map, ChangeListener<K, V> listener) {
-		if (!(map instanceof TypedMap<K, V> typed)) {
-			throw new IllegalArgumentException(map + " is no map of this replica's state");
-		}
+		TypedMap<K, V> typed = typed(map);
 		this.subscriptions.computeIfAbsent(map.name(), (name) -> new CopyOnWriteArrayList<>())
 			.add(new Subscription<>(typed, listener));
 		return this.opNumber;
+	}
+
+	/**
+	 * The keys that a small map has now. For listeners, while they are called.
+	 * @param map a map of this application
+	 * @param <K> the type of keys
+	 * @return the keys, in their order
+	 */
+	public <K> List<K> keys(ReplicatedMap<K, ?> map) {
+		List<K> keys = new ArrayList<>();
+		for (Cursor cursor = this.applied.map(map.name()).entries().cursor(null, null); cursor.next();) {
+			keys.add(typed(map).keys().decode(cursor.key()));
+		}
+		return keys;
+	}
+
+	private static <K, V> TypedMap<K, V> typed(ReplicatedMap<K, V> map) {
+		if (map instanceof TypedMap<K, V> typed) {
+			return typed;
+		}
+		throw new IllegalArgumentException(map + " is no map of this replica's state");
 	}
 
 	/**

@@ -87,6 +87,16 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
+	 * Find a map by its name.
+	 * @param name the name
+	 * @return the map; {@code null} if no bean has declared it
+	 */
+	public synchronized @Nullable ReplicatedMap<?, ?> find(String name) {
+		Declared known = this.declared.get(name);
+		return (known != null) ? known.map() : null;
+	}
+
+	/**
 	 * A key as changes of its map have it.
 	 */
 	@SuppressWarnings("unchecked")

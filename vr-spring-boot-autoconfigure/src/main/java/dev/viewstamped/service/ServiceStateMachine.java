@@ -44,7 +44,7 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 
 	private final StateMaps applied = new StateMaps();
 
-	private final ChangeFeed changes = new ChangeFeed();
+	private final ChangeFeed changes = new ChangeFeed(this.applied);
 
 	private final Head head = new Head(this.applied, this.changes);
 

@@ -72,9 +72,10 @@ class EventListenersTests {
 			change(opNumber);
 		}
 		slow.latch.countDown();
-		assertThat(slow.told.take()).isEqualTo("missed up to 3");
-		assertThat(slow.told.take()).isEqualTo("4");
-		assertThat(this.listeners.missed()).isGreaterThanOrEqualTo(2);
+		assertThat(slow.told.take()).as("it has the whole ring's time to rebuild").isEqualTo("missed up to " + last);
+		change(last + 1);
+		assertThat(slow.told.take()).isEqualTo(String.valueOf(last + 1));
+		assertThat(this.listeners.missed()).isGreaterThanOrEqualTo(last - 1);
 	}
 
 	@Test

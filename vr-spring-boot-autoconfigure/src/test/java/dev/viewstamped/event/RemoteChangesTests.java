@@ -1,0 +1,123 @@
+package dev.viewstamped.event;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.service.LocalOperations;
+import dev.viewstamped.service.ServiceCopy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RemoteChanges}: an application without a replica that listens to two
+ * maps, and asks one replica after the other.
+ */
+class RemoteChangesTests {
+
+	private final ServiceCopy first = replica("stock", "prices");
+
+	private final ServiceCopy second = replica("stock", "prices");
+
+	private final ServiceCopy older = replica("stock");
+
+	private final LocalOperations group = new LocalOperations(this.first, this.second, this.older);
+
+	private final ServiceCopy client = ServiceCopy.of((state) -> List.of());
+
+	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes());
+
+	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group);
+
+	private long position;
+
+	RemoteChangesTests() {
+		this.recent.observe(this.client.maps().map("stock", String.class, Integer.class));
+		this.recent.observe(this.client.maps().map("prices", String.class, Integer.class));
+	}
+
+	@Test
+	void anotherReplicaGoesOnWhereTheLastOneHasStopped() throws InterruptedException {
+		assertThat(told()).containsExactly("missed");
+		put("stock", 1);
+		assertThat(told()).containsExactly("stock 1");
+		put("prices", 2);
+		this.group.ask(this.second);
+		assertThat(told()).containsExactly("prices 2");
+	}
+
+	@Test
+	void replicaThatHasRestartedKeepsChangesBeforeItIsAsked() throws InterruptedException {
+		ServiceCopy restarted = replica("stock", "prices");
+		assertThat(told()).containsExactly("missed");
+		this.group.add(restarted);
+		put("stock", 1);
+		this.group.ask(restarted);
+		assertThat(told()).containsExactly("stock 1");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void mapThatAReplicaDoesNotKnowSilencesNoOther(CapturedOutput output) throws InterruptedException {
+		this.group.ask(this.older);
+		assertThat(told()).containsExactly("missed");
+		put("prices", 1);
+		put("stock", 2);
+		assertThat(told()).containsExactly("stock 2");
+		assertThat(output).containsOnlyOnce("[prices]");
+		this.group.ask(this.first);
+		assertThat(told()).as("a price has changed meanwhile").containsExactly("missed");
+		put("prices", 3);
+		assertThat(told()).containsExactly("prices 3");
+	}
+
+	private void put(String map, int value) {
+		this.group.execute(new Put(map, value));
+	}
+
+	private List<String> told() throws InterruptedException {
+		this.remote.ask(0);
+		ChangeRing ring = this.recent.ring();
+		List<String> told = new ArrayList<>((this.position < ring.begin()) ? List.of("missed") : List.of());
+		for (this.position = Math.max(this.position, ring.begin()); this.position < ring.end(); this.position++) {
+			Occurrence next = Objects.requireNonNull(ring.get(this.position));
+			told.add(next.change().map() + " " + next.change().after());
+		}
+		return told;
+	}
+
+	private static ServiceCopy replica(String... names) {
+		return ServiceCopy.withBeans((copy) -> {
+			Map<String, ReplicatedMap<String, Integer>> maps = new HashMap<>();
+			for (String name : names) {
+				maps.put(name, copy.maps().map(name, String.class, Integer.class));
+			}
+			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes());
+			return List.of(new Shop(maps), recent,
+					new RemoteSubscriptions(copy.maps(), copy.service().changes(), recent));
+		});
+	}
+
+	record Put(String map, int value) implements Command<Void> {
+
+	}
+
+	record Shop(Map<String, ReplicatedMap<String, Integer>> maps) {
+
+		@ReplicatedCommand
+		void put(Put command) {
+			Objects.requireNonNull(this.maps.get(command.map())).put("tea", command.value());
+		}
+
+	}
+
+}
