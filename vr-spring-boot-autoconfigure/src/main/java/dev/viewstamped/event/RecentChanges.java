@@ -83,9 +83,12 @@ public final class RecentChanges {
 	 * release has no such map
 	 */
 	@Nullable Long share(String name) {
-		this.ring.share();
 		ReplicatedMap<?, ?> map = this.maps.find(name);
-		return (map != null) ? observe(map) : null;
+		if (map == null) {
+			return null;
+		}
+		this.ring.share();
+		return observe(map);
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package dev.viewstamped.event;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,11 @@ final class RemoteChanges implements Runnable {
 	private static final long LONGEST_WAIT_MILLIS = 300;
 
 	private static final long RETRY_MILLIS = 100;
+
+	/** Short, since an older primary leaves it waiting, and later commands behind it. */
+	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
+
+	private static final long SUBSCRIBE_PAUSE_MILLIS = 2000;
 
 	private final RecentChanges recent;
 
@@ -82,13 +88,6 @@ final class RemoteChanges implements Runnable {
 	 */
 	boolean ask(long waitMillis) throws InterruptedException {
 		List<String> observed = List.copyOf(this.recent.observed());
-		if (this.subscription == null || this.subscription.isCompletedExceptionally()) {
-			this.subscription = this.operations.submit(new Subscribe(observed)).whenComplete((done, failure) -> {
-				if (failure != null) {
-					logger.debug("The group is yet to hear which maps this application listens to", failure);
-				}
-			});
-		}
 		try {
 			// A replica that is behind the last one could not tell what comes next
 			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
@@ -96,6 +95,7 @@ final class RemoteChanges implements Runnable {
 				.queryForResult(new FindChanges(observed, this.position, waitMillis), options);
 			this.token = answer.token();
 			this.failing = false;
+			subscribe(observed);
 			take(answer.value());
 			return answer.value().isNews();
 		}
@@ -113,6 +113,16 @@ final class RemoteChanges implements Runnable {
 			this.subscription = null;
 			this.position = -1;
 			return true;
+		}
+	}
+
+	private void subscribe(List<String> observed) {
+		if (this.subscription == null || this.subscription.isCompletedExceptionally()) {
+			this.subscription = this.operations.submit(new Subscribe(observed), SUBSCRIBE_TIMEOUT)
+				.exceptionallyComposeAsync((failure) -> {
+					logger.debug("The group is yet to hear which maps this application listens to", failure);
+					return CompletableFuture.failedFuture(failure);
+				}, CompletableFuture.delayedExecutor(SUBSCRIBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
 		}
 	}
 

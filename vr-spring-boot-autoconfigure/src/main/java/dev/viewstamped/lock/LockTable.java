@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * each lock's holder, waiters and leases. Each lock has a queue of claims, and the first
  * one has the lock.
  * <p>
- * It knows no time: {@link LeaseWatch} tells when a lease has ended.
+ * {@link LeaseWatch} tells when a lease has ended. Only a lock that was released for
+ * later also ends by the time of the group.
  */
 public final class LockTable {
 

@@ -62,7 +62,7 @@ final class SessionAttribute {
 		if (!this.deserialized) {
 			this.value = convert(this.saved, BYTES, OBJECT);
 			this.deserialized = true;
-			this.unchanged = mayChange ? (byte[]) convert(this.value, OBJECT, BYTES) : this.saved;
+			this.unchanged = (byte[]) convert(this.value, OBJECT, BYTES);
 		}
 		this.touched |= mayChange;
 		return this.value;

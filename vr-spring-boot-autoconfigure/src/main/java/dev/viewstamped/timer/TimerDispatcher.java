@@ -141,12 +141,13 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * As many as take little longer than one: what a commit takes holds up nobody.
+	 * As many as take little longer than two commits, which hold up nobody: the first
+	 * timer may begin a flush of the disk that the others have to wait for.
 	 * @param tookNanos what the last batch took
 	 */
 	private int nextSize(long tookNanos) {
 		this.commitNanos = (this.size == 1) ? tookNanos : Math.min(this.commitNanos, tookNanos);
-		long allowedNanos = this.commitNanos + QUICK_NANOS;
+		long allowedNanos = 2 * this.commitNanos + QUICK_NANOS;
 		return (tookNanos < allowedNanos) ? Math.min(2 * this.size, MOST_AT_ONCE)
 				: (int) Math.max(1, this.size * allowedNanos / tookNanos);
 	}

@@ -43,6 +43,7 @@ class RemoteChangesTests {
 	RemoteChangesTests() {
 		this.recent.observe(this.client.maps().map("stock", String.class, Integer.class));
 		this.recent.observe(this.client.maps().map("prices", String.class, Integer.class));
+		put("stock", 0);
 	}
 
 	@Test

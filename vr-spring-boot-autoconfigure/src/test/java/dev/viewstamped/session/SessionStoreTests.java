@@ -8,10 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import dev.viewstamped.service.LocalOperations;
 import dev.viewstamped.service.ServiceCopy;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.core.serializer.support.DeserializingConverter;
 import org.springframework.core.serializer.support.SerializingConverter;
@@ -53,24 +56,32 @@ class SessionStoreTests {
 		assertThat(repository(TOO_LONG).findById(created(Map.of()))).isNotNull();
 	}
 
-	@Test
-	void readOverwritesNoChangeThoughItsAttributeIsWrittenAsOtherBytes() {
+	@ParameterizedTest
+	@EnumSource(SaveMode.class)
+	void readOverwritesNoChangeThoughItsAttributeIsWrittenAsOtherBytes(SaveMode mode) {
 		// Its capacity is written, and chosen anew when it is read
 		Map<String, String> cart = new HashMap<>(1000);
 		cart.put("tea", "green");
 		String id = created(Map.of("cart", cart));
 		ReplicatedSessionRepository repository = repository(Duration.ZERO);
-		repository.setSaveMode(SaveMode.ON_GET_ATTRIBUTE);
+		repository.setSaveMode(mode);
 		ReplicatedSession reader = Objects.requireNonNull(repository.findById(id));
 		ReplicatedSession writer = Objects.requireNonNull(repository.findById(id));
-		assertThat(reader.<Map<String, String>>getRequiredAttribute("cart")).hasSize(1);
-		writer.<Map<String, String>>getRequiredAttribute("cart").put("milk", "whole");
+		change(reader, (read) -> assertThat(read).hasSize(1));
+		change(writer, (read) -> read.put("milk", "whole"));
 		repository.save(writer);
 		repository.save(reader);
 		assertThat(cart(repository, id)).containsOnlyKeys("tea", "milk");
-		writer.<Map<String, String>>getRequiredAttribute("cart").remove("milk");
+		change(writer, (read) -> read.remove("milk"));
 		repository.save(writer);
 		assertThat(cart(repository, id)).as("as it was read").containsOnlyKeys("tea");
+	}
+
+	/** As a controller with {@code @SessionAttributes} does. */
+	private static void change(ReplicatedSession session, Consumer<Map<String, String>> change) {
+		Map<String, String> cart = session.getRequiredAttribute("cart");
+		change.accept(cart);
+		session.setAttribute("cart", cart);
 	}
 
 	private static Map<String, String> cart(ReplicatedSessionRepository repository, String id) {

@@ -70,12 +70,12 @@ class TimerDispatcherTests {
 
 	@Test
 	void manyAreSentAtOnceThoughEachCommitTakesLong() {
-		assertThat(sizes((size) -> 30 * MILLI)).containsExactly(1, 2, 4, 8, 16, 32, 64, 64);
+		assertThat(sizes((size) -> (size == 1) ? 30 * MILLI : 60 * MILLI)).containsExactly(1, 2, 4, 8, 16, 32, 64, 64);
 	}
 
 	@Test
 	void fewAreSentAtOnceIfTheirHandlersTakeLong() {
-		assertThat(sizes((size) -> size * 50 * MILLI)).allMatch((size) -> size <= 2);
+		assertThat(sizes((size) -> size * 50 * MILLI)).allMatch((size) -> size <= 4);
 	}
 
 	private List<Integer> sizes(IntToLongFunction nanosOfBatch) {
