@@ -173,8 +173,10 @@ public final class VrReplicaAutoConfiguration {
 	@Bean
 	@ConditionalOnBean({ ReplicaRuntime.class, ServiceStateMachine.class })
 	PeriodicTask vrTimers(ServiceStateMachine stateMachine, ReplicaRuntime runtime, VrProperties properties) {
+		SystemTime time = new SystemTime(Clock.systemUTC());
 		TimerDispatcher dispatcher = new TimerDispatcher(runtime, properties.timing().requestTimeout(),
-				() -> runtime.report().isPrimary(), new SystemTime(Clock.systemUTC())::wallClockNanos);
+				() -> runtime.report().isPrimary(),
+				() -> time.wallClockNanos() + runtime.report().clockCorrectionNanos());
 		stateMachine.whenTimersChange(dispatcher);
 		return new PeriodicTask("vr-timers", NodeLifecycle.PHASE + 1, Duration.ofMillis(1), () -> {
 			dispatcher.run();

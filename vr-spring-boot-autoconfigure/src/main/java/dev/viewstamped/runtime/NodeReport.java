@@ -46,6 +46,14 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	}
 
 	/**
+	 * What has to be added to this machine's wall clock to get the time of the group.
+	 * @return nanoseconds, 0 unless a quorum contradicts that clock
+	 */
+	public long clockCorrectionNanos() {
+		return (this.replica != null) ? this.replica.figures().clockCorrectionNanos() : 0;
+	}
+
+	/**
 	 * Whether nothing can be sent to the primary, though it is heard: each of two members
 	 * dials the other one, and the primary may not know yet where this one is.
 	 */

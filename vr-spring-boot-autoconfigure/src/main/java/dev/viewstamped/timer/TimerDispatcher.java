@@ -66,7 +66,8 @@ public final class TimerDispatcher implements LongConsumer {
 	 * @param client sends the commands
 	 * @param timeout how long each of them waits for an answer
 	 * @param primary whether the replica of this process is the primary
-	 * @param wallClockNanos the wall clock, in nanoseconds of the Unix epoch
+	 * @param wallClockNanos the wall clock as far as a quorum agrees, in nanoseconds of
+	 * the Unix epoch
 	 */
 	public TimerDispatcher(VrClient client, Duration timeout, BooleanSupplier primary, LongSupplier wallClockNanos) {
 		this.client = client;

@@ -71,7 +71,7 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, reachable), condition, peers,
-						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0), false),
+						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0), false),
 				primary, condition, LINKS, COUNTERS, null);
 	}
 
@@ -86,7 +86,7 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, 2), null, List.of(),
-						new ReplicaFigures(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000), false),
+						new ReplicaFigures(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, 0), false),
 				1, null, LINKS, COUNTERS, storage);
 	}
 
@@ -110,7 +110,7 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
 						new QuorumReport(2, 2), null, peers,
-						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0),
+						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, links, COUNTERS, null);

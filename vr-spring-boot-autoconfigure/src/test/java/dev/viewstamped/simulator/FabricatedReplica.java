@@ -161,7 +161,8 @@ final class FabricatedReplica implements Inside {
 	private ReplicaReport report(Status status, Role role, long view, long commit) {
 		return new ReplicaReport(GROUP, this.life.memberId(), role, status, view, this.configuration.primary(view),
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
-				null, List.of(), new ReplicaFigures(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0),
+				null, List.of(),
+				new ReplicaFigures(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
@@ -257,7 +258,7 @@ final class FabricatedReplica implements Inside {
 			long executed) {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, executed,
 				MEMBERS, new QuorumReport(2, 3), null, List.of(),
-				new ReplicaFigures(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0), false);
+				new ReplicaFigures(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0), false);
 	}
 
 }

@@ -77,7 +77,8 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 		this.service = ServiceCopy.of(this::beans);
 		Duration timeout = Duration.ofNanos(cluster.options().requestTimeoutNanos());
 		this.operations = this.service.template(this, timeout);
-		this.dispatcher = new TimerDispatcher(this, timeout, this::isPrimary, process.clock()::wallClockNanos);
+		this.dispatcher = new TimerDispatcher(this, timeout, this::isPrimary,
+				() -> process.clock().wallClockNanos() + process.known().figures().clockCorrectionNanos());
 		this.service.service().whenTimersChange(this.dispatcher);
 		this.service.service().changes().listen(Objects.requireNonNull(this.alarms).map(), this);
 		new LeaseWatch(this.operations, this::isPrimary, process.clock(),

@@ -68,8 +68,22 @@ public final class ClockBounds {
 	 * @return nanoseconds of the Unix epoch; 0 while the clocks of too few are known
 	 */
 	public long wallClockNanos() {
+		return bounded(this.state.time().wallClockNanos());
+	}
+
+	/**
+	 * What has to be added to this replica's wall clock for a quorum to agree.
+	 * @return nanoseconds; 0 while the clocks of too few are known
+	 */
+	public long correctionNanos() {
+		long own = this.state.time().wallClockNanos();
+		long agreed = bounded(own);
+		return (agreed != 0) ? agreed - own : 0;
+	}
+
+	private long bounded(long own) {
 		find();
-		long time = this.state.time().wallClockNanos();
+		long time = own;
 		long now = this.state.time().inputNanos();
 		if (this.earliestNanos != UNKNOWN) {
 			time = Math.max(time, this.earliestNanos + now - toleranceNanos());

@@ -14,14 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param transfer the checkpoint that it fetches from the others, if any
  * @param transferredPages pages, or parts of large ones, that came from the others
  * @param transferredBytes bytes of them
+ * @param clockCorrectionNanos what has to be added to its wall clock to get the time of
+ * the group
  */
 public record ReplicaFigures(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
-		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes) {
+		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
+		long clockCorrectionNanos) {
 
 	/**
 	 * Those of a replica that has done nothing yet.
 	 */
-	public static final ReplicaFigures NONE = new ReplicaFigures(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0);
+	public static final ReplicaFigures NONE = new ReplicaFigures(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0);
 
 	/**
 	 * These figures once nothing is under way any more.
@@ -29,7 +32,7 @@ public record ReplicaFigures(long viewChanges, long pendingRequests, int session
 	 */
 	public ReplicaFigures atRest() {
 		return new ReplicaFigures(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
-				this.checkpoints, null, this.transferredPages, this.transferredBytes);
+				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clockCorrectionNanos);
 	}
 
 }

@@ -45,6 +45,17 @@ class ClockBoundsTests {
 	}
 
 	@Test
+	void timersAreToldHowWrongTheOwnClockIs() {
+		this.replica.wallClockNanos = 1;
+		assertThat(this.clocks.correctionNanos()).isZero();
+		answer(1, RIGHT);
+		answer(2, RIGHT);
+		assertThat(this.clocks.correctionNanos()).isEqualTo(RIGHT - TOLERANCE - 1);
+		this.replica.wallClockNanos = RIGHT + 7;
+		assertThat(this.clocks.correctionNanos()).isZero();
+	}
+
+	@Test
 	void withoutAQuorumNoClockCounts() {
 		this.replica.wallClockNanos = RIGHT;
 		assertThat(this.clocks.wallClockNanos()).isZero();
