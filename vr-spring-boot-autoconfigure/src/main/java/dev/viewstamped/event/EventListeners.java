@@ -161,7 +161,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 	private void addDelivery(ListenerMethod method) {
 		if (this.outbox == null) {
-			throw method.invalid("this application has no replica, and one of those handles what only one copy is told",
+			throw method.invalid("this application has no replica, and only replicas deliver events to one copy",
 					"Move it to the application that runs the replicas, or remove 'delivery = ONE_COPY'");
 		}
 		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.primary,

@@ -18,7 +18,6 @@ import dev.viewstamped.service.StartupException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
@@ -178,6 +177,22 @@ final class ListenerMethod {
 		}
 		catch (Throwable ex) {
 			logFailure(event.context(), ex);
+		}
+	}
+
+	/**
+	 * Tell that events were missed.
+	 * @return whether the method has returned
+	 */
+	boolean tell(EventsMissed event, long pauseMillis) {
+		try {
+			call(event, null);
+			return true;
+		}
+		catch (Throwable ex) {
+			logger.error("%s failed with %s. It is called again in %s ms, and later events wait".formatted(this, event,
+					pauseMillis), ex);
+			return false;
 		}
 	}
 

@@ -25,6 +25,12 @@ final class Subscriber implements Runnable {
 
 	private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+	private static final long FIRST_PAUSE_MILLIS = 100;
+
+	private static final long LONGEST_PAUSE_MILLIS = 10_000;
+
+	private final Signal stopping = new Signal();
+
 	private final String beanName;
 
 	private final ChangeRing ring;
@@ -116,6 +122,7 @@ final class Subscriber implements Runnable {
 	 */
 	void stop() {
 		this.stopped = true;
+		this.stopping.raise();
 	}
 
 	@Override
@@ -183,8 +190,17 @@ final class Subscriber implements Runnable {
 			this.missedSinceWarning += next - from;
 			warn();
 		}
-		this.whenMissed.forEach((method) -> method.tell(event));
+		this.whenMissed.forEach((method) -> insist(method, event));
 		return next;
+	}
+
+	/** What a bean derives is wrong until it has rebuilt it. */
+	private void insist(ListenerMethod method, EventsMissed event) {
+		long pauseMillis = FIRST_PAUSE_MILLIS;
+		while (!this.stopped && !method.tell(event, pauseMillis)) {
+			this.stopping.await(() -> this.stopped, TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+			pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+		}
 	}
 
 	private void warn() {

@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.Query;
-import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
 import org.springframework.stereotype.Component;
@@ -38,7 +37,7 @@ class OrderCache {
 
 	@ReplicatedEventListener
 	void missed(EventsMissed missed) {
-		Map<String, String> all = this.vr.query(new AllOrders(), ReadOptions.stale());
+		Map<String, String> all = this.vr.query(new AllOrders());
 		this.customers.keySet().retainAll(all.keySet());
 		this.customers.putAll(all);
 	}

@@ -91,6 +91,16 @@ class EventListenersTests {
 	}
 
 	@Test
+	void beanThatFailsToRebuildIsToldAgainBeforeTheNextChange() throws InterruptedException {
+		Rebuilding bean = new Rebuilding();
+		start(bean);
+		this.service.restore(7, Snapshot.EMPTY);
+		change(8);
+		assertThat(bean.told.take()).isEqualTo("rebuilt");
+		assertThat(bean.told.take()).isEqualTo("8");
+	}
+
+	@Test
 	void failureOfOneEventDoesNotKeepTheNextOneBack() throws InterruptedException {
 		Quick quick = new Quick();
 		start(quick);
@@ -162,6 +172,21 @@ class EventListenersTests {
 				throw new IllegalStateException("thirteen");
 			}
 			this.told.add(change.after() + (Thread.currentThread().isInterrupted() ? " interrupted" : ""));
+		}
+
+	}
+
+	static class Rebuilding extends Quick {
+
+		private boolean failed;
+
+		@ReplicatedEventListener
+		void on(EventsMissed missed) {
+			if (!this.failed) {
+				this.failed = true;
+				throw new IllegalStateException("No quorum");
+			}
+			this.told.add("rebuilt");
 		}
 
 	}
