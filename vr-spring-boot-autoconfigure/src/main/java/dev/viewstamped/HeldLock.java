@@ -21,7 +21,9 @@ public interface HeldLock extends AutoCloseable {
 	 * that it has seen: then a holder that was paused, and does not know yet that it has
 	 * lost the lock, changes nothing. Threads of one process that had the lock one after
 	 * the other may have the same number.
-	 * @return the number, higher than that of every holder in another process before
+	 * @return the number, higher than that of every holder in another process before,
+	 * unless the group has lost its state since, as it does in memory mode when all
+	 * copies stop
 	 */
 	long fencingNumber();
 
@@ -69,8 +71,8 @@ public interface HeldLock extends AutoCloseable {
 	 * then. A quorum of wall clocks that is set forward shortens that time.
 	 * @param rest for how long nobody else gets the lock
 	 * @return {@code false} if the lock was lost or released before
-	 * @throws VrException if the group did not answer; the lock lasts until then or until
-	 * its lease runs out
+	 * @throws VrException if the group did not answer; it is told again in the
+	 * background, for as long as this process runs
 	 */
 	boolean releaseAfter(Duration rest);
 

@@ -82,12 +82,13 @@ public final class VrLocksAutoConfiguration {
 
 	/**
 	 * Releases the locks while the group can still be told, after the web server has
-	 * answered its last request.
+	 * answered its last request. Spring waits for scheduled tasks only after that, so
+	 * this waits for those that have locks.
 	 */
 	@Bean
-	NodeLifecycle vrLocksLifecycle(LocalClaims claims) {
+	NodeLifecycle vrLocksLifecycle(LocalClaims claims, VrProperties properties) {
 		return new NodeLifecycle(NodeLifecycle.PHASE + 1, () -> {
-		}, claims::stop, claims::isRunning);
+		}, () -> claims.stop(properties.locks().lease()), claims::isRunning);
 	}
 
 	/**

@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import dev.viewstamped.lock.LocalClaims;
 import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.runtime.ReplicaRuntime;
 import dev.viewstamped.runtime.VrNode;
-
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -148,6 +148,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		ConfigurableApplicationContext context = this.contexts.get(memberId);
 		if (context != null) {
 			context.getBeanProvider(ReplicaRuntime.class).ifAvailable((runtime) -> runtime.transport().close());
+			context.getBeanProvider(LocalClaims.class).ifAvailable((claims) -> claims.stop(Duration.ZERO));
 			this.contexts.close(memberId);
 		}
 	}

@@ -2,7 +2,6 @@ package dev.viewstamped.lock;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -10,8 +9,8 @@ import java.util.function.Consumer;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.lock.Answer.Outcome;
-import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.lock.LockCommands.FindAsked;
+import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.service.ChangeFeed;
 import dev.viewstamped.service.ChangeListener;
 import org.apache.commons.logging.Log;
@@ -45,7 +44,7 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 	private boolean listening;
 
 	/** Whose claims the group is asked for. */
-	private @Nullable LockSession session;
+	private volatile @Nullable LockSession session;
 
 	/** Whether the latest question for them has failed. */
 	private volatile boolean failing;
@@ -145,20 +144,31 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 	 * becomes of them.
 	 */
 	synchronized void askFor(LockSession open) {
-		if (!this.listening && open.isOpen() && this.session != open) {
+		if (open.isOpen() && this.session != open) {
 			this.session = open;
-			askFor(open, List.of());
+			if (!this.listening) {
+				askFor(open, List.of());
+			}
 		}
 	}
 
 	/**
-	 * Catch up on what a process without a replica may have missed: the group may name a
-	 * claim twice with no answer in between, and names none whose session has ended. To
-	 * be called regularly, by the background thread.
+	 * Catch up on what the process may have missed: its replica may follow the group no
+	 * more, and the group may name a claim twice with no answer in between, and names
+	 * none whose session has ended. To be called regularly, by the background thread.
 	 */
 	void recheck() {
-		if (this.listening) {
-			return;
+		LockSession open = this.session;
+		if (this.listening && open != null && open.isOpen() && !this.claims.isEmpty()) {
+			this.operations.submitQuery(new FindAsked(open.id(), List.of(), 0), ReadOptions.linearizable())
+				.whenCompleteAsync((found, failure) -> {
+					if (failure != null) {
+						logger.debug("The group does not tell which locks others want", failure);
+					}
+					else {
+						found.value().forEach((number) -> wanted(open, number));
+					}
+				}, this.background);
 		}
 		this.rechecking = true;
 		for (LocalClaim claim : this.claims.values()) {
@@ -192,14 +202,19 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 					found.value()
 						.stream()
 						.filter((number) -> this.rechecking || !known.contains(number))
-						.map((number) -> this.claims.get(new ClaimId(open.id(), number)))
-						.filter(Objects::nonNull)
-						.forEach(this.wanted);
+						.forEach((number) -> wanted(open, number));
 					this.rechecking = false;
 					askFor(open, found.value());
 				});
 			}
 		});
+	}
+
+	private void wanted(LockSession open, long number) {
+		LocalClaim claim = this.claims.get(new ClaimId(open.id(), number));
+		if (claim != null) {
+			this.wanted.accept(claim);
+		}
 	}
 
 }

@@ -38,7 +38,7 @@ final class CurrentSession {
 	/** The latest session, perhaps to come; {@code null} if there is none. */
 	private @Nullable CompletableFuture<LockSession> latest;
 
-	private boolean stopped;
+	private volatile boolean stopped;
 
 	CurrentSession(VrOperations operations, Duration lease, Supplier<String> process, Time time,
 			Supplier<UUID> identities) {
@@ -120,8 +120,15 @@ final class CurrentSession {
 		return this.latest != null && !this.latest.isCompletedExceptionally();
 	}
 
-	synchronized boolean isStopped() {
+	boolean isStopped() {
 		return this.stopped;
+	}
+
+	/**
+	 * Give the session to no further claim.
+	 */
+	void refuseMore() {
+		this.stopped = true;
 	}
 
 	/**

@@ -192,7 +192,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 	private Answer await(LocalClaim claim, Answer first, long opNumber, long end) throws InterruptedException {
 		Answer latest = first;
 		long sureNanos = this.time.monotonicNanos();
-		while (latest.isWaiting() && claim.session().isOpen()) {
+		while (latest.isWaiting() && claim.session().isOpen() && this.claims.isRunning()) {
 			long left = left(end);
 			if (left <= 0 && (latest.outcome() == Outcome.WAITING || left < -ANSWER_NANOS)) {
 				return latest;

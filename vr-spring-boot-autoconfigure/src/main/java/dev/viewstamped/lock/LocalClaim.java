@@ -6,6 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
+import dev.viewstamped.Command;
+import dev.viewstamped.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.replica.port.Time;
 import dev.viewstamped.service.ChangeListener.Change;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,9 @@ final class LocalClaim {
 	private volatile boolean givenUp;
 
 	private volatile boolean telling;
+
+	/** When it is to be free, by the monotonic clock, if it was released for later. */
+	private volatile @Nullable Long freeNanos;
 
 	private volatile @Nullable GrantedLock user;
 
@@ -267,6 +273,32 @@ final class LocalClaim {
 		this.telling = true;
 		this.givenUp = true;
 		unused();
+	}
+
+	/**
+	 * The lock is to be free when some time has passed.
+	 */
+	void freeAfter(Duration rest) {
+		this.freeNanos = this.time.monotonicNanos() + rest.toNanos();
+	}
+
+	/**
+	 * The command that tells the group that the claim is given up.
+	 */
+	Command<Boolean> release() {
+		Long end = this.freeNanos;
+		long restNanos = (end != null) ? end - this.time.monotonicNanos() : 0;
+		return (restNanos > 0)
+				? new RenewLock(this.id, nextRenewal(), Term.restMillis(Duration.ofNanos(restNanos)), true)
+				: new ReleaseLock(this.id);
+	}
+
+	/**
+	 * Whether somebody uses the lock, or the group is being told of a release that the
+	 * end of the session does not bring about.
+	 */
+	boolean isBusy() {
+		return (this.user != null && isHeld()) || (this.telling && (hasOwnLease() || this.freeNanos != null));
 	}
 
 	boolean isGivenUp() {

@@ -8,12 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.lock.Answer.Outcome;
-import dev.viewstamped.lock.LockCommands.ReleaseLock;
 import dev.viewstamped.lock.LockCommands.ReleaseLocks;
 import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.lock.LockCommands.UseLock;
@@ -40,6 +40,8 @@ public final class LocalClaims {
 
 	/** So long at most does a user who releases a lock wait for the group. */
 	private static final long RELEASE_MILLIS = 1000;
+
+	private static final long LOOK_MILLIS = 10;
 
 	private final VrOperations operations;
 
@@ -102,7 +104,7 @@ public final class LocalClaims {
 	@Nullable GrantedLock takeKept(String lock, boolean usable) {
 		LocalClaim claim = this.kept.take(lock);
 		if (claim != null) {
-			if (usable && claim.isHeld()) {
+			if (usable && claim.isHeld() && isRunning()) {
 				return use(claim);
 			}
 			giveUp(claim);
@@ -206,7 +208,7 @@ public final class LocalClaims {
 	 */
 	private CompletableFuture<Boolean> tellRelease(LocalClaim claim, boolean held) {
 		claim.giveUp();
-		return this.operations.submit(new ReleaseLock(claim.id())).handle((released, failure) -> {
+		return this.operations.submit(claim.release()).handle((released, failure) -> {
 			told(claim, failure);
 			return (released != null) ? released.value() : held;
 		});
@@ -239,8 +241,8 @@ public final class LocalClaims {
 	 * @return whether nobody else can have had it
 	 */
 	boolean release(LocalClaim claim) {
-		claim.unused();
 		if (claim.isKeepable() && mayKeep() && (this.kept.contains(claim) || keep(claim))) {
+			claim.unused();
 			claim.free();
 			if ((claim.isWanted() || claim.isOver()) && claim.takeFree()) {
 				giveUp(claim);
@@ -249,6 +251,7 @@ public final class LocalClaims {
 		}
 		boolean held = claim.isHeld();
 		if (!held && !claim.hasOwnLease()) {
+			claim.unused();
 			return false;
 		}
 		return tellRelease(claim, held).completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
@@ -260,20 +263,15 @@ public final class LocalClaims {
 	}
 
 	boolean releaseAfter(LocalClaim claim, Duration rest) {
+		claim.freeAfter(rest);
 		claim.giveUp();
 		try {
-			boolean held = this.operations
-				.execute(new RenewLock(claim.id(), claim.nextRenewal(), Term.restMillis(rest), true));
-			this.claims.remove(claim.id());
+			boolean held = this.operations.execute(claim.release());
+			told(claim, null);
 			return held;
 		}
 		catch (VrException ex) {
-			if (claim.hasOwnLease()) {
-				this.claims.remove(claim.id());
-			}
-			else {
-				claim.notReleased();
-			}
+			told(claim, ex);
 			throw ex;
 		}
 	}
@@ -344,9 +342,14 @@ public final class LocalClaims {
 	}
 
 	/**
-	 * Release all locks but those with a lease of their own, and take no more.
+	 * Take no more locks, wait until those in use are released, and then release all but
+	 * those with a lease of their own.
+	 * @param patience how long to wait
 	 */
-	public void stop() {
+	public void stop(Duration patience) {
+		this.session.refuseMore();
+		this.claims.values().forEach(LocalClaim::wake);
+		awaitUsers(patience);
 		CompletableFuture<LockSession> ended = this.session.stop();
 		if (ended != null) {
 			this.claims.values().forEach(this::maintain);
@@ -354,7 +357,22 @@ public final class LocalClaims {
 		}
 	}
 
-	/** Whether locks can be taken, which is over with {@link #stop()}. */
+	private void awaitUsers(Duration patience) {
+		for (long left = patience.toMillis(); left > 0
+				&& !Thread.currentThread().isInterrupted(); left -= LOOK_MILLIS) {
+			if (this.claims.values().stream().noneMatch(LocalClaim::isBusy)) {
+				return;
+			}
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+		}
+		List<String> busy = this.claims.values().stream().filter(LocalClaim::isBusy).map(LocalClaim::lock).toList();
+		if (!busy.isEmpty()) {
+			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
+					+ " when their own leases end. Let such work end sooner, or raise vr.locks.lease");
+		}
+	}
+
+	/** Whether locks can be taken, which is over with {@link #stop}. */
 	public boolean isRunning() {
 		return !this.session.isStopped();
 	}

@@ -42,6 +42,9 @@ final class LockSession {
 
 	private volatile long usedNanos;
 
+	/** Whether the latest renewal has failed, as when the group is busy. */
+	private volatile boolean failed;
+
 	/** When a renewal was sent last. Belongs to the thread that renews. */
 	private long sentNanos;
 
@@ -108,9 +111,10 @@ final class LockSession {
 	 */
 	void renew() {
 		Term next = Term.begin(this.lease, this.time);
-		if (next.sinceNanos() - this.sentNanos < this.lease.toNanos() / RENEWALS) {
+		if (!this.failed && next.sinceNanos() - this.sentNanos < this.lease.toNanos() / RENEWALS) {
 			return;
 		}
+		this.failed = false;
 		this.sentNanos = next.sinceNanos();
 		this.operations
 			.submit(new RenewSession(this.id, this.process, this.lease.toMillis(), false),
@@ -118,6 +122,7 @@ final class LockSession {
 			.whenComplete((renewed, failure) -> {
 				if (failure != null) {
 					logger.debug("The lease on this process's locks was not renewed; it is tried again", failure);
+					this.failed = true;
 				}
 				else if (renewed.value()) {
 					extend(next);

@@ -76,10 +76,9 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 				this.lock.releaseAfter(rest);
 			}
 			catch (VrException ex) {
-				logger.warn(
-						"The lock of job '" + this.lockConfiguration.getName() + "' may last for all of lockAtMostFor, "
-								+ this.lockConfiguration.getLockAtMostFor() + ": the group did not answer",
-						ex);
+				logger.warn("The lock of job '" + this.lockConfiguration.getName()
+						+ "' may last for all of lockAtMostFor, " + this.lockConfiguration.getLockAtMostFor()
+						+ ", if the group does not answer before this application stops", ex);
 			}
 		}
 

@@ -8,13 +8,15 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.lock.LockCommands.ClaimLock;
+import dev.viewstamped.lock.LockCommands.FindClaim;
 import dev.viewstamped.lock.LockCommands.RenewSession;
+import dev.viewstamped.service.ServiceCopy;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what a process without a replica hears of its locks.
+ * Tests for what a process hears of its locks if no replica of its own tells it.
  */
 class ClaimNewsTests {
 
@@ -36,6 +38,20 @@ class ClaimNewsTests {
 		takeAway(lock);
 		this.world.pass(A_WHILE);
 		assertThat(lock.isHeld()).isFalse();
+	}
+
+	@Test
+	void processWhoseReplicaFollowsTheGroupNoMoreHearsOfItsLocks() throws Exception {
+		LockWorld.Process retired = this.world.new Process(1, new ServiceCopy(LockTable::new).service().changes());
+		HeldLock used = retired.locks.lock("used");
+		retired.locks.lock("kept").close();
+		takeAway(used);
+		ClaimId waiting = new ClaimId(new UUID(9, 9), 1);
+		this.world.run(new RenewSession(waiting.session(), "waiting", Duration.ofDays(1).toMillis(), true));
+		this.world.run(new ClaimLock(waiting, "kept", "thread", true, false, 0));
+		this.world.pass(A_WHILE);
+		assertThat(used.isHeld()).isFalse();
+		assertThat(this.world.query(new FindClaim(waiting, 0)).isGranted()).isTrue();
 	}
 
 	@Test

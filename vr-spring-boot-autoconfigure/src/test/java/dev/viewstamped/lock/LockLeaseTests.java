@@ -225,7 +225,7 @@ class LockLeaseTests {
 			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(15)));
 		this.holder.cutOff = true;
 		lock.release();
-		this.holder.claims.stop();
+		this.holder.claims.stop(Duration.ZERO);
 		this.world.pass(LockWorld.LEASE.multipliedBy(3));
 		assertThat(this.holder.isIdle()).isTrue();
 	}

@@ -26,6 +26,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.lock.LockCommands.ListLeases;
 import dev.viewstamped.replica.SettableTime;
+import dev.viewstamped.service.ChangeFeed;
 import dev.viewstamped.service.LongPoll;
 import dev.viewstamped.service.ServiceCopy;
 import org.jspecify.annotations.Nullable;
@@ -122,13 +123,22 @@ final class LockWorld {
 		 * @param replica whether it has a replica, which tells it what changes
 		 */
 		Process(double rate, boolean replica) {
+			this(rate, replica ? LockWorld.this.group.service().changes() : null);
+		}
+
+		/**
+		 * Start a process.
+		 * @param rate how quickly its clocks run
+		 * @param feed tells it what changes, if it has a replica
+		 */
+		Process(double rate, @Nullable ChangeFeed feed) {
 			this.rate = rate;
 			LockTable shared = Objects.requireNonNull(LockWorld.this.table);
 			UUID id = new UUID(7, LockWorld.this.processes.size());
 			this.claims = new LocalClaims(this, LEASE, () -> "process", this.time,
 					() -> new UUID(id.getLeastSignificantBits(), LockWorld.this.opNumber), new Background(this));
-			if (replica) {
-				this.claims.listen(LockWorld.this.group.service().changes(), shared);
+			if (feed != null) {
+				this.claims.listen(feed, shared);
 			}
 			this.locks = new LeasedLocks(this.claims, this, this.time);
 			this.watch = new LeaseWatch(this, () -> this.primary, this.time, new Background(this));

@@ -1,0 +1,83 @@
+package dev.viewstamped.lock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Objects;
+
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link LocalClaims} of a process whose commands fail, or that stops.
+ */
+@Timeout(60)
+class LocalClaimsTests {
+
+	private final LockWorld world = new LockWorld();
+
+	private final LockWorld.Process process = this.world.new Process(1);
+
+	@Test
+	void renewalThatIsRefusedIsSentAgainSoon() throws Exception {
+		HeldLock lock = this.process.locks.lock("stock");
+		this.world.pass(Duration.ofSeconds(3));
+		this.process.cutOff = true;
+		this.world.pass(Duration.ofSeconds(1));
+		this.process.cutOff = false;
+		this.world.pass(Duration.ofMillis(500));
+		assertThat(lock.remaining()).isGreaterThan(Duration.ofSeconds(9));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void releaseForLaterThatGetsNoAnswerIsSentAgain(boolean ownLease) throws Exception {
+		this.process.primary = true;
+		HeldLock lock = Objects
+			.requireNonNull(ownLease ? this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1))
+					: this.process.locks.lock("job"));
+		this.process.underWay = new ArrayList<>();
+		assertThatExceptionOfType(VrException.class).isThrownBy(() -> lock.releaseAfter(Duration.ofSeconds(5)));
+		this.world.pass(Duration.ofSeconds(1));
+		this.process.underWay = null;
+		this.world.pass(Duration.ofMillis(3900));
+		assertThat(locks()).isEqualTo(1);
+		this.world.pass(Duration.ofMillis(500));
+		assertThat(locks()).isZero();
+	}
+
+	@Test
+	void stopWaitsForLocksThatAreInUseAndGrantsNoMore() throws Exception {
+		HeldLock lock = this.process.locks.lock("used");
+		this.process.locks.lock("kept").close();
+		Thread stopping = new Thread(() -> this.process.claims.stop(Duration.ofMinutes(1)));
+		stopping.start();
+		Awaitility.await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING || !stopping.isAlive());
+		assertThat(lock.isHeld()).isTrue();
+		assertThatExceptionOfType(ReplicaUnavailableException.class).isThrownBy(() -> this.process.locks.lock("kept"));
+		lock.close();
+		stopping.join();
+		assertThat(locks()).isZero();
+	}
+
+	@Test
+	void stopThatHasWaitedInVainTakesTheLock() throws Exception {
+		HeldLock lock = this.process.locks.lock("used");
+		this.process.claims.stop(Duration.ofMillis(20));
+		assertThat(lock.isHeld()).isFalse();
+		assertThat(locks()).isZero();
+	}
+
+	private int locks() {
+		return this.world.query(new ListLocks("", 10)).size();
+	}
+
+}
