@@ -5,11 +5,11 @@ package dev.viewstamped;
  * elected leader, and stopped when it loses leadership. They are detected automatically.
  * All calls come from one thread.
  * <p>
- * A leader that cannot reach the group any more is told to stop while a fifth of its
- * lease is left, or more. A bean that stops within that time never works beside that of
- * the next leader, as long as the clocks of the copies <em>run</em> at nearly the same
- * rate. For what must hold in any case, even if the process was paused, send the fencing
- * number along, as with {@link HeldLock#fencingNumber() any lock}.
+ * A leader that cannot reach the group any more is told to stop while a quarter of its
+ * lease is left. A bean that stops within that time never works beside that of the next
+ * leader, as long as the clocks of the copies <em>run</em> at nearly the same rate. For
+ * what must hold in any case, even if the process was paused, send the fencing number
+ * along, as with {@link HeldLock#fencingNumber() any lock}.
  */
 public interface LeaderLifecycle {
 

@@ -86,7 +86,7 @@ final class PendingQuery extends Pending<QueryReply> {
 		if (attempts() == 0) {
 			return new ReplicaUnavailableException(waited + "no replica was connected");
 		}
-		String last = (this.lastRefusal == null) ? "nobody refused it either"
+		String last = (this.lastRefusal == null) ? "nobody refused it either, as when the group has no quorum"
 				: (this.lastRefusal == Reason.BUSY) ? "the last word was that the replica is busy"
 						: "the last word was that the replica knows no primary or cannot answer";
 		return new ReplicaUnavailableException(waited + "it was sent " + attempts() + " time(s), " + last);

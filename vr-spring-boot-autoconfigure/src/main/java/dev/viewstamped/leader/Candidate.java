@@ -148,6 +148,7 @@ final class Candidate implements Runnable {
 			forbidInterrupts();
 			watch.interrupt();
 			started.forEach(this::stop);
+			logger.info("This copy does not have role '" + this.role + "' any more");
 			// It must not interrupt what comes next
 			watch.join();
 		}

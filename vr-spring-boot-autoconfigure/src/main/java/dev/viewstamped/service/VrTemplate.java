@@ -150,7 +150,7 @@ public class VrTemplate implements VrOperations {
 	private void checkNotHandling() {
 		if (this.service.isHandling()) {
 			throw new IllegalStateException(
-					"A handler cannot send commands or queries: its replica would wait for itself."
+					"A handler cannot send commands or queries, or take locks: its replica would wait for itself."
 							+ " Call the method that you need directly, or send the command from outside the handler");
 		}
 	}

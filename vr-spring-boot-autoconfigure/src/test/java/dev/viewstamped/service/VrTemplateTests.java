@@ -198,7 +198,8 @@ class VrTemplateTests {
 	void callsInsideHandlerAreRefused() {
 		this.handling.set(true);
 		assertThatIllegalStateException().isThrownBy(() -> this.template.execute(new Put("a", "1")))
-			.withMessageStartingWith("A handler cannot send commands or queries: its replica would wait for itself.");
+			.withMessageStartingWith(
+					"A handler cannot send commands or queries, or take locks: its replica would wait for itself.");
 		assertThatIllegalStateException().isThrownBy(() -> this.template.submit(new Put("a", "1")));
 		assertThatIllegalStateException().isThrownBy(() -> this.template.query(new Find("a")));
 		assertThatIllegalStateException()
