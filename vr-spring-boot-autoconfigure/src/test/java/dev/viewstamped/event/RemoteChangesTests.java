@@ -60,6 +60,7 @@ class RemoteChangesTests {
 	void replicaThatHasRestartedKeepsChangesBeforeItIsAsked() throws InterruptedException {
 		ServiceCopy restarted = replica("stock", "prices");
 		assertThat(told()).containsExactly("missed");
+		assertThat(told()).as("it has subscribed").isEmpty();
 		this.group.add(restarted);
 		put("stock", 1);
 		this.group.ask(restarted);
