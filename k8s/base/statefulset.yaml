@@ -23,7 +23,7 @@ spec:
     spec:
       serviceAccountName: vr
       automountServiceAccountToken: true
-      # Longer than all that a pod does before it stops: preStop, hand-over and hold, requests under way, transport.
+      # Longer than all that a pod does before it stops: preStop, hand-over and hold, requests under way, locks, transport.
       terminationGracePeriodSeconds: 180
       securityContext:
         runAsNonRoot: true

@@ -6,7 +6,7 @@ spec:
   minReadySeconds: 2
   template:
     spec:
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: 70
       containers:
       - name: vr
         env:

@@ -18,7 +18,8 @@ import java.lang.annotation.Target;
  * The methods of one bean are called one at a time, in the order of the log, so they need
  * no locks; those of different beans do not wait for each other. They run on threads of
  * their own and may take long: commands never wait for them, and a bean that falls too
- * far behind misses events. What a method throws is logged, and the next event follows.
+ * far behind misses events. What a method throws is logged, and the next event follows;
+ * only one that takes {@link EventsMissed} is called again until it returns.
  * <p>
  * A bean is told of all that the copy in its process applies from its start on. A copy
  * that restarts takes a state from the others or from its disk, says so by

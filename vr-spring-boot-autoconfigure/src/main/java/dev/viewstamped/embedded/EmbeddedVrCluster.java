@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import dev.viewstamped.leader.LeaderElection;
 import dev.viewstamped.lock.LocalClaims;
 import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.runtime.ReplicaRuntime;
@@ -148,6 +149,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		ConfigurableApplicationContext context = this.contexts.get(memberId);
 		if (context != null) {
 			context.getBeanProvider(ReplicaRuntime.class).ifAvailable((runtime) -> runtime.transport().close());
+			context.getBeanProvider(LeaderElection.class).ifAvailable(LeaderElection::stop);
 			context.getBeanProvider(LocalClaims.class).ifAvailable((claims) -> claims.stop(Duration.ZERO));
 			this.contexts.close(memberId);
 		}

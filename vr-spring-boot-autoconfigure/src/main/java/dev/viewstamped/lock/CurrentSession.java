@@ -38,6 +38,8 @@ final class CurrentSession {
 	/** The latest session, perhaps to come; {@code null} if there is none. */
 	private @Nullable CompletableFuture<LockSession> latest;
 
+	private volatile boolean refusing;
+
 	private volatile boolean stopped;
 
 	CurrentSession(VrOperations operations, Duration lease, Supplier<String> process, Time time,
@@ -63,7 +65,7 @@ final class CurrentSession {
 	}
 
 	synchronized CompletableFuture<LockSession> begin() {
-		if (this.stopped) {
+		if (this.refusing) {
 			throw new ReplicaUnavailableException("This application stops, and takes no lock any more");
 		}
 		endIfOver();
@@ -128,7 +130,11 @@ final class CurrentSession {
 	 * Give the session to no further claim.
 	 */
 	void refuseMore() {
-		this.stopped = true;
+		this.refusing = true;
+	}
+
+	boolean isRefusing() {
+		return this.refusing;
 	}
 
 	/**
@@ -136,6 +142,7 @@ final class CurrentSession {
 	 * @return the latest one, perhaps to come; {@code null} if there is none
 	 */
 	synchronized @Nullable CompletableFuture<LockSession> stop() {
+		refuseMore();
 		this.stopped = true;
 		LockSession session = present();
 		if (session != null) {

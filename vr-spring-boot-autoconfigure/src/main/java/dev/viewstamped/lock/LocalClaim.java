@@ -294,11 +294,11 @@ final class LocalClaim {
 	}
 
 	/**
-	 * Whether somebody uses the lock, or the group is being told of a release that the
+	 * Whether somebody uses the lock, or the group is yet to hear of a release that the
 	 * end of the session does not bring about.
 	 */
 	boolean isBusy() {
-		return (this.user != null && isHeld()) || (this.telling && (hasOwnLease() || this.freeNanos != null));
+		return (this.user != null && isHeld()) || (this.givenUp && (hasOwnLease() || this.freeNanos != null));
 	}
 
 	boolean isGivenUp() {

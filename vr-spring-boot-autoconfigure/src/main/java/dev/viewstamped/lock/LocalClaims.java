@@ -227,7 +227,7 @@ public final class LocalClaims {
 	}
 
 	private void told(LocalClaim claim, @Nullable Throwable failure) {
-		if (failure == null || !isRunning()) {
+		if (failure == null || this.session.isStopped()) {
 			this.claims.remove(claim.id());
 		}
 		else {
@@ -368,13 +368,13 @@ public final class LocalClaims {
 		List<String> busy = this.claims.values().stream().filter(LocalClaim::isBusy).map(LocalClaim::lock).toList();
 		if (!busy.isEmpty()) {
 			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
-					+ " when their own leases end. Let such work end sooner, or raise vr.locks.lease");
+					+ " when their own leases end. Let such work end sooner, or raise vr.locks.lease and the time that a stop may take");
 		}
 	}
 
 	/** Whether locks can be taken, which is over with {@link #stop}. */
 	public boolean isRunning() {
-		return !this.session.isStopped();
+		return !this.session.isRefusing();
 	}
 
 }

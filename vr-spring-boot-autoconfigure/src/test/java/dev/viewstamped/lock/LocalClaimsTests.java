@@ -58,12 +58,22 @@ class LocalClaimsTests {
 	void stopWaitsForLocksThatAreInUseAndGrantsNoMore() throws Exception {
 		HeldLock lock = this.process.locks.lock("used");
 		this.process.locks.lock("kept").close();
-		Thread stopping = new Thread(() -> this.process.claims.stop(Duration.ofMinutes(1)));
-		stopping.start();
-		Awaitility.await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING || !stopping.isAlive());
+		Thread stopping = stopInTheBackground();
 		assertThat(lock.isHeld()).isTrue();
 		assertThatExceptionOfType(ReplicaUnavailableException.class).isThrownBy(() -> this.process.locks.lock("kept"));
 		lock.close();
+		stopping.join();
+		assertThat(locks()).isZero();
+	}
+
+	@Test
+	void stopWaitsUntilTheGroupHasHeardThatAJobIsDone() throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		Thread stopping = stopInTheBackground();
+		this.process.cutOff = true;
+		lock.close();
+		this.process.cutOff = false;
+		this.world.pass(Duration.ofMillis(300));
 		stopping.join();
 		assertThat(locks()).isZero();
 	}
@@ -74,6 +84,13 @@ class LocalClaimsTests {
 		this.process.claims.stop(Duration.ofMillis(20));
 		assertThat(lock.isHeld()).isFalse();
 		assertThat(locks()).isZero();
+	}
+
+	private Thread stopInTheBackground() {
+		Thread stopping = new Thread(() -> this.process.claims.stop(Duration.ofMinutes(1)));
+		stopping.start();
+		Awaitility.await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING || !stopping.isAlive());
+		return stopping;
 	}
 
 	private int locks() {

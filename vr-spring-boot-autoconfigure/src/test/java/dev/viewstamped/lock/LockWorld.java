@@ -56,11 +56,11 @@ final class LockWorld {
 		return created;
 	}
 
-	<R> R run(Command<R> command) {
+	synchronized <R> R run(Command<R> command) {
 		return Objects.requireNonNull(this.group.run(++this.opNumber, command));
 	}
 
-	<R> R query(Query<R> query) {
+	synchronized <R> R query(Query<R> query) {
 		return Objects.requireNonNull(this.group.query(query));
 	}
 

@@ -29,6 +29,9 @@ final class WorkloadRules {
 	/** The requests under way, and then the replica. */
 	private static final int LONG_PHASES = 2;
 
+	/** So long a stop waits for locks that are in use. */
+	private static final int LOCK_LEASE_SECONDS = 10;
+
 	private final Manifests manifests;
 
 	WorkloadRules(Manifests manifests) {
@@ -135,7 +138,7 @@ final class WorkloadRules {
 		Duration drain = DurationStyle.detectAndParse(this.manifests.value("VR_DRAIN_TIMEOUT"));
 		Duration phase = DurationStyle.detectAndParse(this.manifests.value("SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE"));
 		long sleep = container.getLifecycle().getPreStop().getSleep().getSeconds();
-		long longest = sleep + drain.toSeconds() + LONG_PHASES * phase.toSeconds();
+		long longest = sleep + drain.toSeconds() + LOCK_LEASE_SECONDS + LONG_PHASES * phase.toSeconds();
 		require(grace > longest, "StatefulSet: terminationGracePeriodSeconds is " + grace + ", but a stop may take "
 				+ longest + " seconds");
 	}
