@@ -285,7 +285,7 @@ final class LocalClaim {
 	/**
 	 * The command that tells the group that the claim is given up.
 	 */
-	Command<Boolean> release() {
+	Command<Boolean> releaseCommand() {
 		Long end = this.freeNanos;
 		long restNanos = (end != null) ? end - this.time.monotonicNanos() : 0;
 		return (restNanos > 0)

@@ -41,6 +41,7 @@ public final class LocalClaims {
 	/** So long at most does a user who releases a lock wait for the group. */
 	private static final long RELEASE_MILLIS = 1000;
 
+	/** How often a stop looks whether locks are still in use. */
 	private static final long LOOK_MILLIS = 10;
 
 	private final VrOperations operations;
@@ -208,7 +209,7 @@ public final class LocalClaims {
 	 */
 	private CompletableFuture<Boolean> tellRelease(LocalClaim claim, boolean held) {
 		claim.giveUp();
-		return this.operations.submit(claim.release()).handle((released, failure) -> {
+		return this.operations.submit(claim.releaseCommand()).handle((released, failure) -> {
 			told(claim, failure);
 			return (released != null) ? released.value() : held;
 		});
@@ -266,7 +267,7 @@ public final class LocalClaims {
 		claim.freeAfter(rest);
 		claim.giveUp();
 		try {
-			boolean held = this.operations.execute(claim.release());
+			boolean held = this.operations.execute(claim.releaseCommand());
 			told(claim, null);
 			return held;
 		}
@@ -368,7 +369,8 @@ public final class LocalClaims {
 		List<String> busy = this.claims.values().stream().filter(LocalClaim::isBusy).map(LocalClaim::lock).toList();
 		if (!busy.isEmpty()) {
 			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
-					+ " when their own leases end. Let such work end sooner, or raise vr.locks.lease and the time that a stop may take");
+					+ " when their own leases end. Let such work end sooner, or raise vr.locks.lease"
+					+ " and the time that a stop may take");
 		}
 	}
 
