@@ -48,7 +48,7 @@
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- Tests load many classes and end soon: room for these, their names and their code, so that none is compiled twice and
 			nothing is collected for them, and large pages where the system has any. -->
-		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
+		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
 		<!-- The simulator, which has its turn after the other tests. -->
 		<excluded.tests>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</excluded.tests>
 	</properties>
