@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param label the label that the client asked for, if any
  * @param version revision of the latest change, if there was any
  * @param state always empty: there is nothing to say
- * @param propertySources the sources, the strongest first
+ * @param propertySources the sources that have ever had an entry, the strongest first.
+ * Emptied ones are included, because a client that refreshes never removes a source
  */
 record CloudEnvironment(String name, List<String> profiles, @Nullable String label, @Nullable String version,
 		String state, List<PropertySource> propertySources) {
@@ -24,7 +25,7 @@ record CloudEnvironment(String name, List<String> profiles, @Nullable String lab
 		long revision = sources.latestRevision();
 		List<PropertySource> propertySources = sources.listings()
 			.stream()
-			.filter((listing) -> !listing.entries().isEmpty())
+			.filter((listing) -> listing.revision() != 0)
 			.map(PropertySource::of)
 			.toList();
 		return new CloudEnvironment(name, profiles, label, (revision != 0) ? Long.toString(revision) : null, "",

@@ -70,7 +70,10 @@ class ConfigServerControllerTests {
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(response.body())
 			.startsWith("{\"name\":\"" + this.application + "\",\"profiles\":[\"dev\"],\"label\":null,\"version\":")
-			.endsWith(",\"state\":\"\",\"propertySources\":[]}");
+			.contains(",\"state\":\"\",\"propertySources\":[");
+		// Other tests leave emptied sources for all applications behind
+		assertThat(Http.json(response).get("propertySources").toString()).doesNotContain(this.application);
+		assertThat(names(Http.json(response))).isEmpty();
 		assertThat(Http.header(response, "Content-Type")).isEqualTo("application/json");
 		assertThat(Http.header(response, "VR-Member")).isEqualTo("0");
 		assertThat(Http.header(response, "VR-Token")).isNotBlank();
@@ -99,11 +102,23 @@ class ConfigServerControllerTests {
 	}
 
 	@Test
-	void environmentLeavesOutEmptySources() {
+	void environmentIncludesSourcesWhoseLastEntryWasDeleted() {
+		write(this.application, "dev", "a", "1");
+		write(this.application, "default", "a", "2");
+		deleteEntries();
+		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
+		assertThat(environment.get("propertySources").toString()).contains(
+				"{\"name\":\"" + this.application + "-dev\",\"source\":{}}",
+				"{\"name\":\"" + this.application + "\",\"source\":{}}");
+	}
+
+	@Test
+	void environmentLeavesOutSourcesThatNeverHadAnEntry() {
 		write(this.application, "dev", "a.b", "1");
 		write("application", "default", "c", "2");
 		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
 		assertThat(names(environment)).containsExactly(this.application + "-dev", "application");
+		assertThat(environment.get("propertySources").toString()).doesNotContain("\"" + this.application + "\"");
 	}
 
 	@Test
@@ -121,7 +136,7 @@ class ConfigServerControllerTests {
 		String deleted = Http.requiredHeader(this.http.delete(this.written.remove(0)), "VR-Op");
 		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
 		assertThat(environment.get("version").stringValue()).isEqualTo(deleted);
-		assertThat(environment.get("propertySources").isEmpty()).isTrue();
+		assertThat(names(environment)).isEmpty();
 	}
 
 	@Test
@@ -193,9 +208,14 @@ class ConfigServerControllerTests {
 		this.written.add(path);
 	}
 
+	/** The names of the sources that have entries. */
 	private static List<String> names(JsonNode environment) {
 		List<String> names = new ArrayList<>();
-		environment.get("propertySources").forEach((source) -> names.add(source.get("name").stringValue()));
+		environment.get("propertySources").forEach((source) -> {
+			if (!source.get("source").isEmpty()) {
+				names.add(source.get("name").stringValue());
+			}
+		});
 		return names;
 	}
 
