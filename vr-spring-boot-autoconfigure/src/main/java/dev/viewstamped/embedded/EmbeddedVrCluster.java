@@ -141,14 +141,22 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * End a member as in a crash: its links are cut first, so that it can neither finish
-	 * what it has under way nor say goodbye. Nothing if it is not running.
+	 * End a member as a crash does: it sends nothing more, its locks stay taken until
+	 * their lease expires, and {@code stop()} is not called on the application's leader
+	 * or {@code Lifecycle} beans. The JVM continues, so its context is then closed, which
+	 * destroys the beans and frees their resources. Does nothing if it is not running.
 	 * @param memberId the member
 	 */
 	public void kill(int memberId) {
 		ConfigurableApplicationContext context = this.contexts.get(memberId);
 		if (context != null) {
-			context.getBeanProvider(ReplicaRuntime.class).ifAvailable((runtime) -> runtime.transport().close());
+			context.getBeanProvider(KillableLifecycleProcessor.class).ifAvailable(KillableLifecycleProcessor::kill);
+			context.getBeanProvider(LeaderElection.class).ifAvailable(LeaderElection::detachBeans);
+			context.getBeanProvider(ReplicaRuntime.class).ifAvailable((runtime) -> {
+				runtime.transport().close();
+				// From here on, calls fail immediately instead of waiting for the group
+				runtime.close();
+			});
 			context.getBeanProvider(LeaderElection.class).ifAvailable(LeaderElection::stop);
 			context.getBeanProvider(LocalClaims.class).ifAvailable((claims) -> claims.stop(Duration.ZERO));
 			this.contexts.close(memberId);
@@ -195,6 +203,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		properties.put("spring.main.banner-mode", "off");
 		SpringApplication application = new SpringApplication(this.applicationClasses);
 		application.setMainApplicationClass(this.applicationClasses[0]);
+		application.addInitializers(KillableLifecycleProcessor::register);
 		application.setRegisterShutdownHook(false);
 		application.setBannerMode(Banner.Mode.OFF);
 		return new EmbeddedMember(this.group, memberId, properties, List.of()).run(application);

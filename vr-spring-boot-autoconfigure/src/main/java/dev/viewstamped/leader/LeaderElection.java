@@ -27,6 +27,8 @@ public final class LeaderElection implements SmartLifecycle {
 
 	private final ThreadFactory threads;
 
+	private volatile boolean detached;
+
 	private volatile List<Candidate> candidates = List.of();
 
 	/**
@@ -40,7 +42,15 @@ public final class LeaderElection implements SmartLifecycle {
 		this.locks = locks;
 		this.lease = lease;
 		this.threads = threads;
-		beans.forEach((bean) -> this.roles.computeIfAbsent(bean.role(), (role) -> new ArrayList<>()).add(bean));
+		beans.forEach((bean) -> this.roles.computeIfAbsent(bean.role(), (role) -> new ArrayList<>())
+			.add(new DetachableLeader(bean, () -> this.detached)));
+	}
+
+	/**
+	 * Never start or stop a bean again, in order to simulate a crash.
+	 */
+	public void detachBeans() {
+		this.detached = true;
 	}
 
 	@Override

@@ -1,0 +1,58 @@
+package dev.viewstamped.embedded;
+
+import java.security.CodeSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+
+/**
+ * Lifecycle processor that, after a kill, stops only the beans of Spring and of this
+ * library, which own the member's threads and ports.
+ */
+final class KillableLifecycleProcessor extends DefaultLifecycleProcessor {
+
+	private volatile boolean killed;
+
+	static void register(ConfigurableApplicationContext context) {
+		KillableLifecycleProcessor processor = new KillableLifecycleProcessor();
+		processor.setBeanFactory(context.getBeanFactory());
+		processor.setTimeoutPerShutdownPhase(Binder.get(context.getEnvironment())
+			.bindOrCreate("spring.lifecycle", LifecycleProperties.class)
+			.getTimeoutPerShutdownPhase()
+			.toMillis());
+		context.getBeanFactory().registerSingleton(AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME, processor);
+	}
+
+	void kill() {
+		this.killed = true;
+	}
+
+	@Override
+	protected Map<String, Lifecycle> getLifecycleBeans() {
+		Map<String, Lifecycle> beans = new LinkedHashMap<>(super.getLifecycleBeans());
+		if (this.killed) {
+			beans.values().removeIf((bean) -> !isInfrastructure(AopUtils.getTargetClass(bean)));
+		}
+		return beans;
+	}
+
+	private static boolean isInfrastructure(Class<?> type) {
+		return type.getName().startsWith("org.springframework.") || (type.getName().startsWith("dev.viewstamped.")
+				&& Objects.equals(sourceOf(type), sourceOf(KillableLifecycleProcessor.class)));
+	}
+
+	private static @Nullable CodeSource sourceOf(Class<?> type) {
+		return type.getProtectionDomain().getCodeSource();
+	}
+
+}
