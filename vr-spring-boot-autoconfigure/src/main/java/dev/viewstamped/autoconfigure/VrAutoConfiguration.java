@@ -49,6 +49,11 @@ public final class VrAutoConfiguration {
 	}
 
 	@Bean
+	static EagerBeansPostProcessor vrEagerBeansPostProcessor() {
+		return new EagerBeansPostProcessor();
+	}
+
+	@Bean
 	@ConditionalOnMissingBean
 	ReplicatedMaps vrReplicatedMaps() {
 		return new ReplicatedMaps();
