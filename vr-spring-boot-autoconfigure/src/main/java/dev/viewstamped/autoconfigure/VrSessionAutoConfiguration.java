@@ -4,9 +4,13 @@ import java.time.Clock;
 
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import dev.viewstamped.session.SessionEventPublisher;
+import dev.viewstamped.session.SessionRequestFilter;
 import dev.viewstamped.session.SessionStore;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -18,23 +22,31 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
+import org.springframework.boot.session.autoconfigure.SessionProperties;
 import org.springframework.boot.session.autoconfigure.SessionTimeout;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.core.serializer.DefaultDeserializer;
 import org.springframework.core.serializer.support.DeserializingConverter;
 import org.springframework.core.serializer.support.SerializingConverter;
+import org.springframework.security.core.session.SessionRegistry;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.UuidSessionIdGenerator;
 import org.springframework.session.config.SessionRepositoryCustomizer;
 import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
+import org.springframework.session.security.SpringSessionBackedSessionRegistry;
+import org.springframework.session.web.http.SessionRepositoryFilter;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
@@ -47,6 +59,7 @@ import org.springframework.session.config.annotation.web.http.SpringHttpSessionC
 @ConditionalOnClass({ SessionRepository.class, SessionTimeout.class })
 @ConditionalOnBean(VrOperations.class)
 @ConditionalOnMissingBean(SessionRepository.class)
+@EnableConfigurationProperties(SessionProperties.class)
 @Import(SpringHttpSessionConfiguration.class)
 public final class VrSessionAutoConfiguration {
 
@@ -81,12 +94,44 @@ public final class VrSessionAutoConfiguration {
 		return new SessionEventPublisher(repository, publisher);
 	}
 
+	@Bean
+	FilterRegistrationBean<SessionRequestFilter> vrSessionRequestFilter(
+			ObjectProvider<SessionRepositoryFilter<?>> sessionFilter, SessionProperties properties) {
+		FilterRegistrationBean<SessionRequestFilter> registration = new FilterRegistrationBean<>(
+				new SessionRequestFilter(SingletonSupplier.of(sessionFilter::getObject)));
+		registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC, DispatcherType.ERROR);
+		registration.setOrder(Math.max(properties.getServlet().getFilterOrder(), Integer.MIN_VALUE + 1) - 1);
+		return registration;
+	}
+
+	@Bean
+	FilterRegistrationBean<Filter> vrSessionServletReachedFilter() {
+		return new FilterRegistrationBean<>(SessionRequestFilter.lastInChain());
+	}
+
 	private static ConversionService javaSerialization(@Nullable ClassLoader classLoader) {
 		GenericConversionService serializer = new GenericConversionService();
 		serializer.addConverter(Object.class, byte[].class, new SerializingConverter());
 		serializer.addConverter(byte[].class, Object.class,
 				new DeserializingConverter(new DefaultDeserializer(classLoader)));
 		return serializer;
+	}
+
+	/**
+	 * Makes Spring Security's {@code maximumSessions} count the sessions of all
+	 * instances. Its default registry knows only the logins of one.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(SessionRegistry.class)
+	static class SessionRegistryConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(SessionRegistry.class)
+		SpringSessionBackedSessionRegistry<ReplicatedSession> vrSessionRegistry(
+				ReplicatedSessionRepository repository) {
+			return new SpringSessionBackedSessionRegistry<>(repository);
+		}
+
 	}
 
 }

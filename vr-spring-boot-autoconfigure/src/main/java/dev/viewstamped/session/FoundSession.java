@@ -12,8 +12,10 @@ import java.util.UUID;
  * @param usedAt when it was used, as far as the group was told
  * @param timeoutMillis how long it is kept unused; negative for ever
  * @param attributes the attributes, serialized
+ * @param superseded whether another session of the same user may have been used later, so
+ * that the next access has to be recorded
  */
-record FoundSession(UUID session, Instant createdAt, Instant usedAt, long timeoutMillis,
-		Map<String, byte[]> attributes) {
+record FoundSession(UUID session, Instant createdAt, Instant usedAt, long timeoutMillis, Map<String, byte[]> attributes,
+		boolean superseded) {
 
 }

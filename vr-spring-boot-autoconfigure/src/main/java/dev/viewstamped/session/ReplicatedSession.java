@@ -4,8 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +21,8 @@ import org.springframework.session.Session;
 
 /**
  * One request's working copy of an HTTP {@link Session}, which tracks changes so that
- * only these are saved to the replica group.
+ * only these are saved to the replica group. Thread-safe, because an asynchronous request
+ * uses it on several threads.
  */
 public final class ReplicatedSession implements Session {
 
@@ -25,22 +31,33 @@ public final class ReplicatedSession implements Session {
 
 	private static final PrincipalNameIndexResolver<Session> USER = new PrincipalNameIndexResolver<>();
 
+	/**
+	 * The stored form of a timeout of zero, which means no expiry. Older releases in the
+	 * same group expire a session with a stored zero immediately.
+	 */
+	private static final long ZERO_TIMEOUT_MILLIS = -1;
+
+	/** An access is recorded at least this often, whatever the timeout. */
+	private static final Duration MAX_ACCESS_INTERVAL = Duration.ofMinutes(3);
+
 	private final ReplicatedSessionRepository repository;
+
+	private final Lock saveLock = new ReentrantLock();
 
 	private final UUID key;
 
 	private final Instant createdAt;
 
-	private final Map<String, SessionAttribute> attributes = new HashMap<>();
+	private final Map<String, SessionAttribute> attributes = new ConcurrentHashMap<>();
 
 	/** What the group has; {@code null} if it has no such session yet. */
-	private @Nullable Saved saved;
+	private volatile @Nullable Saved saved;
 
-	private String id;
+	private volatile String id;
 
-	private Instant usedAt;
+	private volatile Instant usedAt;
 
-	private Duration timeout;
+	private volatile Duration timeout;
 
 	/**
 	 * Create a session that the group does not have yet.
@@ -63,9 +80,10 @@ public final class ReplicatedSession implements Session {
 		this.createdAt = found.createdAt();
 		this.id = id;
 		this.usedAt = found.usedAt();
-		this.timeout = Duration.ofMillis(found.timeoutMillis());
+		this.timeout = (found.timeoutMillis() == ZERO_TIMEOUT_MILLIS) ? Duration.ZERO
+				: Duration.ofMillis(found.timeoutMillis());
 		found.attributes().forEach((name, bytes) -> this.attributes.put(name, repository.attribute(name, bytes)));
-		this.saved = new Saved(id, this.usedAt, this.timeout);
+		this.saved = new Saved(id, this.usedAt, this.timeout, found.superseded());
 	}
 
 	/** What stays the same when its id changes. */
@@ -78,9 +96,16 @@ public final class ReplicatedSession implements Session {
 		return this.id;
 	}
 
+	/**
+	 * Change the id. A session that is already stored is saved immediately, so that the
+	 * old id stops working and the new one can be used to find or delete it.
+	 */
 	@Override
 	public String changeSessionId() {
 		this.id = this.repository.generateId();
+		if (this.saved != null) {
+			this.repository.save(this);
+		}
 		return this.id;
 	}
 
@@ -100,6 +125,10 @@ public final class ReplicatedSession implements Session {
 			.collect(Collectors.toSet());
 	}
 
+	/**
+	 * Set an attribute.
+	 * @throws IllegalArgumentException if the value cannot be serialized and read back
+	 */
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
 		this.attributes.computeIfAbsent(name, (absent) -> this.repository.attribute(absent, null)).set(value);
@@ -145,50 +174,63 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * What the group has to be told.
-	 * @return the command; {@code null} if there is nothing
-	 * @throws IllegalStateException if an attribute cannot be serialized
+	 * Send the changes since the last save, if there are any.
+	 * @param sender executes the command
+	 * @throws IllegalArgumentException if an attribute cannot be serialized
 	 */
-	@Nullable SaveSession changes() {
-		Map<String, byte @Nullable []> changed = new HashMap<>();
-		this.attributes.forEach((name, attribute) -> {
-			if (attribute.isChanged()) {
-				changed.put(name, attribute.current());
+	void save(Consumer<SaveSession> sender) {
+		this.saveLock.lock();
+		try {
+			Saved after = new Saved(this.id, this.usedAt, this.timeout, false);
+			Map<String, byte @Nullable []> changed = new HashMap<>();
+			this.attributes.forEach((name, attribute) -> attribute.addChangeTo(changed));
+			SaveSession command = changes(after, changed);
+			if (command != null) {
+				sender.accept(command);
+				changed.forEach((name, bytes) -> Objects.requireNonNull(this.attributes.get(name)).saved(bytes));
+				this.saved = after;
 			}
-		});
+		}
+		finally {
+			this.saveLock.unlock();
+		}
+	}
+
+	private @Nullable SaveSession changes(Saved after, Map<String, byte @Nullable []> changed) {
 		Saved before = this.saved;
-		boolean sameId = before != null && this.id.equals(before.id);
-		boolean sameTimeout = before != null && this.timeout.equals(before.timeout);
-		if (before != null && sameId && sameTimeout && changed.isEmpty() && !before.isOutdatedBy(this.usedAt)) {
+		boolean sameId = before != null && after.id.equals(before.id);
+		boolean sameTimeout = before != null && after.timeout.equals(before.timeout);
+		if (before != null && sameId && sameTimeout && changed.isEmpty() && !before.isOutdatedBy(after.usedAt)) {
 			return null;
 		}
 		boolean sameUser = changed.keySet().stream().noneMatch(ATTRIBUTES_WITH_USER::contains);
 		String user = sameUser ? null : USER.resolveIndexValueFor(this);
-		long idleMillis = Math.max(0, Duration.between(this.usedAt, this.repository.now()).toMillis());
-		return new SaveSession(this.key, (before == null) ? this.createdAt : null, sameId ? null : this.id, idleMillis,
-				sameTimeout ? null : this.timeout.toMillis(), (sameUser || user != null) ? user : "", changed);
+		long idleMillis = Math.max(0, Duration.between(after.usedAt, this.repository.now()).toMillis());
+		return new SaveSession(this.key, (before == null) ? this.createdAt : null, sameId ? null : after.id, idleMillis,
+				sameTimeout ? null : after.timeoutMillis(), (sameUser || user != null) ? user : "", changed);
 	}
 
 	/**
-	 * The group has been told.
+	 * The metadata as of the last load or save.
 	 */
-	void saved() {
-		this.attributes.values().forEach(SessionAttribute::saved);
-		this.saved = new Saved(this.id, this.usedAt, this.timeout);
-	}
+	private record Saved(String id, Instant usedAt, Duration timeout, boolean superseded) {
 
-	/**
-	 * What the group has.
-	 */
-	private record Saved(String id, Instant usedAt, Duration timeout) {
+		private long timeoutMillis() {
+			return this.timeout.isZero() ? ZERO_TIMEOUT_MILLIS : this.timeout.toMillis();
+		}
 
 		/**
-		 * Whether the group has to hear of a use. One that was long before the last one
-		 * is by a clock that is wrong.
+		 * Whether an access has to be recorded: to postpone expiry, or because it changes
+		 * which session of the user is the most recently used. An access long before the
+		 * recorded one comes from a clock that is behind.
 		 */
-		private boolean isOutdatedBy(Instant use) {
-			Duration since = Duration.between(this.usedAt, use).abs();
-			return !this.timeout.isNegative() && since.compareTo(StoredSession.useInterval(this.timeout)) >= 0;
+		private boolean isOutdatedBy(Instant access) {
+			Duration since = Duration.between(this.usedAt, access).abs();
+			if (since.isZero()) {
+				return false;
+			}
+			return this.superseded || since.compareTo(MAX_ACCESS_INTERVAL) >= 0
+					|| (timeoutMillis() > 0 && since.compareTo(StoredSession.useInterval(this.timeout)) >= 0);
 		}
 
 	}

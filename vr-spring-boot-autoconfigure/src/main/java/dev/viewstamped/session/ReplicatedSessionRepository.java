@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
+import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,8 @@ import org.springframework.session.SessionIdGenerator;
  * sessions, and each request sees what every request before it has saved. Saving sends a
  * command only if the group has to know: of changed attributes, or of a use after a tenth
  * of the time-out. So a session ends when it was not used for its time-out and at most a
- * tenth of that.
+ * tenth of that. An access that changes which session of a user is the most recently used
+ * is always recorded.
  * <p>
  * Methods throw what {@link VrOperations} throws.
  */
@@ -31,7 +34,7 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 
 	private final VrOperations vr;
 
-	private final ConversionService serializer;
+	private final AttributeSerializer serializer;
 
 	private final SessionIdGenerator idGenerator;
 
@@ -41,7 +44,7 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 
 	private FlushMode flushMode = FlushMode.ON_SAVE;
 
-	private SaveMode saveMode = SaveMode.ON_SET_ATTRIBUTE;
+	private SaveMode saveMode = SaveMode.ON_GET_ATTRIBUTE;
 
 	/**
 	 * Create a repository.
@@ -55,14 +58,15 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 	public ReplicatedSessionRepository(VrOperations vr, ConversionService serializer, SessionIdGenerator idGenerator,
 			Clock clock) {
 		this.vr = vr;
-		this.serializer = serializer;
+		this.serializer = new AttributeSerializer(serializer);
 		this.idGenerator = idGenerator;
 		this.clock = clock;
 	}
 
 	/**
 	 * Set how long new sessions are kept unused, 30 minutes unless set.
-	 * @param defaultMaxInactiveInterval the time-out; negative for ever
+	 * @param defaultMaxInactiveInterval the timeout; zero or negative if sessions never
+	 * expire
 	 */
 	public void setDefaultMaxInactiveInterval(Duration defaultMaxInactiveInterval) {
 		this.defaultMaxInactiveInterval = defaultMaxInactiveInterval;
@@ -77,9 +81,10 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 	}
 
 	/**
-	 * Set which attributes may have changed, {@link SaveMode#ON_SET_ATTRIBUTE} unless
-	 * set. With the others, those that were read are compared with what the group has, so
-	 * that changes inside them are found. What has not changed is sent in no mode.
+	 * Set which attributes are checked for changes. The default,
+	 * {@link SaveMode#ON_GET_ATTRIBUTE}, detects changes made in place.
+	 * {@link SaveMode#ON_SET_ATTRIBUTE} checks only attributes that were set. No mode
+	 * sends an unchanged attribute.
 	 * @param saveMode the mode
 	 */
 	public void setSaveMode(SaveMode saveMode) {
@@ -95,40 +100,49 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 
 	@Override
 	public void save(ReplicatedSession session) {
-		SaveSession changes = session.changes();
-		if (changes != null) {
-			this.vr.execute(changes);
-			session.saved();
+		SessionRequest request = SessionRequest.current();
+		if (!request.isReportingFailure()) {
+			request.write(() -> session.save((command) -> request.send(() -> this.vr.execute(command))));
 		}
 	}
 
 	@Override
 	public @Nullable ReplicatedSession findById(String id) {
+		return SessionRequest.current().find(id, this::findUnexpired);
+	}
+
+	private @Nullable ReplicatedSession findUnexpired(String id) {
 		ReplicatedSession session = find(id);
 		if (session == null || !session.isExpired()) {
 			return session;
 		}
 		// Its timer is late, or this copy's clock is early: the group's time decides
-		this.vr.execute(new ExpireSession(session.key()));
+		SessionRequest.current().send(() -> this.vr.execute(new ExpireSession(session.key())));
 		return find(id);
 	}
 
 	private @Nullable ReplicatedSession find(String id) {
-		FoundSession found = this.vr.query(new FindSession(id), ReadOptions.lease());
+		FoundSession found = query(new FindSession(id));
 		return (found != null) ? new ReplicatedSession(this, id, found) : null;
 	}
 
 	@Override
 	public void deleteById(String id) {
-		this.vr.execute(new DeleteSession(id));
+		SessionRequest request = SessionRequest.current();
+		request.forget(id);
+		request.write(() -> request.send(() -> this.vr.execute(new DeleteSession(id))));
+	}
+
+	private <R extends @Nullable Object> @Nullable R query(Query<R> query) {
+		return SessionRequest.current().send(() -> this.vr.query(query, ReadOptions.lease()));
 	}
 
 	@Override
 	public Map<String, ReplicatedSession> findByIndexNameAndIndexValue(String indexName, String indexValue) {
 		Map<String, ReplicatedSession> sessions = new HashMap<>();
 		if (indexName.equals(PRINCIPAL_NAME_INDEX_NAME)) {
-			for (String id : this.vr.query(new FindSessionsOfUser(indexValue), ReadOptions.lease())) {
-				ReplicatedSession session = findById(id);
+			for (String id : Objects.requireNonNull(query(new FindSessionsOfUser(indexValue)))) {
+				ReplicatedSession session = findUnexpired(id);
 				if (session != null) {
 					sessions.put(id, session);
 				}

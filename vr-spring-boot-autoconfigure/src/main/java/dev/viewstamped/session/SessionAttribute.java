@@ -1,119 +1,127 @@
 package dev.viewstamped.session;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.convert.ConversionException;
-import org.springframework.core.convert.ConversionService;
-import org.springframework.core.convert.TypeDescriptor;
-
 /**
- * One attribute of an HTTP session, with lazy deserialization and dirty checking.
+ * One attribute of an HTTP session, with lazy deserialization and dirty checking. An
+ * unreadable attribute appears absent, but stays stored for instances that can read it
+ * until it is set or removed.
  */
 final class SessionAttribute {
 
-	private static final TypeDescriptor OBJECT = TypeDescriptor.valueOf(Object.class);
-
-	private static final TypeDescriptor BYTES = TypeDescriptor.valueOf(byte[].class);
-
 	private final String name;
 
-	private final ConversionService serializer;
+	private final AttributeSerializer serializer;
 
-	/** What the group has; {@code null} if it has no such attribute. */
-	private byte @Nullable [] saved;
-
-	/** What the group is to have. */
-	private byte @Nullable [] current;
+	/** The bytes in the group; {@code null} if it has no such attribute. */
+	private byte @Nullable [] stored;
 
 	/**
-	 * What the value is written as while it is what the group has. It may differ from
-	 * {@link #saved}, as by the capacity of a hash table.
+	 * The serialized form of the unmodified value. It may differ from {@link #stored},
+	 * for example in the capacity or the order of a hash table.
 	 */
-	private byte @Nullable [] unchanged;
+	private byte @Nullable [] unmodified;
 
-	/** {@code null} if there is none, or nobody has asked for it. */
+	/** The last bytes that were checked to be readable. */
+	private byte @Nullable [] checked;
+
 	private @Nullable Object value;
 
-	private boolean deserialized;
+	private boolean loaded;
 
-	/** Whether the value may not be what {@link #current} says. */
-	private boolean touched;
+	/** Whether the application has the value, and so may modify it at any time. */
+	private boolean tracked;
 
-	SessionAttribute(String name, ConversionService serializer, byte @Nullable [] saved) {
+	/** Whether the attribute was set or removed, even if to what it appeared to be. */
+	private boolean assigned;
+
+	SessionAttribute(String name, AttributeSerializer serializer, byte @Nullable [] stored) {
 		this.name = name;
 		this.serializer = serializer;
-		this.saved = saved;
-		this.current = saved;
-		this.unchanged = saved;
+		this.stored = stored;
 	}
 
 	boolean exists() {
-		return this.deserialized ? this.value != null : this.saved != null;
+		return get(false) != null;
 	}
 
 	/**
-	 * The value.
-	 * @param mayChange whether to look for changes inside it when the session is saved
-	 * @throws IllegalStateException if it cannot be deserialized
+	 * Return the value.
+	 * @param track whether each later save looks for changes inside it
 	 */
-	@Nullable Object get(boolean mayChange) {
-		if (!this.deserialized) {
-			this.value = convert(this.saved, BYTES, OBJECT);
-			this.deserialized = true;
-			this.unchanged = (byte[]) convert(this.value, OBJECT, BYTES);
+	synchronized @Nullable Object get(boolean track) {
+		if (!this.loaded && this.stored != null) {
+			Object read = this.serializer.read(this.name, this.stored);
+			this.unmodified = (read != null) ? this.serializer.write(this.name, read) : null;
+			this.value = read;
 		}
-		this.touched |= mayChange;
+		this.loaded = true;
+		this.tracked |= track;
 		return this.value;
 	}
 
-	void set(@Nullable Object newValue) {
+	/**
+	 * Set or remove the value.
+	 * @throws IllegalArgumentException if it cannot be serialized and read back
+	 */
+	synchronized void set(@Nullable Object newValue) {
+		if (newValue != null && newValue != this.value) {
+			checkReadable(this.serializer.write(this.name, newValue));
+		}
+		if (!this.loaded) {
+			this.unmodified = this.stored;
+		}
 		this.value = newValue;
-		this.deserialized = true;
-		this.touched = true;
+		this.loaded = true;
+		this.tracked = true;
+		this.assigned = true;
 	}
 
 	/**
-	 * Whether the group has something else.
-	 * @throws IllegalStateException if the value cannot be serialized
+	 * Add the new bytes if the attribute has changed, or {@code null} if it was removed.
+	 * @throws IllegalArgumentException if the value cannot be serialized and read back
 	 */
-	boolean isChanged() {
-		if (this.touched) {
-			byte[] written = (byte[]) convert(this.value, OBJECT, BYTES);
-			this.current = Arrays.equals(written, this.unchanged) ? this.saved : written;
-			this.touched = false;
+	synchronized void addChangeTo(Map<String, byte @Nullable []> changes) {
+		if (this.value == null) {
+			if (this.assigned && this.stored != null) {
+				changes.put(this.name, null);
+			}
 		}
-		return !Arrays.equals(this.current, this.saved);
-	}
-
-	/**
-	 * The attribute as the group is to have it.
-	 * @return its bytes; {@code null} if it was removed
-	 */
-	byte @Nullable [] current() {
-		return this.current;
-	}
-
-	void saved() {
-		if (!Arrays.equals(this.current, this.saved)) {
-			this.saved = this.current;
-			this.unchanged = this.current;
+		else if (this.tracked) {
+			byte[] bytes = this.serializer.write(this.name, this.value);
+			if (isModified(this.value, bytes)) {
+				checkReadable(bytes);
+				changes.put(this.name, bytes);
+			}
 		}
 	}
 
-	private @Nullable Object convert(@Nullable Object from, TypeDescriptor fromType, TypeDescriptor toType) {
-		try {
-			return (from != null) ? this.serializer.convert(from, fromType, toType) : null;
+	private boolean isModified(Object current, byte[] bytes) {
+		if (this.stored == null || this.unmodified == null) {
+			return true;
 		}
-		catch (ConversionException ex) {
-			throw new IllegalStateException((toType == BYTES)
-					? "The session attribute '%s' cannot be serialized. Let %s and all that it refers to implement Serializable"
-						.formatted(this.name, (from != null) ? from.getClass().getName() : null)
-					: "The session attribute '%s' cannot be deserialized. Let its class read what all releases write that run side by side"
-						.formatted(this.name),
-					ex);
+		if (Arrays.equals(bytes, this.unmodified)) {
+			return false;
 		}
+		// A serializer that encrypts never writes the same bytes twice
+		return this.assigned || Arrays.equals(bytes, this.serializer.write(this.name, current))
+				|| !Objects.deepEquals(current, this.serializer.read(this.name, this.stored));
+	}
+
+	private void checkReadable(byte[] bytes) {
+		if (!Arrays.equals(bytes, this.checked)) {
+			this.serializer.checkReadable(this.name, bytes);
+			this.checked = bytes;
+		}
+	}
+
+	synchronized void saved(byte @Nullable [] bytes) {
+		this.stored = bytes;
+		this.unmodified = bytes;
 	}
 
 }

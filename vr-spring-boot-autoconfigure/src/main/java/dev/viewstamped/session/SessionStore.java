@@ -28,6 +28,9 @@ public final class SessionStore {
 	/** So that one log entry can say what there was in a session that has ended. */
 	private static final int MOST_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
 
+	/** Bounds the cost of a lookup for a user who has many sessions. */
+	private static final int MAX_COMPARED_SESSIONS = 16;
+
 	/** The first one in the order of keys. */
 	private static final UUID LEAST = new UUID(0, 0);
 
@@ -108,7 +111,7 @@ public final class SessionStore {
 	@Nullable FoundSession find(FindSession query) {
 		UUID key = this.ids.get(query.id());
 		StoredSession session = (key != null) ? this.sessions.get(key) : null;
-		return (key != null && session != null) ? withAttributes(key, session) : null;
+		return (key != null && session != null) ? withAttributes(key, session, isSuperseded(key, session)) : null;
 	}
 
 	@ReplicatedQuery("vr.session.find-by-user")
@@ -118,6 +121,26 @@ public final class SessionStore {
 			return found.takeWhile((entry) -> entry.getKey().user().equals(user))
 				.map((entry) -> Objects.requireNonNull(this.sessions.get(entry.getKey().session())).id())
 				.toList();
+		}
+	}
+
+	/**
+	 * Whether another session of the same user may have been used later than this one.
+	 */
+	private boolean isSuperseded(UUID key, StoredSession session) {
+		String user = session.user();
+		if (user.isEmpty()) {
+			return false;
+		}
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, LEAST))) {
+			List<UUID> others = found.takeWhile((entry) -> entry.getKey().user().equals(user))
+				.map((entry) -> entry.getKey().session())
+				.filter((other) -> !other.equals(key))
+				.limit(MAX_COMPARED_SESSIONS)
+				.toList();
+			return others.size() == MAX_COMPARED_SESSIONS || others.stream()
+				.map((other) -> Objects.requireNonNull(this.sessions.get(other)).usedAt())
+				.anyMatch((usedAt) -> !usedAt.isBefore(session.usedAt()));
 		}
 	}
 
@@ -171,7 +194,7 @@ public final class SessionStore {
 	}
 
 	private void publish(Kind kind, UUID key, StoredSession session, CommandContext context) {
-		context.publish(new ReplicatedSessionEvent(kind, session.id(), withAttributes(key, session)));
+		context.publish(new ReplicatedSessionEvent(kind, session.id(), withAttributes(key, session, false)));
 	}
 
 	private static void cancelTimer(StoredSession session, CommandContext context) {
@@ -185,8 +208,9 @@ public final class SessionStore {
 		this.users.remove(new UserKey(session.user(), key));
 	}
 
-	private FoundSession withAttributes(UUID key, StoredSession session) {
-		return new FoundSession(key, session.createdAt(), session.usedAt(), session.timeoutMillis(), attributesOf(key));
+	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {
+		return new FoundSession(key, session.createdAt(), session.usedAt(), session.timeoutMillis(), attributesOf(key),
+				superseded);
 	}
 
 	private Map<String, byte[]> attributesOf(UUID key) {

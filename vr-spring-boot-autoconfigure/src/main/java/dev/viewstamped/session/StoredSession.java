@@ -37,7 +37,7 @@ record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutM
 	 * @return the time; {@code null} if that is never
 	 */
 	static @Nullable Instant end(Instant usedAt, Duration timeout) {
-		return timeout.isNegative() ? null : usedAt.plus(timeout).plus(useInterval(timeout));
+		return (timeout.isNegative() || timeout.isZero()) ? null : usedAt.plus(timeout).plus(useInterval(timeout));
 	}
 
 	@Nullable Instant end() {

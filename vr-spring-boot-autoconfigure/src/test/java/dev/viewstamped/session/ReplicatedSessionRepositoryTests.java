@@ -36,7 +36,7 @@ import org.springframework.session.events.AbstractSessionEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 import static org.springframework.session.FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
 
@@ -57,7 +57,7 @@ class ReplicatedSessionRepositoryTests {
 
 	@AfterEach
 	void reset() {
-		this.repository.setSaveMode(SaveMode.ON_SET_ATTRIBUTE);
+		this.repository.setSaveMode(SaveMode.ON_GET_ATTRIBUTE);
 		this.repository.setFlushMode(FlushMode.ON_SAVE);
 	}
 
@@ -132,6 +132,7 @@ class ReplicatedSessionRepositoryTests {
 	@Test
 	void changeInsideAnAttributeIsSavedInTheModesForIt() {
 		String id = created(Map.of("cart", new ArrayList<>(List.of("tea"))));
+		this.repository.setSaveMode(SaveMode.ON_SET_ATTRIBUTE);
 		addTo(id, "milk");
 		assertThat(find(id).<List<String>>getAttribute("cart")).containsExactly("tea");
 		this.repository.setSaveMode(SaveMode.ON_GET_ATTRIBUTE);
@@ -177,10 +178,9 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void saveWithAnAttributeThatIsNotSerializableNamesIt() {
+	void setAttributeThatIsNotSerializableNamesIt() {
 		ReplicatedSession session = this.repository.createSession();
-		session.setAttribute("thread", Thread.currentThread());
-		assertThatIllegalStateException().isThrownBy(() -> this.repository.save(session))
+		assertThatIllegalArgumentException().isThrownBy(() -> session.setAttribute("thread", Thread.currentThread()))
 			.withMessageContaining("'thread'")
 			.withMessageContaining("java.lang.Thread");
 	}

@@ -4,9 +4,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -15,6 +18,7 @@ import dev.viewstamped.service.ServiceCopy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.core.serializer.support.DeserializingConverter;
 import org.springframework.core.serializer.support.SerializingConverter;
@@ -31,6 +35,13 @@ class SessionStoreTests {
 	private static final Duration TOO_LONG = Duration.ofHours(1);
 
 	private final LocalOperations group = new LocalOperations(new ServiceCopy(SessionStore::new));
+
+	/**
+	 * Whether the serializer appends a byte that differs each time, as encryption does.
+	 */
+	private boolean salted;
+
+	private byte salt;
 
 	@Test
 	void sessionThatHasExpiredIsNotFound() {
@@ -77,6 +88,28 @@ class SessionStoreTests {
 		assertThat(cart(repository, id)).as("as it was read").containsOnlyKeys("tea");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void readOverwritesNoChangeThoughSerializationIsNotRepeatable(boolean salted) {
+		this.salted = salted;
+		Set<Object> items = new HashSet<>();
+		for (int i = 0; i < 20; i++) {
+			// Arrays have identity hash codes, so each deserialization orders them
+			// differently
+			items.add(salted ? "item" + i : new int[] { i });
+		}
+		String id = created(Map.of("items", items));
+		ReplicatedSessionRepository repository = repository(Duration.ZERO);
+		ReplicatedSession reader = Objects.requireNonNull(repository.findById(id));
+		ReplicatedSession writer = Objects.requireNonNull(repository.findById(id));
+		assertThat(reader.<Set<Object>>getRequiredAttribute("items")).hasSize(20);
+		writer.<Set<Object>>getRequiredAttribute("items").add("more");
+		repository.save(writer);
+		repository.save(reader);
+		assertThat(Objects.requireNonNull(repository.findById(id)).<Set<Object>>getRequiredAttribute("items"))
+			.hasSize(21);
+	}
+
 	/** As a controller with {@code @SessionAttributes} does. */
 	private static void change(ReplicatedSession session, Consumer<Map<String, String>> change) {
 		Map<String, String> cart = session.getRequiredAttribute("cart");
@@ -98,7 +131,12 @@ class SessionStoreTests {
 
 	private ReplicatedSessionRepository repository(Duration clock) {
 		GenericConversionService serializer = new GenericConversionService();
-		serializer.addConverter(Object.class, byte[].class, new SerializingConverter());
+		serializer.addConverter(Object.class, byte[].class, (value) -> {
+			byte[] bytes = new SerializingConverter().convert(value);
+			byte[] extended = Arrays.copyOf(bytes, bytes.length + 1);
+			extended[bytes.length] = this.salted ? this.salt++ : 0;
+			return extended;
+		});
 		serializer.addConverter(byte[].class, Object.class, new DeserializingConverter());
 		return new ReplicatedSessionRepository(this.group, serializer, () -> UUID.randomUUID().toString(),
 				Clock.fixed(Instant.EPOCH.plus(clock), ZoneOffset.UTC));
