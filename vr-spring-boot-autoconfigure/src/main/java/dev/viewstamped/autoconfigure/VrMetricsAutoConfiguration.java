@@ -7,6 +7,7 @@ import dev.viewstamped.actuate.VrMeterBinder;
 import dev.viewstamped.event.EventListeners;
 import dev.viewstamped.runtime.GroupControllers;
 import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.service.ServiceStateMachine;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -40,6 +41,14 @@ public final class VrMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	VrMeterBinder vrMeterBinder(VrNode node, ObjectProvider<GroupControllers> controllers) {
 		return new VrMeterBinder(node, controllers.getIfAvailable(() -> List::of));
+	}
+
+	@Bean
+	@ConditionalOnBean(ServiceStateMachine.class)
+	MeterBinder vrTimerMeters(ServiceStateMachine service) {
+		return (registry) -> FunctionCounter.builder("vr.timers.failed", service, ServiceStateMachine::failedTimers)
+			.description("Timers that were removed because their command failed")
+			.register(registry);
 	}
 
 	@Bean

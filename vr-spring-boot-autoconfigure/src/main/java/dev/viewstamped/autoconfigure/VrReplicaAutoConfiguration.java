@@ -164,7 +164,9 @@ public final class VrReplicaAutoConfiguration {
 	@ConditionalOnBean({ ReplicaRuntime.class, ServiceStateMachine.class })
 	PeriodicTask vrCommandWatch(ServiceStateMachine stateMachine, VrProperties properties) {
 		int outlivesTheReplica = NodeLifecycle.PHASE - 1;
-		return new PeriodicTask("vr-command-watch", outlivesTheReplica, properties.limits().commandTime(), () -> {
+		long intervalMillis = properties.limits().commandTime().toMillis() / ServiceStateMachine.CHECKS_PER_TIME_LIMIT;
+		Duration interval = Duration.ofMillis(Math.max(1, intervalMillis));
+		return new PeriodicTask("vr-command-watch", outlivesTheReplica, interval, () -> {
 			stateMachine.watch();
 			return true;
 		});

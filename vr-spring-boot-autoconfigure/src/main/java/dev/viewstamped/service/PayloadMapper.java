@@ -187,6 +187,13 @@ public final class PayloadMapper {
 	}
 
 	/**
+	 * Return the failure that a result describes, or {@code null} if it is not a failure.
+	 */
+	@Nullable CommandFailedException failureIn(byte[] result) {
+		return (result.length > 0 && result[0] == FAILED) ? failure(result) : null;
+	}
+
+	/**
 	 * Whether a result is a failure with a code.
 	 */
 	boolean isFailure(byte[] result, String code) {

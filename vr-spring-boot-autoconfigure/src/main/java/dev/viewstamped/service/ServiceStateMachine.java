@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceStateMachine implements StateMachine, LocalService {
 
+	/**
+	 * How often {@link #watch()} is to be called within the time limit of a command.
+	 */
+	public static final int CHECKS_PER_TIME_LIMIT = 20;
+
 	/** Each has a thread, and what it has read. */
 	private static final int MOST_LOST = 4;
 
@@ -50,6 +55,8 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 
 	private final TimerQueue timers;
 
+	private final FailedTimers failedTimers;
+
 	/** The command that runs on another thread. */
 	private @Nullable CommandRun running;
 
@@ -59,10 +66,11 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	/** The command that runs on the loop. */
 	private volatile @Nullable CommandRun onLoop;
 
-	/** What {@link #watch()} has met last, and how often since it interrupted that. */
+	/** The command that {@link #watch()} found on the loop last time. */
 	private @Nullable CommandRun watched;
 
-	private int met;
+	/** How many further checks have found the same command. */
+	private int checks;
 
 	/** The applied state; {@code null} if nobody has asked since it was changed. */
 	private @Nullable Snapshot view;
@@ -92,6 +100,8 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 		this.nanoTime = nanoTime;
 		this.failures = new HandlerFailures(mapper);
 		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes);
+		this.failedTimers = new FailedTimers(mapper);
+		this.changes.listen(this.timers.map(), this.failedTimers);
 	}
 
 	/**
@@ -105,23 +115,35 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	}
 
 	/**
-	 * Look after the command that runs on the loop, where nobody can give it up. To be
-	 * called on a thread of its own, at intervals of the longest time that a command may
-	 * take: one that is met twice is interrupted, and if it is met again, the process is
-	 * worn out.
+	 * Enforce the time limit of a command that runs on the loop, where it cannot be
+	 * aborted. The command is interrupted when it exceeds the limit, and the process is
+	 * reported as broken when it exceeds twice the limit.
+	 * <p>
+	 * To be called on a dedicated thread, {@value #CHECKS_PER_TIME_LIMIT} times per time
+	 * limit with a fixed delay. Time is measured in calls, so that a pause of the process
+	 * counts as a single interval, however long it is.
 	 */
 	public void watch() {
 		CommandRun current = this.onLoop;
-		if (current != null && current == this.watched) {
+		if (current == null || current != this.watched) {
+			this.watched = current;
+			this.checks = 0;
+		}
+		else if (++this.checks % CHECKS_PER_TIME_LIMIT == 0) {
 			current.interrupt();
-			if (++this.met > 1) {
+			if (this.checks > CHECKS_PER_TIME_LIMIT) {
 				this.failures.wornOut();
 			}
 		}
-		else {
-			this.met = 0;
-		}
-		this.watched = current;
+	}
+
+	/**
+	 * Return how many timers were removed because their command failed, among the entries
+	 * that this replica has applied. May be called on any thread.
+	 * @return the number of failed timers
+	 */
+	public long failedTimers() {
+		return this.failedTimers.count();
 	}
 
 	/**
@@ -271,6 +293,7 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 		this.changes.applying(viewstamp.opNumber());
 		CompletedCall call = this.head.apply(viewstamp.opNumber(), payload);
 		this.view = null;
+		this.failedTimers.applying(call);
 		this.changes.applied();
 		if (this.failures.isTookTooLong(call.reply())) {
 			Handler handler = this.registry.command(call.command());

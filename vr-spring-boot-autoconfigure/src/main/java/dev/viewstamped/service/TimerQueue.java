@@ -89,6 +89,10 @@ public final class TimerQueue {
 		return PayloadMapper.header(RUN);
 	}
 
+	TypedMap<UUID, ScheduledCommand> map() {
+		return this.timers;
+	}
+
 	/**
 	 * Add a timer to what the command on this thread changes.
 	 * @param opNumber op-number of that command

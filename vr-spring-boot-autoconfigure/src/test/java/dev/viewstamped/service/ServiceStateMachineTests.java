@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.Command;
@@ -189,6 +190,29 @@ class ServiceStateMachineTests {
 		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
 	}
 
+	/**
+	 * However long a pause is, the watching thread wakes up only once after it.
+	 */
+	@Test
+	void commandOnTheLoopIsInterruptedOnlyAfterAllChecksOfItsTimeLimit() {
+		AtomicInteger fatalErrors = new AtomicInteger();
+		List<Integer> interruptedAt = new ArrayList<>();
+		this.copy.service().whenWornOut(fatalErrors::incrementAndGet);
+		learnThatPutIsQuick();
+		this.store.duringPut = () -> {
+			for (int check = 0; check <= 40; check++) {
+				assertThat(fatalErrors).hasValue(0);
+				this.copy.service().watch();
+				if (Thread.interrupted()) {
+					interruptedAt.add(check);
+				}
+			}
+		};
+		execute(new Put("a", "1"));
+		assertThat(interruptedAt).containsExactly(20, 40);
+		assertThat(fatalErrors).hasValue(1);
+	}
+
 	private Answer answer(Command<?> command, boolean repeated) {
 		return this.copy.service()
 			.execute(ServiceCopy.invocation(this.opNumber + 1, repeated), this.copy.payload(command));
@@ -247,6 +271,9 @@ class ServiceStateMachineTests {
 
 		private @Nullable Throwable refused;
 
+		private Runnable duringPut = () -> {
+		};
+
 		private Object with(ReplicatedState state) {
 			this.entries = state.map("entries", String.class, String.class);
 			return this;
@@ -258,6 +285,7 @@ class ServiceStateMachineTests {
 
 		@ReplicatedCommand("store.put")
 		void put(Put command) {
+			this.duringPut.run();
 			entries().put(command.key(), command.value());
 		}
 

@@ -20,7 +20,10 @@ import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.ValueType;
 import dev.viewstamped.state.Answer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for {@link TimerQueue}. The time of the group is the number of commands so far,
  * in microseconds.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class TimerQueueTests {
 
 	private final AtomicReference<Command<?>> toSchedule = new AtomicReference<>();
@@ -56,14 +60,20 @@ class TimerQueueTests {
 	}
 
 	@Test
-	void commandThatFailsChangesNothingAndIsNotRepeated() {
+	void commandThatFailsChangesNothingAndIsNotRepeated(CapturedOutput output) {
 		UUID timer = schedule(0, new Note("fail"));
 		assertThat(runTimers(2)).isEmpty();
+		assertThat(output).contains("Timer " + timer + " failed at op-number 2 and will not run again: command 'Note', "
+				+ "reason illegal-argument (it must not)");
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Note("fail")));
+		this.group.execute(new Cancel(schedule(99, new Note("cancelled"))));
+		assertThat(this.group.copy(0).service().failedTimers()).isOne();
+		assertThat(this.group.copy(1).service().failedTimers()).isOne();
 		assertThat(this.group.execute(new Cancel(timer))).isFalse();
 	}
 
 	@Test
-	void commandThatTakesTooLongIsNotRepeated() {
+	void commandThatTakesTooLongIsNotRepeated(CapturedOutput output) {
 		UUID timer = schedule(0, new Note("too late"));
 		ServiceCopy primary = this.group.copy(0);
 		assertThat(primary.service().execute(ServiceCopy.invocation(2, true), TimerQueue.runCommand()).work())
@@ -71,6 +81,7 @@ class TimerQueueTests {
 		byte[] givenUp = primary.service().giveUp();
 		primary.service().appended(2, givenUp);
 		primary.apply(2, givenUp);
+		assertThat(output).contains("Timer " + timer + " failed", "reason took-too-long");
 		Cancel cancel = new Cancel(timer);
 		assertThat(primary.decode(cancel, primary.apply(3, primary.execute(3, cancel)))).isFalse();
 		assertThat(primary.query(new Show())).isEmpty();

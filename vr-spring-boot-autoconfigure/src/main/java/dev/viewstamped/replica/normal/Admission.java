@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * A command that may take long runs on another thread. Until it has ended nothing is
  * appended, and requests wait here; all else goes on. What comes of it counts only if the
  * log still ends where it did, in the same view. A command that takes too long is given
- * up, and its entry says so.
+ * up, and its entry says so. Time during which the whole process is paused hardly counts
+ * towards that limit.
  */
 public final class Admission {
 
@@ -43,6 +44,13 @@ public final class Admission {
 
 	/** Entries that may have to be applied before a command can see what they lead to. */
 	private static final int MOST_BEHIND = 10_000;
+
+	/**
+	 * The interval between two ticks counts as at most this fraction of a command's time
+	 * limit. A longer interval means that the process was paused, and the command with
+	 * it.
+	 */
+	private static final int MIN_TICKS_PER_TIMEOUT = 20;
 
 	private final ReplicaState state;
 
@@ -66,6 +74,12 @@ public final class Admission {
 	private long enteredNanos;
 
 	private @Nullable Running running;
+
+	/** How long the running command has executed, excluding pauses of the process. */
+	private long runningNanos;
+
+	/** When {@link #runningNanos} was last updated. */
+	private long measuredNanos;
 
 	/** Nothing gets a place before this entry is executed. */
 	private long awaitedNumber;
@@ -211,8 +225,10 @@ public final class Admission {
 		}
 		else if (work != null) {
 			Running started = new Running(arrival, timestampNanos, this.state.epoch(), this.state.view(),
-					this.state.log().lastViewstamp(), this.state.nowNanos());
+					this.state.log().lastViewstamp());
 			this.running = started;
+			this.runningNanos = 0;
+			this.measuredNanos = this.state.nowNanos();
 			this.background.run(work, (result) -> ended(started, result), (failure) -> {
 				if (this.running == started) {
 					failed(failure);
@@ -285,10 +301,13 @@ public final class Admission {
 		if (current == null) {
 			return;
 		}
+		long timeoutNanos = this.state.limits().commandTimeoutNanos();
+		this.runningNanos += Math.min(this.state.nowNanos() - this.measuredNanos, timeoutNanos / MIN_TICKS_PER_TIMEOUT);
+		this.measuredNanos = this.state.nowNanos();
 		if (!isCurrent(current)) {
 			giveUp();
 		}
-		else if (this.state.nowNanos() - current.sinceNanos > this.state.limits().commandTimeoutNanos()) {
+		else if (this.runningNanos > timeoutNanos) {
 			this.running = null;
 			append(current.arrival, current.timestampNanos, this.stateMachine.giveUp());
 		}
@@ -316,8 +335,7 @@ public final class Admission {
 	/**
 	 * A command that runs on another thread, and where the log ended when it began.
 	 */
-	private record Running(Arrival arrival, long timestampNanos, long epoch, long view, Viewstamp after,
-			long sinceNanos) {
+	private record Running(Arrival arrival, long timestampNanos, long epoch, long view, Viewstamp after) {
 
 	}
 

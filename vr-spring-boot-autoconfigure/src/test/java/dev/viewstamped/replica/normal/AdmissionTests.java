@@ -102,12 +102,37 @@ class AdmissionTests implements Network, Time, EchoService, Background {
 	void commandOfAStoppedReplicaIsGivenUp() {
 		request(1, "slow");
 		this.replica.stop(new Condition(Condition.DIVERGED, "for example"));
-		for (int i = 0; i < 1000; i++) {
-			this.nowNanos += 5 * MILLI;
+		tick(1000, 5 * MILLI);
+		assertThat(this.givenUp).isEqualTo(1);
+	}
+
+	@Test
+	void pauseOfTheProcessDoesNotCountAgainstACommand() {
+		request(1, "slow");
+		tick(8, 5 * MILLI);
+		tick(3, 3000 * MILLI);
+		tick(8, 5 * MILLI);
+		assertThat(this.givenUp).isZero();
+		this.ends.remove().run();
+		this.replica.flush();
+		assertThat(((Reply) this.replies.get(this.replies.size() - 1)).result()).isEqualTo(Entries.bytes("slow"));
+	}
+
+	@Test
+	void commandTimesOutWhenTheProcessHasRunForTheLimit() {
+		request(1, "slow");
+		tick(400, 5 * MILLI);
+		assertThat(this.givenUp).isZero();
+		tick(1, 5 * MILLI);
+		assertThat(this.givenUp).isEqualTo(1);
+	}
+
+	private void tick(int times, long intervalNanos) {
+		for (int i = 0; i < times; i++) {
+			this.nowNanos += intervalNanos;
 			this.replica.tick();
 			this.replica.flush();
 		}
-		assertThat(this.givenUp).isEqualTo(1);
 	}
 
 	private void request(long number, String command) {
