@@ -11,7 +11,8 @@ package dev.viewstamped;
  * events from there on are told again.
  *
  * @param opNumber position in the log up to which events may have been missed. All later
- * ones are told
+ * ones are delivered. {@link Long#MAX_VALUE} if the local replica was removed from its
+ * group or has failed, so that no events follow
  */
 public record EventsMissed(long opNumber) {
 

@@ -3,7 +3,7 @@ package dev.viewstamped;
 /**
  * Callback interface for beans that are started when their application instance is
  * elected leader, and stopped when it loses leadership. They are detected automatically.
- * All calls come from one thread.
+ * Each call runs on its own thread, so fields that both methods use must be thread-safe.
  * <p>
  * A leader that cannot reach the group any more is told to stop while a quarter of its
  * lease is left. A bean that stops within that time never works beside that of the next
@@ -25,7 +25,8 @@ public interface LeaderLifecycle {
 
 	/**
 	 * This copy leads. The thread is interrupted when that ends, so the work may be done
-	 * in here, too. If this throws, all beans of the role are stopped, and the copies
+	 * in here, too. The next bean of the role is started when this method returns, or
+	 * after one second. If this throws, all beans of the role are stopped, and the copies
 	 * that wait have their turn.
 	 * @param fencingNumber higher than that of each leader before
 	 * @throws Exception if the bean cannot work on this copy
@@ -33,8 +34,11 @@ public interface LeaderLifecycle {
 	void start(long fencingNumber) throws Exception;
 
 	/**
-	 * This copy does not lead any more, or {@link #start} has failed. The next leader
-	 * waits for the return of this method, unless this copy is cut off from the group.
+	 * This instance no longer leads, or {@link #start} has failed. Always called, even
+	 * while {@code start} is still running, so that it can close a socket on which that
+	 * method blocks. If {@code start} then returns normally, this method is called once
+	 * more. The next leader waits until both methods have returned, unless this instance
+	 * has lost its lease.
 	 * @throws Exception if something went wrong; the next leader begins nevertheless
 	 */
 	void stop() throws Exception;

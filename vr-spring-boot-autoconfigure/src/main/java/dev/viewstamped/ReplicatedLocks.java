@@ -26,20 +26,27 @@ import org.jspecify.annotations.Nullable;
 public interface ReplicatedLocks {
 
 	/**
+	 * The maximum number of characters in the name of a lock.
+	 */
+	int MAX_NAME_LENGTH = 500;
+
+	/**
 	 * Take a lock, and wait as long as it takes.
 	 * @param name the lock's name, at most 500 characters
 	 * @return the lock, held until it is closed or lost
-	 * @throws InterruptedException if the thread is interrupted; it has no lock then
+	 * @throws InterruptedException if the thread is interrupted on entry or while waiting; it has no lock then
+	 * @throws ReplicaUnavailableException if the application is shutting down
 	 */
 	HeldLock lock(String name) throws InterruptedException;
 
 	/**
 	 * Take a lock if it is free in time.
 	 * @param name the lock's name, at most 500 characters
-	 * @param wait how long to wait for other holders; zero to wait for the group's answer
-	 * only
+	 * @param wait how long to wait; the call returns at most half a second later, even
+	 * without a quorum. Zero makes a single attempt, which waits for the group's response
+	 * as any command does ({@code vr.timing.request-timeout})
 	 * @return the lock, held until it is closed or lost; {@code null} if others have it
-	 * @throws InterruptedException if the thread is interrupted; it has no lock then
+	 * @throws InterruptedException if the thread is interrupted on entry or while waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
 	 * has no lock then, and none is left behind
 	 */
@@ -49,11 +56,12 @@ public interface ReplicatedLocks {
 	 * Take a lock that ends by itself, if it is free in time. It has a lease of its own,
 	 * which nobody renews but {@link HeldLock#renew}, and which outlasts the process.
 	 * @param name the lock's name, at most 500 characters
-	 * @param wait how long to wait for other holders; zero to wait for the group's answer
-	 * only
+	 * @param wait how long to wait; the call returns at most half a second later, even
+	 * without a quorum. Zero makes a single attempt, which waits for the group's response
+	 * as any command does ({@code vr.timing.request-timeout})
 	 * @param lease how long the lock lasts unless it is closed before
 	 * @return the lock; {@code null} if others have it
-	 * @throws InterruptedException if the thread is interrupted; it has no lock then
+	 * @throws InterruptedException if the thread is interrupted on entry or while waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
 	 * has no lock then, and none is left behind for longer than the lease
 	 */

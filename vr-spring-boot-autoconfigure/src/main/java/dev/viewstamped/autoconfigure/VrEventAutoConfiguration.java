@@ -1,17 +1,26 @@
 package dev.viewstamped.autoconfigure;
 
+import java.time.Clock;
+import java.time.Duration;
+
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.event.EventListeners;
 import dev.viewstamped.event.Outbox;
 import dev.viewstamped.event.RecentChanges;
 import dev.viewstamped.event.RemoteSubscriptions;
+import dev.viewstamped.lock.LeasedLocks;
+import dev.viewstamped.lock.LocalClaims;
+import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.runtime.ReplicaRuntime;
+import dev.viewstamped.runtime.SystemTime;
 import dev.viewstamped.runtime.VrNode;
 import dev.viewstamped.service.ReplicatedMaps;
 import dev.viewstamped.service.ServiceStateMachine;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,19 +28,25 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link ReplicatedEventListener}
  * methods.
  */
-@AutoConfiguration(after = VrTemplateAutoConfiguration.class)
+@AutoConfiguration(after = { VrTemplateAutoConfiguration.class, VrLocksAutoConfiguration.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @ConditionalOnBean({ VrOperations.class, VrNode.class, ServiceStateMachine.class })
 public final class VrEventAutoConfiguration {
 
+	/**
+	 * Listeners may use the group and its locks, so they start after both and stop first.
+	 */
+	private static final int PHASE = NodeLifecycle.PHASE + 2;
+
 	@Bean
 	RecentChanges vrRecentChanges(ReplicatedMaps maps, ServiceStateMachine service) {
-		return new RecentChanges(maps, service.changes());
+		return new RecentChanges(maps, service.changes(), System::nanoTime);
 	}
 
 	@Bean
@@ -48,8 +63,10 @@ public final class VrEventAutoConfiguration {
 	@Bean
 	EventListeners vrEventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps,
 			ServiceStateMachine service, RecentChanges recent, ObjectProvider<Outbox> outbox, VrOperations operations,
-			VrNode node) {
-		return new EventListeners(beanFactory, maps, service, recent, outbox.getIfAvailable(), operations,
+			VrNode node, LocalClaims claims) {
+		// Not the ReplicatedLocks bean, which the application may replace
+		LeasedLocks locks = new LeasedLocks(claims, operations, new SystemTime(Clock.systemUTC()));
+		return new EventListeners(beanFactory, maps, service, recent, outbox.getIfAvailable(), operations, locks,
 				() -> isPrimary(node));
 	}
 
@@ -58,13 +75,26 @@ public final class VrEventAutoConfiguration {
 		return replica != null && replica.role() == Role.PRIMARY && replica.available();
 	}
 
-	/**
-	 * Listeners may send commands and queries, so they begin after the replica or client,
-	 * and end before it.
-	 */
 	@Bean
-	NodeLifecycle vrEventLifecycle(EventListeners listeners) {
-		return new NodeLifecycle(NodeLifecycle.PHASE + 1, listeners::start, listeners::stop, listeners::isRunning);
+	@ConditionalOnBean(ReplicaRuntime.class)
+	PeriodicTask vrEventSourceWatch(EventListeners listeners, VrNode node) {
+		return new PeriodicTask("vr-event-source", PHASE + 1, Duration.ofMillis(250),
+				() -> listeners.replicaDetached(isDetached(node.report().replica())));
+	}
+
+	private static boolean isDetached(@Nullable ReplicaReport replica) {
+		if (replica == null) {
+			return false;
+		}
+		Condition condition = replica.condition();
+		return replica.status() == Status.RETIRED || replica.status() == Status.STOPPED
+				|| (condition != null && Condition.SUPERSEDED.equals(condition.code()));
+	}
+
+	@Bean
+	NodeLifecycle vrEventLifecycle(EventListeners listeners, Environment environment) {
+		Duration timeout = ShutdownTimeout.of(environment, Duration.ZERO);
+		return new NodeLifecycle(PHASE, listeners::start, () -> listeners.stop(timeout), listeners::isRunning);
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -86,9 +87,10 @@ public final class VrLocksAutoConfiguration {
 	 * this waits for those that have locks.
 	 */
 	@Bean
-	NodeLifecycle vrLocksLifecycle(LocalClaims claims, VrProperties properties) {
+	NodeLifecycle vrLocksLifecycle(LocalClaims claims, VrProperties properties, Environment environment) {
+		Duration timeout = ShutdownTimeout.of(environment, properties.locks().lease());
 		return new NodeLifecycle(NodeLifecycle.PHASE + 1, () -> {
-		}, () -> claims.stop(properties.locks().lease()), claims::isRunning);
+		}, () -> claims.stop(timeout), claims::isRunning);
 	}
 
 	/**

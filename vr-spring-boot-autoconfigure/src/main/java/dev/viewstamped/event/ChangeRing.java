@@ -73,10 +73,12 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Somebody else reads too, whose position is not known.
+	 * Set whether clients read too, whose positions are not known.
 	 */
-	void share() {
-		this.shared = true;
+	void share(boolean withClients) {
+		if (this.shared != withClients) {
+			this.shared = withClients;
+		}
 	}
 
 	/**

@@ -14,6 +14,7 @@ import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.event.Outbox.FindListeners;
@@ -56,6 +57,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 	private final VrOperations operations;
 
+	private final ReplicatedLocks locks;
+
 	private final BooleanSupplier primary;
 
 	private final LongAdder missed = new LongAdder();
@@ -74,6 +77,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 	private volatile boolean running;
 
+	private boolean detached;
+
 	/**
 	 * Create a registry that is empty until the singletons of the bean factory exist.
 	 * @param beanFactory the beans
@@ -83,16 +88,18 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * @param outbox keeps events for one copy; {@code null} if there is no replica in
 	 * this process
 	 * @param operations sends commands and queries
+	 * @param locks keeps two replicas from delivering to the same outbox listener
 	 * @param primary whether the replica of this process is the primary
 	 */
 	public EventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps, ServiceStateMachine service,
-			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, BooleanSupplier primary) {
+			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary) {
 		this.beanFactory = beanFactory;
 		this.maps = maps;
 		this.service = service;
 		this.recent = recent;
 		this.outbox = outbox;
 		this.operations = operations;
+		this.locks = locks;
 		this.primary = primary;
 	}
 
@@ -164,7 +171,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 			throw method.invalid("this application has no replica, and only replicas deliver events to one copy",
 					"Move it to the application that runs the replicas, or remove 'delivery = ONE_COPY'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.primary,
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.locks, this.primary,
 				System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("there is another one of the id '%s'".formatted(method.id()),
@@ -241,7 +248,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring());
 			this.listenerThreads.start();
 			if (this.outbox == null) {
-				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations), "vr-event-poll");
+				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations, System::nanoTime), "vr-event-poll");
 			}
 		}
 		this.deliveries.forEach((id, delivery) -> start(delivery, "vr-outbox-" + id));
@@ -256,10 +263,28 @@ public final class EventListeners implements SmartInitializingSingleton {
 	}
 
 	/**
-	 * Let listeners finish the events that they are at, and call them no more. Those that
-	 * take longer than a few seconds are interrupted.
+	 * Report whether the local replica has stopped following the group, because it was
+	 * removed or has failed. Listeners are then notified by {@link EventsMissed}. To be
+	 * called periodically by a single thread.
+	 * @param detachedNow whether the replica no longer applies the group's commands
+	 * @return {@code false} if there is no listener to notify
 	 */
-	public void stop() {
+	public boolean replicaDetached(boolean detachedNow) {
+		if (detachedNow && !this.detached && !this.subscribers.isEmpty()) {
+			logger.warn("The local replica no longer follows its group, so the @ReplicatedEventListener methods of "
+					+ this.subscribers.keySet() + " receive no further events");
+			this.subscribers.values().forEach(Subscriber::detach);
+		}
+		this.detached = detachedNow;
+		return !this.subscribers.isEmpty();
+	}
+
+	/**
+	 * Let listeners finish their current events, and stop calling them. Listeners that
+	 * run on every instance are interrupted after a few seconds.
+	 * @param outboxTimeout how long to wait before outbox listeners are interrupted
+	 */
+	public void stop(Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);
 		if (this.remote != null) {
 			this.remote.interrupt();
@@ -269,7 +294,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 		}
 		long beginNanos = System.nanoTime();
 		for (Thread thread : this.threads) {
-			join(thread, STOP_TIMEOUT.minusNanos(System.nanoTime() - beginNanos));
+			join(thread, outboxTimeout.minusNanos(System.nanoTime() - beginNanos));
 		}
 		this.running = false;
 	}

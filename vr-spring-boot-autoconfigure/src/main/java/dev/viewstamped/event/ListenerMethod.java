@@ -54,6 +54,7 @@ final class ListenerMethod {
 			throw new IllegalArgumentException(method + " has no @ReplicatedEventListener");
 		}
 		this.annotation = found;
+		method.checkSynchronous();
 		checkParameters(method.method());
 		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.beanType());
 		this.eventClass = this.type.toClass();

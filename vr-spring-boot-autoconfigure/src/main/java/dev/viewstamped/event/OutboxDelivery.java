@@ -1,5 +1,6 @@
 package dev.viewstamped.event;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -9,7 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.EventContext;
+import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.event.Outbox.FindNext;
@@ -23,6 +26,10 @@ import org.apache.commons.logging.LogFactory;
 /**
  * Outbox relay that runs at the primary: delivers the events in the {@link Outbox} to one
  * listener in order, retrying each until it succeeds.
+ * <p>
+ * The role of the primary can move while a listener is running. The relay therefore holds
+ * a distributed lock from before it reads events until the group has removed those that
+ * it delivered, and the next primary waits for that lock.
  */
 final class OutboxDelivery implements Runnable {
 
@@ -35,11 +42,17 @@ final class OutboxDelivery implements Runnable {
 
 	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+	private static final String LOCK_PREFIX = "outbox:";
+
+	private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
+
 	private final ListenerMethod listener;
 
 	private final EventPublisher publisher;
 
 	private final VrOperations operations;
+
+	private final ReplicatedLocks locks;
 
 	private final BooleanSupplier primary;
 
@@ -66,11 +79,12 @@ final class OutboxDelivery implements Runnable {
 	 * @param primary whether the replica of this process is the primary
 	 * @param nanoTime a monotonic clock
 	 */
-	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, BooleanSupplier primary,
+	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary,
 			LongSupplier nanoTime) {
 		this.listener = listener;
 		this.publisher = publisher;
 		this.operations = operations;
+		this.locks = locks;
 		this.primary = primary;
 		this.nanoTime = nanoTime;
 		this.first = Outbox.first(listener.id());
@@ -100,58 +114,72 @@ final class OutboxDelivery implements Runnable {
 
 	@Override
 	public void run() {
-		while (!this.stopped) {
-			this.news = false;
-			if (!this.primary.getAsBoolean()) {
-				// Another copy goes on, and whoever comes after it begins with what is
-				// left
-				this.handled = this.first;
-				this.reported = this.first;
-				pause(IDLE_NANOS);
-			}
-			else if (!deliverNext()) {
-				pause(IDLE_NANOS);
+		try {
+			while (!this.stopped) {
+				this.news = false;
+				if (!this.primary.getAsBoolean() || !deliverPending()) {
+					this.signal.await(() -> this.news || this.stopped, IDLE_NANOS);
+				}
 			}
 		}
-		awaitReport();
-	}
-
-	private void pause(long nanos) {
-		this.signal.await(() -> this.news || this.stopped, nanos);
+		catch (InterruptedException ex) {
+			logger.debug("Delivery to " + this.listener + " was aborted by the shutdown", ex);
+		}
 	}
 
 	/**
-	 * Deliver some events.
+	 * Deliver the pending events, if there are any and the lock is available.
 	 * @return whether there may be more
 	 */
-	private boolean deliverNext() {
+	private boolean deliverPending() throws InterruptedException {
 		try {
-			report();
-			// A new primary may yet have to apply what the last one has reported
-			ReadOptions options = (this.handled == this.first) ? ReadOptions.linearizable() : ReadOptions.stale();
-			List<Next> events = this.operations.query(new FindNext(this.handled), options);
-			for (Next event : events) {
-				if (!deliver(event)) {
-					return false;
-				}
-				this.handled = event.key();
-				report();
+			if (this.operations.query(new FindNext(this.first), ReadOptions.stale()).isEmpty()) {
+				return false;
 			}
-			return !events.isEmpty();
+			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
+				return lock != null && deliverAndAcknowledge(lock);
+			}
 		}
 		catch (VrException ex) {
-			logger.debug("The events for " + this.listener + " cannot be found now. They are looked for again", ex);
+			logger.debug("The events for " + this.listener + " cannot be read now; retrying", ex);
 			return false;
 		}
 	}
 
+	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
+		this.handled = this.first;
+		this.reported = this.first;
+		try {
+			// This replica may not have applied the previous holder's acknowledgement yet
+			List<Next> events = this.operations.query(new FindNext(this.first), ReadOptions.linearizable());
+			while (!events.isEmpty()) {
+				for (Next event : events) {
+					if (!deliver(event, lock)) {
+						return false;
+					}
+					this.handled = event.key();
+					report();
+				}
+				events = this.operations.query(new FindNext(this.handled), ReadOptions.stale());
+			}
+			return this.handled != this.first;
+		}
+		finally {
+			awaitReport(lock);
+		}
+	}
+
+	private boolean mayDeliver(HeldLock lock) {
+		return !this.stopped && this.primary.getAsBoolean() && lock.isHeld();
+	}
+
 	/**
 	 * Deliver an event.
-	 * @return {@code false} if another copy will do it
+	 * @return {@code false} if it is left to the next holder of the lock
 	 */
-	private boolean deliver(Next event) {
+	private boolean deliver(Next event, HeldLock lock) {
 		long pauseNanos = FIRST_PAUSE_NANOS;
-		while (!this.stopped && this.primary.getAsBoolean()) {
+		while (mayDeliver(lock)) {
 			try {
 				Object value = this.publisher.read(this.listener.eventClass(), event.kept().event());
 				this.listener.call(value, new EventContext(event.key().opNumber(), event.kept().id()));
@@ -161,19 +189,20 @@ final class OutboxDelivery implements Runnable {
 				logger.error("%s failed with an event of op %s. It is called again in %s ms, and later events wait"
 					.formatted(this.listener, event.key().opNumber(), TimeUnit.NANOSECONDS.toMillis(pauseNanos)), ex);
 			}
-			backOff(pauseNanos);
+			backOff(pauseNanos, lock);
 			pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
 		}
 		return false;
 	}
 
-	private void backOff(long nanos) {
+	private void backOff(long nanos, HeldLock lock) {
 		long beginNanos = this.nanoTime.getAsLong();
 		for (long left = nanos; left > 0; left = nanos - (this.nanoTime.getAsLong() - beginNanos)) {
-			if (this.stopped) {
+			if (!mayDeliver(lock)) {
 				return;
 			}
-			this.signal.await(() -> this.stopped, left);
+			report();
+			this.signal.await(() -> this.stopped, Math.min(left, IDLE_NANOS));
 		}
 	}
 
@@ -190,23 +219,30 @@ final class OutboxDelivery implements Runnable {
 		if (!this.reported.equals(this.handled)) {
 			this.reported = this.handled;
 			this.report = this.operations.submit(new Handled(this.handled));
-			this.report.thenRun(this::wake);
 		}
 	}
 
 	/**
-	 * Leave nothing to the next primary that was handled here, if that is possible soon.
+	 * Wait until the group has removed all delivered events, or the lock is lost.
 	 */
-	private void awaitReport() {
-		for (int i = 0; i < 2; i++) {
+	private void awaitReport(HeldLock lock) throws InterruptedException {
+		do {
 			try {
 				report();
-				this.report.get(1, TimeUnit.SECONDS);
+				if (this.handled == this.first) {
+					return;
+				}
+				this.report.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
+				if (this.reported.equals(this.handled)) {
+					return;
+				}
 			}
-			catch (InterruptedException | ExecutionException | TimeoutException ex) {
-				logger.debug("What " + this.listener + " has handled last may be delivered again by another copy", ex);
+			catch (ExecutionException | TimeoutException ex) {
+				logger.debug("The events that " + this.listener + " handled are not acknowledged yet", ex);
+				TimeUnit.NANOSECONDS.sleep(FIRST_PAUSE_NANOS);
 			}
 		}
+		while (lock.isHeld());
 	}
 
 }

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
@@ -27,21 +30,31 @@ public final class RecentChanges {
 
 	private static final long MOST_BYTES_OF_PAGE = 1 << 20;
 
+	/** How long changes are buffered for clients after the last sign of one. */
+	static final long SUBSCRIPTION_NANOS = TimeUnit.MINUTES.toNanos(5);
+
 	private final ReplicatedMaps maps;
 
 	private final ChangeFeed feed;
 
 	private final ChangeRing ring = new ChangeRing(MOST_CHANGES, MOST_BYTES);
 
-	/** The maps, with the position from which on their changes are here. */
-	private final Map<String, Long> observed = new ConcurrentHashMap<>();
+	private final Map<String, Observation> observed = new ConcurrentHashMap<>();
+
+	private final LongSupplier nanoTime;
+
+	/** When the last subscription of a client expires. */
+	private volatile long sharedUntilNanos;
 
 	/**
 	 * Create a buffer that nobody has asked for anything.
 	 * @param maps the maps of this application
 	 * @param feed tells what the replica of this process applies, if there is one
+	 * @param nanoTime a monotonic clock
 	 */
-	public RecentChanges(ReplicatedMaps maps, ChangeFeed feed) {
+	public RecentChanges(ReplicatedMaps maps, ChangeFeed feed, LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
+		this.sharedUntilNanos = nanoTime.getAsLong();
 		this.maps = maps;
 		this.feed = feed;
 	}
@@ -58,27 +71,49 @@ public final class RecentChanges {
 	}
 
 	/**
-	 * Keep the changes of a map from now on.
-	 * @return position in the log from which on they are here
+	 * Buffer the changes of a map from now on, for listeners in this process.
 	 */
-	<K, V> long observe(ReplicatedMap<K, V> map) {
-		return this.observed.computeIfAbsent(map.name(), (name) -> this.feed.listen(map, new ChangeListener<>() {
+	void observe(ReplicatedMap<?, ?> map) {
+		observation(map).local = true;
+	}
 
-			@Override
-			public void changed(Change<K, V> change) {
-				RecentChanges.this.ring.add(change);
-			}
+	private <K, V> Observation observation(ReplicatedMap<K, V> map) {
+		return this.observed.computeIfAbsent(map.name(), (name) -> {
+			Observation observation = new Observation(this.nanoTime.getAsLong() + SUBSCRIPTION_NANOS);
+			observation.skippedUpTo(this.feed.listen(map, new ChangeListener<>() {
 
-			@Override
-			public void restored() {
-				RecentChanges.this.ring.restart(RecentChanges.this.feed.appliedNumber());
-			}
+				@Override
+				public void changed(Change<K, V> change) {
+					add(change, observation);
+				}
 
-		}));
+				@Override
+				public void restored() {
+					RecentChanges.this.ring.restart(RecentChanges.this.feed.appliedNumber());
+				}
+
+			}));
+			return observation;
+		});
+	}
+
+	private void add(ChangeListener.Change<?, ?> change, Observation observation) {
+		long nowNanos = this.nanoTime.getAsLong();
+		this.ring.share(this.sharedUntilNanos - nowNanos > 0);
+		if (observation.local || observation.subscribedUntilNanos - nowNanos > 0) {
+			this.ring.add(change);
+		}
+		else {
+			observation.skippedUpTo(change.opNumber());
+		}
+	}
+
+	boolean hasMap(String name) {
+		return this.maps.find(name) != null;
 	}
 
 	/**
-	 * Keep the changes of a map for applications without a replica.
+	 * Start or renew the subscription of clients to a map.
 	 * @return position in the log from which on they are here; {@code null} if this
 	 * release has no such map
 	 */
@@ -87,8 +122,11 @@ public final class RecentChanges {
 		if (map == null) {
 			return null;
 		}
-		this.ring.share();
-		return observe(map);
+		long untilNanos = this.nanoTime.getAsLong() + SUBSCRIPTION_NANOS;
+		this.sharedUntilNanos = untilNanos;
+		Observation observation = observation(map);
+		observation.subscribedUntilNanos = untilNanos;
+		return observation.skippedNumber.get();
 	}
 
 	/**
@@ -148,6 +186,28 @@ public final class RecentChanges {
 	private long opNumber(long position) {
 		Occurrence occurrence = this.ring.get(position);
 		return (occurrence != null) ? occurrence.change().opNumber() : -1;
+	}
+
+	/**
+	 * For whom the changes of one map are buffered, and from which op-number.
+	 */
+	private static final class Observation {
+
+		/** The op-number up to which changes may not have been buffered. */
+		private final AtomicLong skippedNumber = new AtomicLong();
+
+		private volatile boolean local;
+
+		private volatile long subscribedUntilNanos;
+
+		Observation(long subscribedUntilNanos) {
+			this.subscribedUntilNanos = subscribedUntilNanos;
+		}
+
+		void skippedUpTo(long opNumber) {
+			this.skippedNumber.accumulateAndGet(opNumber, Math::max);
+		}
+
 	}
 
 }

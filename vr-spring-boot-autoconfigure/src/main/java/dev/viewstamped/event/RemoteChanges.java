@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
@@ -38,11 +39,17 @@ final class RemoteChanges implements Runnable {
 
 	private static final long SUBSCRIBE_PAUSE_MILLIS = 2000;
 
+	private static final long RENEWAL_NANOS = RecentChanges.SUBSCRIPTION_NANOS / 5;
+
 	private final RecentChanges recent;
 
 	private final ReplicatedMaps maps;
 
 	private final VrOperations operations;
+
+	private final LongSupplier nanoTime;
+
+	private long subscribedNanos;
 
 	private long position = -1;
 
@@ -56,7 +63,8 @@ final class RemoteChanges implements Runnable {
 
 	private boolean failing;
 
-	RemoteChanges(RecentChanges recent, ReplicatedMaps maps, VrOperations operations) {
+	RemoteChanges(RecentChanges recent, ReplicatedMaps maps, VrOperations operations, LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
 		this.recent = recent;
 		this.maps = maps;
 		this.operations = operations;
@@ -117,7 +125,10 @@ final class RemoteChanges implements Runnable {
 	}
 
 	private void subscribe(List<String> observed) {
-		if (this.subscription == null || this.subscription.isCompletedExceptionally()) {
+		long nowNanos = this.nanoTime.getAsLong();
+		if (this.subscription == null || this.subscription.isCompletedExceptionally()
+				|| nowNanos - this.subscribedNanos >= RENEWAL_NANOS) {
+			this.subscribedNanos = nowNanos;
 			this.subscription = this.operations.submit(new Subscribe(observed), SUBSCRIBE_TIMEOUT)
 				.exceptionallyComposeAsync((failure) -> {
 					logger.debug("The group is yet to hear which maps this application listens to", failure);

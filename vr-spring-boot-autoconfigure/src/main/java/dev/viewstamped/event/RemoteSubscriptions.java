@@ -13,10 +13,15 @@ import dev.viewstamped.service.ChangeListener;
  * Replicated list of the maps that client-only applications listen to. Each replica keeps
  * the recent changes of these before it is asked, so that such an application misses
  * nothing when it has to ask another replica.
+ * <p>
+ * Clients renew their subscriptions, and each replica lets them expire by its own clock.
+ * The list has at most one entry for each map of the application.
  */
 public final class RemoteSubscriptions {
 
 	private final ReplicatedMap<String, Boolean> maps;
+
+	private final RecentChanges recent;
 
 	/**
 	 * Create the list.
@@ -27,6 +32,7 @@ public final class RemoteSubscriptions {
 	public RemoteSubscriptions(ReplicatedState state, ChangeFeed feed, RecentChanges recent) {
 		ReplicatedMap<String, Boolean> subscribed = state.map("vr.subscriptions", String.class, Boolean.class);
 		this.maps = subscribed;
+		this.recent = recent;
 		feed.listen(subscribed, new ChangeListener<>() {
 
 			@Override
@@ -44,7 +50,11 @@ public final class RemoteSubscriptions {
 
 	@ReplicatedCommand("vr.subscribe")
 	void subscribe(Subscribe command) {
-		command.maps().forEach((name) -> this.maps.put(name, true));
+		// The value has no meaning. It alternates so that replicas see each renewal as a change
+		command.maps()
+			.stream()
+			.filter(this.recent::hasMap)
+			.forEach((name) -> this.maps.put(name, !Boolean.TRUE.equals(this.maps.get(name))));
 	}
 
 	/**

@@ -55,6 +55,9 @@ final class Subscriber implements Runnable {
 
 	private volatile boolean stopped;
 
+	/** Whether the bean has yet to learn that the replica no longer follows the group. */
+	private volatile boolean detached;
+
 	private volatile long position;
 
 	private volatile long runningSinceNanos;
@@ -100,7 +103,15 @@ final class Subscriber implements Runnable {
 	 * Whether there is something to tell, and nobody does or is about to.
 	 */
 	boolean isDue() {
-		return this.state == State.IDLE && this.position < this.ring.end();
+		return this.state == State.IDLE && (this.position < this.ring.end() || this.detached);
+	}
+
+	/**
+	 * Notify the bean, after the buffered changes, that it misses all further ones.
+	 */
+	void detach() {
+		this.detached = true;
+		this.ring.news().raise();
 	}
 
 	/**
@@ -143,6 +154,10 @@ final class Subscriber implements Runnable {
 				}
 			}
 			this.position = next;
+			if (this.detached && next == this.ring.end()) {
+				this.detached = false;
+				this.whenMissed.forEach((method) -> insist(method, new EventsMissed(Long.MAX_VALUE)));
+			}
 		}
 		finally {
 			this.state = State.IDLE;

@@ -3,14 +3,17 @@ package dev.viewstamped.integration;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.function.Supplier;
 
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;
+import org.springframework.scheduling.TaskScheduler;
 
 /**
  * Adapts a replicated lock to Spring Integration's {@link DistributedLock}, reentrant and
@@ -20,6 +23,8 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	private static final Duration LONG = Duration.ofDays(1);
 
+	private static final int RENEWALS_PER_TTL = 3;
+
 	private final String name;
 
 	private final ReplicatedLocks locks;
@@ -27,7 +32,11 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	/** What threads hold. Each reads and changes its own entries only. */
 	private final Map<Owner, Hold> holds;
 
-	ReentrantReplicatedLock(String name, ReplicatedLocks locks, Map<Owner, Hold> holds) {
+	private final Supplier<@Nullable TaskScheduler> renewalScheduler;
+
+	ReentrantReplicatedLock(String name, ReplicatedLocks locks, Map<Owner, Hold> holds,
+			Supplier<@Nullable TaskScheduler> renewalScheduler) {
+		this.renewalScheduler = renewalScheduler;
 		this.name = name;
 		this.locks = locks;
 		this.holds = holds;
@@ -40,17 +49,18 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	@Override
 	public void lock(Duration ttl) {
-		uninterruptibly(() -> tryLock(LONG, ttl));
+		boolean acquired = false;
+		while (!acquired) {
+			acquired = uninterruptibly(() -> tryLock(LONG, ttl));
+		}
 	}
 
-	private static void uninterruptibly(Acquisition acquisition) {
+	private static boolean uninterruptibly(Acquisition acquisition) {
 		boolean interrupted = false;
 		try {
 			while (true) {
 				try {
-					if (acquisition.succeeds()) {
-						return;
-					}
+					return acquisition.succeeds();
 				}
 				catch (InterruptedException ex) {
 					interrupted = true;
@@ -71,13 +81,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	@Override
 	public boolean tryLock() {
-		try {
-			return tryLock(0, TimeUnit.NANOSECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return false;
-		}
+		return uninterruptibly(() -> tryLock(0, TimeUnit.NANOSECONDS));
 	}
 
 	@Override
@@ -92,6 +96,9 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	private boolean acquire(@Nullable Duration ttl, Request request) throws InterruptedException {
+		if (Thread.interrupted()) {
+			throw new InterruptedException("Interrupted before acquiring lock '" + this.name + "'");
+		}
 		Owner owner = owner();
 		Hold hold = this.holds.get(owner);
 		if (hold != null) {
@@ -103,9 +110,25 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		}
 		HeldLock lock = request.send();
 		if (lock != null) {
-			this.holds.put(owner, new Hold(lock, ttl, 1));
+			this.holds.put(owner, new Hold(lock, ttl, 1, scheduleRenewal(lock, ttl)));
 		}
 		return lock != null;
+	}
+
+	private @Nullable Future<?> scheduleRenewal(HeldLock lock, @Nullable Duration ttl) {
+		TaskScheduler scheduler = this.renewalScheduler.get();
+		if (scheduler == null || ttl == null) {
+			return null;
+		}
+		Duration period = ttl.dividedBy(RENEWALS_PER_TTL);
+		try {
+			// The scheduler logs a renewal that throws, and runs the next one
+			return scheduler.scheduleAtFixedRate(() -> lock.renew(ttl), period);
+		}
+		catch (RuntimeException ex) {
+			lock.release();
+			throw ex;
+		}
 	}
 
 	@Override
@@ -116,6 +139,10 @@ final class ReentrantReplicatedLock implements DistributedLock {
 			return;
 		}
 		this.holds.remove(owner());
+		Future<?> renewal = hold.renewal();
+		if (renewal != null) {
+			renewal.cancel(false);
+		}
 		if (!hold.lock().release()) {
 			throw lost("What it protects may have been changed by others meanwhile");
 		}
@@ -158,6 +185,19 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		throw new UnsupportedOperationException("Conditions are not supported by a lock of several processes");
 	}
 
+	/**
+	 * Locks are equal if one registry returned them for the same key.
+	 */
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof ReentrantReplicatedLock lock && this.holds == lock.holds && this.name.equals(lock.name);
+	}
+
+	@Override
+	public int hashCode() {
+		return this.name.hashCode();
+	}
+
 	@Override
 	public String toString() {
 		return "ReentrantReplicatedLock[" + this.name + "]";
@@ -172,11 +212,12 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 *
 	 * @param ttl its time to live; {@code null} if it lasts as long as the process
 	 * @param count how often the thread has taken it
+	 * @param renewal the task that renews it; {@code null} if there is none
 	 */
-	record Hold(HeldLock lock, @Nullable Duration ttl, int count) {
+	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
 
 		Hold entered(int times) {
-			return new Hold(this.lock, this.ttl, this.count + times);
+			return new Hold(this.lock, this.ttl, this.count + times, this.renewal);
 		}
 
 		/**

@@ -1,21 +1,28 @@
 package dev.viewstamped.integration;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.integration.ReentrantReplicatedLock.Hold;
 import dev.viewstamped.integration.ReentrantReplicatedLock.Owner;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.TaskScheduler;
 
 /**
  * Spring Integration {@link LockRegistry} backed by {@link ReplicatedLocks}. Keys are
- * strings.
+ * strings of any length. If the group does not respond in time, {@code tryLock} throws
+ * {@link dev.viewstamped.ReplicaUnavailableException}.
  * <p>
  * A lock belongs to the thread that took it, which may take it again, at no cost. It
  * lasts as long as this process can be reached, unless it was taken with a time to live;
@@ -28,9 +35,13 @@ public final class ReplicatedLockRegistry
 
 	private static final String PREFIX = "integration:";
 
+	private static final String DIGEST_PREFIX = "integration-sha256:";
+
 	private final ReplicatedLocks locks;
 
 	private final Map<Owner, Hold> holds = new ConcurrentHashMap<>();
+
+	private volatile @Nullable TaskScheduler renewalScheduler;
 
 	/**
 	 * Create a registry.
@@ -50,7 +61,29 @@ public final class ReplicatedLockRegistry
 			throw new IllegalArgumentException("The lock key " + lockKey + " is a " + lockKey.getClass().getName()
 					+ "; all processes have to know a lock by the same name, so keys are texts");
 		}
-		return new ReentrantReplicatedLock(PREFIX + key, this.locks, this.holds);
+		return new ReentrantReplicatedLock(nameOf(key), this.locks, this.holds, () -> this.renewalScheduler);
+	}
+
+	private static String nameOf(String key) {
+		if (PREFIX.length() + key.length() <= ReplicatedLocks.MAX_NAME_LENGTH) {
+			return PREFIX + key;
+		}
+		try {
+			byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
+			return DIGEST_PREFIX + HexFormat.of().formatHex(digest);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform must support SHA-256", ex);
+		}
+	}
+
+	/**
+	 * Set the scheduler that renews each lock acquired with a time to live, three times
+	 * per time to live, until it is unlocked. Other locks need no renewal.
+	 */
+	@Override
+	public void setRenewalTaskScheduler(TaskScheduler renewalTaskScheduler) {
+		this.renewalScheduler = renewalTaskScheduler;
 	}
 
 	/**

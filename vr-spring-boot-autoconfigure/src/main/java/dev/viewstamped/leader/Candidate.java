@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -27,6 +29,12 @@ final class Candidate implements Runnable {
 
 	/** Time for others after a failure, which may not befall them. */
 	private static final Duration PAUSE = Duration.ofSeconds(1);
+
+	/** How long a bean may stay in its start method before the next one is started. */
+	private static final Duration START_WAIT = Duration.ofSeconds(1);
+
+	/** The lease also ends by the wall clock, which may jump. */
+	private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(250);
 
 	private final String role;
 
@@ -127,58 +135,58 @@ final class Candidate implements Runnable {
 		return leadership.isHeld();
 	}
 
-	private void lead(HeldLock leadership) throws Exception {
-		Deque<LeaderLifecycle> started = new ArrayDeque<>();
-		Thread watch = this.threads.newThread(() -> watch(leadership));
-		leadership.onLoss(this::interrupt);
-		watch.start();
-		logger.info("This copy has role '" + this.role + "', with fencing number " + leadership.fencingNumber());
+	private void lead(HeldLock leadership) throws InterruptedException, ExecutionException {
+		Deque<BeanRun> runs = new ArrayDeque<>();
+		CompletableFuture<Void> ended = new CompletableFuture<>();
+		leadership.onLoss(() -> ended.complete(null));
+		logger.info("This instance has role '" + this.role + "', with fencing token " + leadership.fencingNumber());
 		try {
 			for (LeaderLifecycle bean : this.beans) {
-				started.push(bean);
-				bean.start(leadership.fencingNumber());
-				if (this.stopped || leadership.remaining().compareTo(this.timeToStop) <= 0) {
-					// The bean may have returned because it was interrupted
+				BeanRun run = new BeanRun(bean, leadership.fencingNumber(), this.threads, ended::completeExceptionally);
+				runs.push(run);
+				CompletableFuture<?> next = run.started()
+					.copy()
+					.completeOnTimeout(false, START_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+				if (!leadsUntil(next, ended, leadership)) {
 					return;
 				}
 			}
-			watch.join();
+			leadsUntil(ended, ended, leadership);
 		}
 		finally {
 			forbidInterrupts();
-			watch.interrupt();
-			started.forEach(this::stop);
-			logger.info("This copy does not have role '" + this.role + "' any more");
-			// It must not interrupt what comes next
-			watch.join();
+			runs.forEach(BeanRun::interrupt);
+			runs.forEach((run) -> run.stop(this.timeToStop.dividedBy(runs.size())));
+			runs.forEach(BeanRun::awaitStopped);
+			logger.info("This instance no longer has role '" + this.role + "'");
 		}
 	}
 
 	/**
-	 * Interrupt the beans, which may work on the candidate's own thread, while there is
-	 * time left to stop.
+	 * Wait for an event while monitoring the lease.
+	 * @param ended complete when the lock is lost or a bean has failed
+	 * @return {@code false} if leadership ended first
+	 * @throws ExecutionException if a bean has failed
 	 */
-	private void watch(HeldLock leadership) {
-		try {
-			for (Duration left = leadership.remaining(); left.compareTo(this.timeToStop) > 0; left = leadership
-				.remaining()) {
-				Thread.sleep(left.minus(this.timeToStop).toMillis() + 1);
+	private boolean leadsUntil(CompletableFuture<?> event, CompletableFuture<?> ended, HeldLock leadership)
+			throws InterruptedException, ExecutionException {
+		Semaphore wakeUp = new Semaphore(0);
+		CompletableFuture.anyOf(event, ended).whenComplete((result, failure) -> wakeUp.release());
+		while (!ended.isDone() && !this.stopped) {
+			long usableNanos = leadership.remaining().minus(this.timeToStop).toNanos();
+			if (usableNanos <= 0) {
+				logger.warn("This instance steps down from role '" + this.role + "': it cannot renew its lease");
+				return false;
 			}
-			logger.warn("This copy gives role '" + this.role + "' up: it cannot renew its lease");
-			interrupt();
+			if (event.isDone()) {
+				return true;
+			}
+			wakeUp.tryAcquire(Math.min(usableNanos, LEASE_CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
 		}
-		catch (InterruptedException ex) {
-			logger.debug("Role '" + this.role + "' has ended here");
+		if (ended.isDone()) {
+			ended.get();
 		}
-	}
-
-	private void stop(LeaderLifecycle bean) {
-		try {
-			bean.stop();
-		}
-		catch (Exception | Error ex) {
-			logger.error("Role '" + this.role + "' ends here, but " + bean + " has failed to stop", ex);
-		}
+		return false;
 	}
 
 }

@@ -36,7 +36,7 @@ public final class LeaderElection implements SmartLifecycle {
 	 * @param locks grants leadership
 	 * @param lease how long the locks of a process last unless it renews them
 	 * @param beans what a leader starts, in this order
-	 * @param threads makes a thread for each role
+	 * @param threads creates the threads for roles and for calls of beans
 	 */
 	public LeaderElection(ReplicatedLocks locks, Duration lease, List<LeaderLifecycle> beans, ThreadFactory threads) {
 		this.locks = locks;

@@ -55,13 +55,8 @@ final class CurrentSession {
 	 * Wait for the session, which is opened if there is none. All who need it wait for
 	 * the same.
 	 */
-	LockSession open() throws InterruptedException {
-		try {
-			return begin().get();
-		}
-		catch (ExecutionException ex) {
-			throw (ex.getCause() instanceof RuntimeException cause) ? cause : new IllegalStateException(ex.getCause());
-		}
+	LockSession open(Deadline deadline) throws InterruptedException {
+		return deadline.await(begin());
 	}
 
 	synchronized CompletableFuture<LockSession> begin() {

@@ -11,6 +11,7 @@ import dev.viewstamped.CommandResult;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
@@ -31,8 +32,6 @@ public final class LeasedLocks implements ReplicatedLocks {
 
 	private static final Log logger = LogFactory.getLog(LeasedLocks.class);
 
-	private static final int MAX_NAME_LENGTH = 500;
-
 	private static final long FOREVER = Long.MAX_VALUE / 2;
 
 	/** How long a process may take to say whether it uses a lock that it has. */
@@ -40,6 +39,9 @@ public final class LeasedLocks implements ReplicatedLocks {
 
 	/** How often to ask when there is no time left. */
 	private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+	/** How long a timed acquisition waits for the group beyond its timeout. */
+	private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private static final long RETRY_MILLIS = 50;
 
@@ -97,15 +99,18 @@ public final class LeasedLocks implements ReplicatedLocks {
 			throw new IllegalArgumentException("'name' must have 1 to %s characters, but '%s' has %s"
 				.formatted(MAX_NAME_LENGTH, name, name.length()));
 		}
+		checkInterrupt(name);
 		GrantedLock kept = this.claims.takeKept(name, own == null);
 		if (kept != null) {
 			return kept;
 		}
 		long end = this.time.monotonicNanos() + waitNanos;
+		Deadline deadline = (waitNanos > 0 && waitNanos < FOREVER) ? Deadline.after(waitNanos + GRACE_NANOS, this.time)
+				: Deadline.none(this.time);
 		while (true) {
 			try {
-				LocalClaim claim = this.claims.open(name, own);
-				Outcome outcome = claim(claim, own, end);
+				LocalClaim claim = this.claims.open(name, own, deadline);
+				Outcome outcome = claim(claim, own, end, deadline);
 				if (outcome == Outcome.GRANTED) {
 					return this.claims.use(claim);
 				}
@@ -115,13 +120,26 @@ public final class LeasedLocks implements ReplicatedLocks {
 			}
 			catch (VrException ex) {
 				checkInterrupt(name);
-				if (!this.claims.isRunning() || !mayPass(ex) || left(end) <= 0) {
+				if (!mayPass(ex)) {
 					throw ex;
+				}
+				if (!this.claims.isRunning() || left(end) <= 0 || deadline.hasExpired()) {
+					throw unavailable(name, ex);
 				}
 				logger.debug("The group did not answer for lock '" + name + "'; it is asked again", ex);
 				TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			}
 		}
+	}
+
+	/**
+	 * Whatever became of the request, the caller has no lock: the request is withdrawn.
+	 */
+	private static ReplicaUnavailableException unavailable(String lock, VrException cause) {
+		ReplicaUnavailableException unavailable = new ReplicaUnavailableException(
+				"Lock '%s' was not acquired: %s".formatted(lock, cause.getMessage()));
+		unavailable.addSuppressed(cause);
+		return unavailable;
 	}
 
 	private long left(long end) {
@@ -144,18 +162,18 @@ public final class LeasedLocks implements ReplicatedLocks {
 	 * @return {@code GRANTED}, {@code WAITING} if others have it for longer, or
 	 * {@code NONE} if it is to be claimed anew
 	 */
-	private Outcome claim(LocalClaim claim, @Nullable Duration own, long end) throws InterruptedException {
+	private Outcome claim(LocalClaim claim, @Nullable Duration own, long end, Deadline deadline) throws InterruptedException {
 		boolean granted = false;
 		try {
 			boolean keeps = own == null && this.claims.mayKeep();
-			CommandResult<Answer> claimed = this.operations.executeForResult(new ClaimLock(claim.id(), claim.lock(),
+			CommandResult<Answer> claimed = deadline.execute(this.operations, new ClaimLock(claim.id(), claim.lock(),
 					Thread.currentThread().getName(), left(end) > 0, keeps, (own != null) ? own.toMillis() : 0));
 			Answer answer = claimed.value();
 			if (answer.isWaiting()) {
-				answer = await(claim, answer, claimed.viewstamp().opNumber(), end);
+				answer = await(claim, answer, claimed.viewstamp().opNumber(), end, deadline);
 				// A lease of its own begins now
 				granted = answer.isGranted() && this.claims.granted(claim, answer, false)
-						&& (own == null || this.claims.renew(claim, own));
+						&& (own == null || this.claims.renew(claim, own, deadline));
 			}
 			else if (answer.isGranted()) {
 				granted = this.claims.granted(claim, answer, keeps);
@@ -164,7 +182,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 				this.claims.forget(claim, answer);
 			}
 			if (!granted) {
-				awaitRelease(claim);
+				awaitRelease(claim, deadline);
 			}
 			return granted ? Outcome.GRANTED
 					: (answer.isWaiting() || answer.outcome() == Outcome.REFUSED) ? Outcome.WAITING : Outcome.NONE;
@@ -180,21 +198,21 @@ public final class LeasedLocks implements ReplicatedLocks {
 	 * Give a claim up that might get its lock yet, and be in the way of this thread's
 	 * next one.
 	 */
-	private void awaitRelease(LocalClaim claim) throws InterruptedException {
+	private void awaitRelease(LocalClaim claim, Deadline deadline) throws InterruptedException {
 		try {
-			this.claims.giveUp(claim).get(ANSWER_NANOS, TimeUnit.NANOSECONDS);
+			this.claims.giveUp(claim).get(Math.min(ANSWER_NANOS, deadline.remainingNanos()), TimeUnit.NANOSECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			logger.debug("The group is yet to hear that nobody waits for lock '" + claim.lock() + "' here", ex);
 		}
 	}
 
-	private Answer await(LocalClaim claim, Answer first, long opNumber, long end) throws InterruptedException {
+	private Answer await(LocalClaim claim, Answer first, long opNumber, long end, Deadline deadline) throws InterruptedException {
 		Answer latest = first;
 		long sureNanos = this.time.monotonicNanos();
 		while (latest.isWaiting() && claim.session().isOpen() && this.claims.isRunning()) {
 			long left = left(end);
-			if (left <= 0 && (latest.outcome() == Outcome.WAITING || left < -ANSWER_NANOS)) {
+			if (deadline.hasExpired() || (left <= 0 && (latest.outcome() == Outcome.WAITING || left < -ANSWER_NANOS))) {
 				return latest;
 			}
 			long waitNanos = (left > 0) ? Math.min(left, ANSWER_NANOS) : SHORT_NANOS;
@@ -208,7 +226,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 			boolean sure = left(sureNanos + ANSWER_NANOS) <= 0;
 			long waitMillis = listens ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNanos));
 			try {
-				QueryResult<Answer> found = this.operations.queryForResult(new FindClaim(claim.id(), waitMillis),
+				QueryResult<Answer> found = deadline.query(this.operations, new FindClaim(claim.id(), waitMillis),
 						sure ? ReadOptions.linearizable() : ReadOptions.stale());
 				boolean old = found.opNumber() < opNumber;
 				latest = old ? latest : found.value();

@@ -124,9 +124,9 @@ public final class LocalClaims {
 	/**
 	 * Prepare a claim. Its session is opened before, if there is none.
 	 */
-	LocalClaim open(String lock, @Nullable Duration own) throws InterruptedException {
+	LocalClaim open(String lock, @Nullable Duration own, Deadline deadline) throws InterruptedException {
 		while (true) {
-			LockSession open = this.session.open();
+			LockSession open = this.session.open(deadline);
 			synchronized (this) {
 				if (open.isOpen()) {
 					return register(new LocalClaim(open, lock, own, this.time));
@@ -282,13 +282,25 @@ public final class LocalClaims {
 	 * @return whether it has the lock
 	 */
 	boolean renew(LocalClaim claim, Duration own) {
+		return renew(claim, own, this.operations::execute);
+	}
+
+	/**
+	 * Start the lease of a claim that was granted after waiting.
+	 * @return whether it has the lock
+	 */
+	boolean renew(LocalClaim claim, Duration own, Deadline deadline) throws InterruptedException {
+		return renew(claim, own, (command) -> deadline.execute(this.operations, command).value());
+	}
+
+	private <E extends Exception> boolean renew(LocalClaim claim, Duration own, Renewal<E> renewal) throws E {
 		if (!claim.hasOwnLease()) {
 			return claim.isHeld();
 		}
 		Term next = Term.begin(own, this.time);
 		long number = claim.nextRenewal();
 		claim.shorten(next);
-		if (!this.operations.execute(new RenewLock(claim.id(), number, own.toMillis(), false))) {
+		if (!renewal.execute(new RenewLock(claim.id(), number, own.toMillis(), false))) {
 			lose(claim);
 			return false;
 		}
@@ -369,14 +381,23 @@ public final class LocalClaims {
 		List<String> busy = this.claims.values().stream().filter(LocalClaim::isBusy).map(LocalClaim::lock).toList();
 		if (!busy.isEmpty()) {
 			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
-					+ " when their own leases end. Let such work end sooner, or raise vr.locks.lease"
-					+ " and the time that a stop may take");
+					+ " when their own leases end. Let such work end sooner, or raise"
+					+ " spring.lifecycle.timeout-per-shutdown-phase and the grace period of the process");
 		}
 	}
 
 	/** Whether locks can be taken, which is over with {@link #stop}. */
 	public boolean isRunning() {
 		return !this.session.isRefusing();
+	}
+
+	/**
+	 * A way to send a renewal and wait for its result.
+	 */
+	private interface Renewal<E extends Exception> {
+
+		boolean execute(RenewLock command) throws E;
+
 	}
 
 }

@@ -9,7 +9,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -20,9 +24,13 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -41,6 +49,10 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 	private static final Log logger = LogFactory.getLog(BeanMethod.class);
 
 	private static final String SPRING_PACKAGES = "org.springframework.";
+
+	/** The annotations for which Spring runs a method on another thread. */
+	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",
+			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
 
 	/**
 	 * Find the methods with an annotation, in the order of beans and then of signatures.
@@ -125,6 +137,33 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 			throw invalid("the proxy around its bean hides it (%s)".formatted(ex.getMessage()),
 					"Declare the method in an interface of the bean, or use class-based proxies");
 		}
+	}
+
+	/**
+	 * Check that the method has finished its work when a call returns.
+	 * @throws StartupException if it is asynchronous
+	 */
+	public void checkSynchronous() {
+		for (String annotation : ASYNC_ANNOTATIONS) {
+			if (Stream.of(this.method, this.beanType)
+				.anyMatch((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation))) {
+				String name = "@" + ClassUtils.getShortName(annotation);
+				throw invalid("it has %s, so the call would return before the work is done".formatted(name),
+						"Remove %s from the method and its class".formatted(name));
+			}
+		}
+		Class<?> returned = this.method.getReturnType();
+		if (KotlinDetector.isSuspendingFunction(this.method) || Future.class.isAssignableFrom(returned)
+				|| CompletionStage.class.isAssignableFrom(returned) || Flow.Publisher.class.isAssignableFrom(returned)
+				|| isReactiveStream(returned)) {
+			throw invalid("it suspends or returns a future or publisher, so the call would return before the work is done",
+					"Do the work in the method itself, and block until it is done");
+		}
+	}
+
+	private static boolean isReactiveStream(Class<?> type) {
+		return type.getName().equals("org.reactivestreams.Publisher")
+				|| Arrays.stream(type.getInterfaces()).anyMatch(BeanMethod::isReactiveStream);
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package dev.viewstamped.service;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 
@@ -9,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -25,12 +22,11 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 
 	private static final int MAX_NAME_LENGTH = 200;
 
-	private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
-
 	/**
 	 * What the method handles.
 	 */
 	MessageType messageType() {
+		this.bean.checkSynchronous();
 		if (!takesMessage()) {
 			String context = (this.kind == HandlerKind.COMMAND) ? " and, if it needs one, a CommandContext" : "";
 			throw invalid(
@@ -38,10 +34,6 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 						.formatted(this.kind.messageInterface().getSimpleName(), context),
 					"Declare it like 'String handle(Message %s)', where Message is a record that implements %s<String>"
 						.formatted(this.kind, this.kind.messageInterface().getSimpleName()));
-		}
-		if (isAsync(method()) || isAsync(this.bean.beanType())) {
-			throw invalid("it has @Async, but its result must be there when it returns",
-					"Remove @Async from the method and its class");
 		}
 		MessageType type = this.mapper.typeOf(this.kind, messageClass());
 		checkReturnType(type);
@@ -84,10 +76,6 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		return (method().getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0
 				&& (parameters.length == 1 || withContext) && !Modifier.isAbstract(messageClass().getModifiers())
 				&& resultOf(messageClass()).resolve() != null;
-	}
-
-	private static boolean isAsync(AnnotatedElement element) {
-		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(ASYNC);
 	}
 
 	private Class<?> messageClass() {

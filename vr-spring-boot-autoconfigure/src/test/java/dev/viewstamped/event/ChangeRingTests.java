@@ -49,7 +49,7 @@ class ChangeRingTests {
 		large.read(4500);
 		large.add(change(5000, 1));
 		assertThat(large.begin()).isEqualTo(4500 - 4096);
-		large.share();
+		large.share(true);
 		large.read(5000);
 		large.add(change(5001, 1));
 		assertThat(large.begin()).isEqualTo(4500 - 4096);

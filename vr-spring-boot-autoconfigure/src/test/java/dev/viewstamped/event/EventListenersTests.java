@@ -1,8 +1,12 @@
 package dev.viewstamped.event;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +15,7 @@ import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
+import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.service.ChangeListener.Change;
@@ -28,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.scheduling.annotation.Async;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -47,14 +53,14 @@ class EventListenersTests {
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.beans, this.mapper),
 			this.mapper, this.maps, 1 << 20);
 
-	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes());
+	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), System::nanoTime);
 
 	private final EventListeners listeners = new EventListeners(this.beans, this.maps, this.service, this.recent,
-			new Outbox(this.maps), mock(VrOperations.class), () -> false);
+			new Outbox(this.maps), mock(VrOperations.class), mock(ReplicatedLocks.class), () -> false);
 
 	@AfterEach
 	void stop() {
-		this.listeners.stop();
+		this.listeners.stop(Duration.ofSeconds(5));
 	}
 
 	@Test
@@ -91,6 +97,20 @@ class EventListenersTests {
 	}
 
 	@Test
+	void beanLearnsOnceThatItsReplicaNoLongerFollowsTheGroup() throws InterruptedException {
+		Slow bean = new Slow();
+		bean.latch.countDown();
+		start(bean);
+		change(1);
+		this.listeners.replicaDetached(true);
+		assertThat(bean.told.take()).isEqualTo("1");
+		assertThat(bean.told.take()).isEqualTo("missed up to " + Long.MAX_VALUE);
+		this.listeners.replicaDetached(true);
+		this.service.restore(7, Snapshot.EMPTY);
+		assertThat(bean.told.take()).isEqualTo("missed up to 7");
+	}
+
+	@Test
 	void beanThatFailsToRebuildIsToldAgainBeforeTheNextChange() throws InterruptedException {
 		Rebuilding bean = new Rebuilding();
 		start(bean);
@@ -117,6 +137,10 @@ class EventListenersTests {
 					WrongTypes     | The changes of 'stock' are no dev.viewstamped.MapChange<java.lang.String, java.lang.String>
 					Interface      | is abstract, and listeners find events by the name of their class
 					ChangeOnce     | only events can be kept for one copy. Publish an event
+					AsyncMethod    | it has @Async, so the call would return before the work is done
+					AsyncClass     | it has @Async
+					AsyncInherited | it has @Async
+					Deferring      | it suspends or returns a future or publisher
 					Returning      | it returns a value, which nobody would get. Let it return void
 					""")
 	void wrongListenerIsExplained(String type, String message) throws ReflectiveOperationException {
@@ -227,6 +251,55 @@ class EventListenersTests {
 
 		@ReplicatedEventListener(map = "stock", delivery = Delivery.ONE_COPY)
 		void on(MapChange<String, Integer> change) {
+		}
+
+	}
+
+	static class AsyncMethod {
+
+		@Async
+		@ReplicatedEventListener(delivery = Delivery.ONE_COPY)
+		void on(String event) {
+		}
+
+	}
+
+	@Async
+	static class AsyncClass {
+
+		@ReplicatedEventListener
+		void on(EventsMissed event) {
+		}
+
+	}
+
+	@Async
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface InBackground {
+
+	}
+
+	interface Background {
+
+		@InBackground
+		void on(String event);
+
+	}
+
+	static class AsyncInherited implements Background {
+
+		@Override
+		@ReplicatedEventListener
+		public void on(String event) {
+		}
+
+	}
+
+	static class Deferring {
+
+		@ReplicatedEventListener
+		CompletableFuture<Void> on(String event) {
+			return new CompletableFuture<>();
 		}
 
 	}

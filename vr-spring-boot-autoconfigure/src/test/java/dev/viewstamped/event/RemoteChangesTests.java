@@ -24,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RemoteChangesTests {
 
+	private long nowNanos;
+
 	private final ServiceCopy first = replica("stock", "prices");
 
 	private final ServiceCopy second = replica("stock", "prices");
@@ -34,9 +36,9 @@ class RemoteChangesTests {
 
 	private final ServiceCopy client = ServiceCopy.of((state) -> List.of());
 
-	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes());
+	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(), () -> this.nowNanos);
 
-	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group);
+	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group, () -> this.nowNanos);
 
 	private long position;
 
@@ -82,6 +84,28 @@ class RemoteChangesTests {
 		assertThat(told()).containsExactly("prices 3");
 	}
 
+	@Test
+	void subscriptionExpiresWithoutAClient() throws InterruptedException {
+		assertThat(told()).containsExactly("missed");
+		this.nowNanos += RecentChanges.SUBSCRIPTION_NANOS;
+		put("stock", 1);
+		assertThat(told()).as("the change was not buffered").containsExactly("missed");
+		put("stock", 2);
+		assertThat(told()).containsExactly("stock 2");
+	}
+
+	@Test
+	void clientRenewsItsSubscriptionAtAllReplicas() throws InterruptedException {
+		assertThat(told()).containsExactly("missed");
+		for (int i = 0; i < 4; i++) {
+			this.nowNanos += RecentChanges.SUBSCRIPTION_NANOS / 2;
+			assertThat(told()).isEmpty();
+		}
+		put("stock", 1);
+		this.group.ask(this.second);
+		assertThat(told()).containsExactly("stock 1");
+	}
+
 	private void put(String map, int value) {
 		this.group.execute(new Put(map, value));
 	}
@@ -97,13 +121,13 @@ class RemoteChangesTests {
 		return told;
 	}
 
-	private static ServiceCopy replica(String... names) {
+	private ServiceCopy replica(String... names) {
 		return ServiceCopy.withBeans((copy) -> {
 			Map<String, ReplicatedMap<String, Integer>> maps = new HashMap<>();
 			for (String name : names) {
 				maps.put(name, copy.maps().map(name, String.class, Integer.class));
 			}
-			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes());
+			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes(), () -> this.nowNanos);
 			return List.of(new Shop(maps), recent,
 					new RemoteSubscriptions(copy.maps(), copy.service().changes(), recent));
 		});

@@ -157,6 +157,41 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
+	void interruptedThreadNeitherAcquiresNorReenters() throws Exception {
+		assertThat(onAnotherThread(() -> {
+			this.lock.lock();
+			Thread.currentThread().interrupt();
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(this.lock::lockInterruptibly);
+			Thread.currentThread().interrupt();
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> this.lock.tryLock(LONG, LONG));
+			this.lock.unlock();
+			Thread.currentThread().interrupt();
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(this.lock::lockInterruptibly);
+			return Thread.interrupted();
+		})).isFalse();
+	}
+
+	@Test
+	void locksOfOneKeyAreEqual() {
+		assertThat(this.registry.obtain(KEY)).isEqualTo(this.lock)
+			.hasSameHashCodeAs(this.lock)
+			.isNotEqualTo(this.registry.obtain("other"))
+			.isNotEqualTo(this.remoteLock);
+	}
+
+	@Test
+	void keysMayBeOfAnyLength() {
+		String key = "k".repeat(5000);
+		DistributedLock first = this.registry.obtain(key + 1);
+		DistributedLock second = registry(1).obtain(key + 2);
+		assertThat(first.tryLock()).isTrue();
+		assertThat(registry(1).obtain(key + 1).tryLock()).isFalse();
+		assertThat(second.tryLock()).isTrue();
+		first.unlock();
+		second.unlock();
+	}
+
+	@Test
 	void lockThatWasLostToAnotherProcessIsAnError() throws InterruptedException {
 		lockUntilAnotherProcessHasIt();
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> this.registry.renewLock(KEY));

@@ -1,6 +1,10 @@
 package dev.viewstamped.integration;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.ReplicatedLocks;
@@ -8,9 +12,14 @@ import dev.viewstamped.lock.TwoProcesses;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.integration.support.locks.DistributedLock;
+import org.springframework.scheduling.TaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 
 /**
  * Tests for {@link ReplicatedLockRegistry}.
@@ -44,6 +53,24 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::unlock);
 		assertThat(this.lock.tryLock()).isTrue();
 		this.lock.unlock();
+	}
+
+	@Test
+	void schedulerRenewsALockUntilItIsUnlocked() throws InterruptedException {
+		List<Runnable> renewals = new ArrayList<>();
+		ScheduledFuture<?> scheduled = mock(ScheduledFuture.class);
+		ReplicatedLockRegistry renewing = registry(1);
+		renewing.setRenewalTaskScheduler(mock(TaskScheduler.class, (call) -> {
+			renewals.add(call.getArgument(0));
+			return scheduled;
+		}));
+		DistributedLock renewed = renewing.obtain(KEY);
+		assertThat(renewed.tryLock(Duration.ZERO, LONG)).isTrue();
+		renewing.renewLock(KEY, SHORT);
+		assertThat(renewals).hasSize(1).first().satisfies(Runnable::run);
+		assertThat(this.lock.tryLock(SHORT.toMillis() * 5, TimeUnit.MILLISECONDS)).isFalse();
+		renewed.unlock();
+		verify(scheduled).cancel(anyBoolean());
 	}
 
 	@Test

@@ -1,8 +1,10 @@
 package dev.viewstamped.leader;
 
+import java.net.SocketException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.LeaderLifecycle;
@@ -122,23 +124,85 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void roleEndsThoughABeanReturnsWhenItIsInterrupted() throws InterruptedException {
-		LeaderElection working = copy(new Bean("a0") {
+	void allBeansThatWorkInTheirStartMethodsAreStartedAndStopped() throws InterruptedException {
+		LeaderElection working = copy(new Blocking("a0"), new Blocking("b0"));
+		working.start();
+		assertNext("a0 starts with 1", "b0 starts with 1");
+		working.stop(() -> this.events.add("stopped"));
+		assertNext("b0 stops", "a0 stops", "stopped");
+	}
+
+	@Test
+	void beanThatIgnoresInterruptsIsStoppedWhenTheRoleIsLost() throws InterruptedException {
+		LeaderElection working = copy(new Blocking("a0"));
+		working.start();
+		assertNext("a0 starts with 1");
+		this.locks.cutOff();
+		assertNext("a0 stops");
+		working.stop();
+	}
+
+	@Test
+	void beanThatFinishesStartingAfterItsStopIsStoppedAgainBeforeTheRoleIsFree() throws InterruptedException {
+		Semaphore initialized = new Semaphore(0);
+		LeaderElection slow = copy(new Bean("a0") {
 			@Override
 			public void start(long fencingNumber) throws Exception {
 				super.start(fencingNumber);
-				try {
-					Thread.sleep(60_000);
-				}
-				catch (InterruptedException ex) {
-					LeaderElectionTests.this.events.add("interrupted");
-				}
+				initialized.acquireUninterruptibly();
 			}
-		}, new Bean("b0"));
-		working.start();
+		});
+		slow.start();
 		assertNext("a0 starts with 1");
-		working.stop(() -> this.events.add("stopped"));
-		assertNext("interrupted", "a0 stops", "stopped");
+		slow.stop(() -> this.events.add("stopped"));
+		assertNext("a0 stops");
+		assertThat(this.locks.isFree(ROLE)).isFalse();
+		initialized.release();
+		assertNext("a0 stops", "stopped");
+	}
+
+	@Test
+	void beanThatBlocksInItsStopMethodDoesNotKeepOthersRunning() throws InterruptedException {
+		Semaphore closed = new Semaphore(0);
+		LeaderElection slow = copy(new Bean("a0"), new Bean("b0") {
+			@Override
+			public void stop() {
+				closed.acquireUninterruptibly();
+			}
+		});
+		slow.start();
+		assertNext("a0 starts with 1", "b0 starts with 1");
+		slow.stop(() -> this.events.add("stopped"));
+		assertNext("a0 stops");
+		assertThat(this.locks.isFree(ROLE)).isFalse();
+		closed.release();
+		assertNext("stopped");
+	}
+
+	/**
+	 * Blocks as a read from a socket does: until the socket is closed.
+	 */
+	private final class Blocking extends Bean {
+
+		private final Semaphore closed = new Semaphore(0);
+
+		Blocking(String name) {
+			super(name);
+		}
+
+		@Override
+		public void start(long fencingNumber) throws Exception {
+			super.start(fencingNumber);
+			this.closed.acquireUninterruptibly();
+			throw new SocketException("Socket closed");
+		}
+
+		@Override
+		public void stop() {
+			super.stop();
+			this.closed.release();
+		}
+
 	}
 
 	private class Bean implements LeaderLifecycle {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryLocks implements ReplicatedLocks {
 
-	static final Duration LEASE = Duration.ofMillis(40);
+	static final Duration LEASE = Duration.ofSeconds(8);
 
 	private final Map<String, MemoryLock> held = new HashMap<>();
 

@@ -2,8 +2,10 @@ package dev.viewstamped.lock;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 
+import dev.viewstamped.Command;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
@@ -84,6 +86,39 @@ class LocalClaimsTests {
 		this.process.claims.stop(Duration.ofMillis(20));
 		assertThat(lock.isHeld()).isFalse();
 		assertThat(locks()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void timedAcquisitionEndsThoughTheGroupNeverAnswers(boolean sessionIsOpen) throws Exception {
+		if (sessionIsOpen) {
+			this.process.locks.lock("other");
+		}
+		this.process.unanswered = true;
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> this.process.locks.tryLock("stock", Duration.ofMillis(1)));
+	}
+
+	@Test
+	void acquisitionWithAnUnknownOutcomeFailsAsDocumentedAndLeavesNoLock() throws Exception {
+		this.process.locks.lock("other");
+		List<Command<?>> delayed = new ArrayList<>();
+		this.process.underWay = delayed;
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		this.process.underWay = null;
+		delayed.forEach(this.world::run);
+		assertThat(locks()).isEqualTo(2);
+		this.world.pass(Duration.ofMillis(500));
+		assertThat(locks()).isEqualTo(1);
+	}
+
+	@Test
+	void interruptedThreadDoesNotGetACachedLock() throws Exception {
+		this.process.locks.lock("stock").close();
+		Thread.currentThread().interrupt();
+		assertThatExceptionOfType(InterruptedException.class).isThrownBy(() -> this.process.locks.lock("stock"));
+		assertThat(Thread.interrupted()).isFalse();
 	}
 
 	private Thread stopInTheBackground() {

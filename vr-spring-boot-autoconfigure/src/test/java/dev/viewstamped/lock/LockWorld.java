@@ -100,6 +100,9 @@ final class LockWorld {
 		 */
 		@Nullable Runnable behind;
 
+		/** Whether calls that do not block stay pending, as they do without a quorum. */
+		boolean unanswered;
+
 		/** Long polls under way. */
 		int polls;
 
@@ -173,6 +176,9 @@ final class LockWorld {
 		@Override
 		public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
 				Duration timeout) {
+			if (this.unanswered) {
+				return new CompletableFuture<>();
+			}
 			try {
 				return answer(executeForResult(command));
 			}

@@ -68,7 +68,7 @@ class HandlerInspectorTests {
 
 	@Test
 	void asyncHandlerIsRefused() {
-		String reason = "it has @Async, but its result must be there when it returns";
+		String reason = "it has @Async, so the call would return before the work is done";
 		assertRefused(AsyncMethod.class, "put(Put)", reason, "Remove @Async from the method and its class");
 		assertRefused(AsyncClass.class, "put(Put)", reason, "Remove @Async from the method and its class");
 	}
