@@ -34,7 +34,8 @@ public interface ReplicatedLocks {
 	 * Take a lock, and wait as long as it takes.
 	 * @param name the lock's name, at most 500 characters
 	 * @return the lock, held until it is closed or lost
-	 * @throws InterruptedException if the thread is interrupted on entry or while waiting; it has no lock then
+	 * @throws InterruptedException if the thread is interrupted on entry or while
+	 * waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the application is shutting down
 	 */
 	HeldLock lock(String name) throws InterruptedException;
@@ -46,7 +47,8 @@ public interface ReplicatedLocks {
 	 * without a quorum. Zero makes a single attempt, which waits for the group's response
 	 * as any command does ({@code vr.timing.request-timeout})
 	 * @return the lock, held until it is closed or lost; {@code null} if others have it
-	 * @throws InterruptedException if the thread is interrupted on entry or while waiting; it has no lock then
+	 * @throws InterruptedException if the thread is interrupted on entry or while
+	 * waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
 	 * has no lock then, and none is left behind
 	 */
@@ -61,7 +63,8 @@ public interface ReplicatedLocks {
 	 * as any command does ({@code vr.timing.request-timeout})
 	 * @param lease how long the lock lasts unless it is closed before
 	 * @return the lock; {@code null} if others have it
-	 * @throws InterruptedException if the thread is interrupted on entry or while waiting; it has no lock then
+	 * @throws InterruptedException if the thread is interrupted on entry or while
+	 * waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
 	 * has no lock then, and none is left behind for longer than the lease
 	 */

@@ -92,7 +92,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * @param primary whether the replica of this process is the primary
 	 */
 	public EventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps, ServiceStateMachine service,
-			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary) {
+			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks,
+			BooleanSupplier primary) {
 		this.beanFactory = beanFactory;
 		this.maps = maps;
 		this.service = service;
@@ -171,8 +172,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 			throw method.invalid("this application has no replica, and only replicas deliver events to one copy",
 					"Move it to the application that runs the replicas, or remove 'delivery = ONE_COPY'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.locks, this.primary,
-				System::nanoTime);
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.locks,
+				this.primary, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("there is another one of the id '%s'".formatted(method.id()),
 					"Give one of them an id of its own in its annotation");
@@ -248,7 +249,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring());
 			this.listenerThreads.start();
 			if (this.outbox == null) {
-				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations, System::nanoTime), "vr-event-poll");
+				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations, System::nanoTime),
+						"vr-event-poll");
 			}
 		}
 		this.deliveries.forEach((id, delivery) -> start(delivery, "vr-outbox-" + id));

@@ -79,8 +79,8 @@ final class OutboxDelivery implements Runnable {
 	 * @param primary whether the replica of this process is the primary
 	 * @param nanoTime a monotonic clock
 	 */
-	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary,
-			LongSupplier nanoTime) {
+	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, ReplicatedLocks locks,
+			BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
 		this.publisher = publisher;
 		this.operations = operations;

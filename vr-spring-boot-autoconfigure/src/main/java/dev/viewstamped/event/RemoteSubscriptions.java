@@ -50,7 +50,8 @@ public final class RemoteSubscriptions {
 
 	@ReplicatedCommand("vr.subscribe")
 	void subscribe(Subscribe command) {
-		// The value has no meaning. It alternates so that replicas see each renewal as a change
+		// The value has no meaning. It alternates so that replicas see each renewal as a
+		// change
 		command.maps()
 			.stream()
 			.filter(this.recent::hasMap)

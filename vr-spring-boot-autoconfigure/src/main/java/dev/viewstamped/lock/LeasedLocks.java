@@ -162,7 +162,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 	 * @return {@code GRANTED}, {@code WAITING} if others have it for longer, or
 	 * {@code NONE} if it is to be claimed anew
 	 */
-	private Outcome claim(LocalClaim claim, @Nullable Duration own, long end, Deadline deadline) throws InterruptedException {
+	private Outcome claim(LocalClaim claim, @Nullable Duration own, long end, Deadline deadline)
+			throws InterruptedException {
 		boolean granted = false;
 		try {
 			boolean keeps = own == null && this.claims.mayKeep();
@@ -207,7 +208,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 		}
 	}
 
-	private Answer await(LocalClaim claim, Answer first, long opNumber, long end, Deadline deadline) throws InterruptedException {
+	private Answer await(LocalClaim claim, Answer first, long opNumber, long end, Deadline deadline)
+			throws InterruptedException {
 		Answer latest = first;
 		long sureNanos = this.time.monotonicNanos();
 		while (latest.isWaiting() && claim.session().isOpen() && this.claims.isRunning()) {

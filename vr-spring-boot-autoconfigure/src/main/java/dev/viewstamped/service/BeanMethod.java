@@ -146,7 +146,8 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 	public void checkSynchronous() {
 		for (String annotation : ASYNC_ANNOTATIONS) {
 			if (Stream.of(this.method, this.beanType)
-				.anyMatch((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation))) {
+				.anyMatch((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY)
+					.isPresent(annotation))) {
 				String name = "@" + ClassUtils.getShortName(annotation);
 				throw invalid("it has %s, so the call would return before the work is done".formatted(name),
 						"Remove %s from the method and its class".formatted(name));
@@ -156,7 +157,8 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 		if (KotlinDetector.isSuspendingFunction(this.method) || Future.class.isAssignableFrom(returned)
 				|| CompletionStage.class.isAssignableFrom(returned) || Flow.Publisher.class.isAssignableFrom(returned)
 				|| isReactiveStream(returned)) {
-			throw invalid("it suspends or returns a future or publisher, so the call would return before the work is done",
+			throw invalid(
+					"it suspends or returns a future or publisher, so the call would return before the work is done",
 					"Do the work in the method itself, and block until it is done");
 		}
 	}

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
@@ -61,6 +62,7 @@ class PlannedStopTests {
 	static void start() {
 		cluster = EmbeddedVrCluster.of(Application.class)
 			.property("vr.locks.lease", LEASE)
+			.property("vr.drain.timeout", PATIENCE)
 			.property("vr.timing.request-timeout", "30s")
 			.property("spring.lifecycle.timeout-per-shutdown-phase", PATIENCE)
 			.timeout(PATIENCE)
@@ -71,6 +73,7 @@ class PlannedStopTests {
 	@AfterAll
 	static void stop() {
 		payments.release(100);
+		IntStream.range(0, cluster.size()).forEach(cluster::kill);
 		cluster.close();
 	}
 
@@ -92,7 +95,7 @@ class PlannedStopTests {
 		LocalClaims claims = stopping.getBean(LocalClaims.class);
 		SimpleLock job = stopping.getBean(LockProvider.class).lock(job()).orElseThrow();
 		beginPayment(primary);
-		CompletableFuture<Void> stopped = CompletableFuture.runAsync(stopping::close,
+		CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(primary),
 				(task) -> new Thread(task).start());
 		finishPaymentAfterFailover(primary);
 		Awaitility.await().atMost(PATIENCE).until(() -> !claims.isRunning());
@@ -114,7 +117,7 @@ class PlannedStopTests {
 
 	private static void finishPaymentAfterFailover(int primary) throws InterruptedException {
 		ReplicaRuntime other = cluster.replica((primary + 1) % 3).getBean(ReplicaRuntime.class);
-		Awaitility.await().atMost(PATIENCE).until(() -> other.report().replica().primary() != primary);
+		Awaitility.await().atMost(PATIENCE).until(() -> other.report().primary() != primary);
 		assertThat(calls.poll(1, TimeUnit.SECONDS)).as("call while the listener is running").isNull();
 		payments.release();
 		assertThat(List.of(nextCall(), nextCall(), nextCall())).containsExactly("end paid", "begin shipped",

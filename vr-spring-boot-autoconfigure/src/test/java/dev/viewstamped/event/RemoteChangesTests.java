@@ -36,9 +36,11 @@ class RemoteChangesTests {
 
 	private final ServiceCopy client = ServiceCopy.of((state) -> List.of());
 
-	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(), () -> this.nowNanos);
+	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(),
+			() -> this.nowNanos);
 
-	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group, () -> this.nowNanos);
+	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group,
+			() -> this.nowNanos);
 
 	private long position;
 
