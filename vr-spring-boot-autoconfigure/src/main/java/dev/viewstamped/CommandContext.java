@@ -75,8 +75,9 @@ public interface CommandContext {
 	/**
 	 * Publish an event, of which {@link ReplicatedEventListener} methods are told once
 	 * the command is committed; never if its handler throws. It is written as JSON, and
-	 * listeners find it by the simple name of its class: keep that name, and let Jackson
-	 * read what earlier releases have written.
+	 * listeners find it by its class or a supertype. It is stored under its
+	 * {@link ReplicatedName} or simple name: keep that name, and let Jackson read what
+	 * earlier releases have written.
 	 * @param event the event, best a record
 	 * @throws IllegalArgumentException if it could not be read back as it is; names the
 	 * place and the cure

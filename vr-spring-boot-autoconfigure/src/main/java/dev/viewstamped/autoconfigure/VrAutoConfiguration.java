@@ -55,8 +55,8 @@ public final class VrAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ReplicatedMaps vrReplicatedMaps() {
-		return new ReplicatedMaps();
+	ReplicatedMaps vrReplicatedMaps(PayloadMapper mapper) {
+		return new ReplicatedMaps(mapper);
 	}
 
 	@Bean
@@ -67,8 +67,9 @@ public final class VrAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	static HandlerRegistry vrHandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper) {
-		return new HandlerRegistry(beanFactory, mapper);
+	static HandlerRegistry vrHandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper,
+			Environment environment) {
+		return new HandlerRegistry(beanFactory, mapper, !"client".equalsIgnoreCase(environment.getProperty("vr.mode")));
 	}
 
 	@Bean

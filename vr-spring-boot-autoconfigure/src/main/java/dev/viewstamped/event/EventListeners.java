@@ -2,7 +2,6 @@ package dev.viewstamped.event;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +65,6 @@ public final class EventListeners implements SmartInitializingSingleton {
 	private final Map<String, Subscriber> subscribers = new LinkedHashMap<>();
 
 	private final Map<String, OutboxDelivery> deliveries = new LinkedHashMap<>();
-
-	private final Map<String, Class<?>> eventTypes = new HashMap<>();
 
 	private final List<Thread> threads = new ArrayList<>();
 
@@ -152,18 +149,12 @@ public final class EventListeners implements SmartInitializingSingleton {
 	}
 
 	private void checkEvent(ListenerMethod method) {
-		Class<?> type = method.eventClass();
-		Class<?> other = this.eventTypes.putIfAbsent(type.getSimpleName(), type);
-		if (other != null && other != type) {
-			throw method.invalid("another listener takes a %s, and events are found by the simple name of their class"
-				.formatted(other.getName()), "Rename one of the two classes");
-		}
 		try {
-			this.service.events().check(type);
+			this.service.events().register(method.eventClass());
 		}
 		catch (IllegalArgumentException ex) {
 			throw method.invalid("its event cannot be read: " + ex.getMessage(),
-					"Take a record that a command can publish");
+					"Take a record that a command can publish, with a unique name");
 		}
 	}
 
@@ -185,12 +176,15 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * for the time of a deployment.
 	 */
 	private void keepEvents(Outbox kept) {
-		Map<String, List<String>> listeners = new HashMap<>();
-		this.deliveries.forEach(
-				(id, delivery) -> listeners.computeIfAbsent(delivery.eventType(), (type) -> new ArrayList<>()).add(id));
-		this.service.events()
-			.observe((publication, index) -> listeners.getOrDefault(publication.events().get(index).type(), List.of())
-				.forEach((id) -> kept.keep(id, publication, index)));
+		EventPublisher publisher = this.service.events();
+		publisher.observe((publication, index) -> {
+			Class<?> type = publisher.classOf(publication.events().get(index));
+			this.deliveries.forEach((id, delivery) -> {
+				if (delivery.accepts(type)) {
+					kept.keep(id, publication, index);
+				}
+			});
+		});
 		this.service.changes().listen(kept.events(), new ChangeListener<>() {
 
 			@Override

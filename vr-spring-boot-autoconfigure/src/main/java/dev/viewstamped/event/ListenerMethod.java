@@ -5,6 +5,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.EventContext;
 import dev.viewstamped.EventsMissed;
@@ -41,6 +43,8 @@ final class ListenerMethod {
 	private final Class<?> eventClass;
 
 	private final MethodHandle invocation;
+
+	private final Map<Class<?>, Boolean> accepted = new ConcurrentHashMap<>();
 
 	/**
 	 * Check a method.
@@ -98,10 +102,6 @@ final class ListenerMethod {
 			throw invalid("only events can be kept for one copy",
 					"Publish an event in the commands that change the map, by CommandContext.publish, and listen to that");
 		}
-		if (!isOwn(eventClass()) && Modifier.isAbstract(eventClass().getModifiers())) {
-			throw invalid("%s is abstract, and listeners find events by the name of their class".formatted(this.type),
-					"Let it take the class of the event itself, and write one method for each class");
-		}
 		if (id().length() > MAX_ID_LENGTH) {
 			throw invalid("its id has %s characters and at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
 					"Give it a shorter one");
@@ -141,6 +141,18 @@ final class ListenerMethod {
 
 	Class<?> eventClass() {
 		return this.eventClass;
+	}
+
+	/**
+	 * Whether it takes events of a class, by the rules of Spring's event listeners.
+	 * @param published the class; {@code null} if this process does not have it
+	 */
+	boolean accepts(@Nullable Class<?> published) {
+		return published != null && this.eventClass.isAssignableFrom(published)
+				&& this.accepted.computeIfAbsent(published, (key) -> {
+					ResolvableType actual = ResolvableType.forClass(key);
+					return actual.hasUnresolvableGenerics() || this.type.isAssignableFrom(actual);
+				});
 	}
 
 	/**

@@ -62,8 +62,8 @@ final class Occurrence {
 			this.context = context;
 		}
 
-		String type() {
-			return this.event.type();
+		@Nullable Class<?> type(EventPublisher publisher) {
+			return publisher.classOf(this.event);
 		}
 
 		EventContext context() {
@@ -72,7 +72,7 @@ final class Occurrence {
 
 		/**
 		 * The event as an object.
-		 * @param type the class of that name in this application
+		 * @param type the parameter type of the listener
 		 */
 		Object value(EventPublisher publisher, Class<?> type) {
 			Object known = this.value;

@@ -22,6 +22,7 @@ import dev.viewstamped.event.Outbox.Next;
 import dev.viewstamped.service.EventPublisher;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Outbox relay that runs at the primary: delivers the events in the {@link Outbox} to one
@@ -93,10 +94,10 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
-	 * The simple name of the class of events that the listener takes.
+	 * Whether the listener takes events of a class.
 	 */
-	String eventType() {
-		return this.listener.eventClass().getSimpleName();
+	boolean accepts(@Nullable Class<?> type) {
+		return this.listener.accepts(type);
 	}
 
 	/**

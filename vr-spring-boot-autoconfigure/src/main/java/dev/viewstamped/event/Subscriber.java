@@ -43,7 +43,7 @@ final class Subscriber implements Runnable {
 
 	private final Map<String, List<ListenerMethod>> byMap = new HashMap<>();
 
-	private final Map<String, List<ListenerMethod>> byEvent = new HashMap<>();
+	private final List<ListenerMethod> ofEvents = new ArrayList<>();
 
 	private final List<ListenerMethod> whenMissed = new ArrayList<>();
 
@@ -88,7 +88,7 @@ final class Subscriber implements Runnable {
 			this.whenMissed.add(method);
 		}
 		else {
-			this.byEvent.computeIfAbsent(method.eventClass().getSimpleName(), (type) -> new ArrayList<>()).add(method);
+			this.ofEvents.add(method);
 		}
 	}
 
@@ -177,14 +177,17 @@ final class Subscriber implements Runnable {
 		for (ListenerMethod method : this.ofLastMap) {
 			method.tell(occurrence.change());
 		}
-		if (!this.byEvent.isEmpty() && map.equals(EventPublisher.MAP)) {
+		if (!this.ofEvents.isEmpty() && map.equals(EventPublisher.MAP)) {
 			occurrence.events().forEach(this::tell);
 		}
 	}
 
 	private void tell(Published event) {
-		for (ListenerMethod method : this.byEvent.getOrDefault(event.type(), List.of())) {
-			method.tell(event, this.publisher);
+		Class<?> type = event.type(this.publisher);
+		for (ListenerMethod method : this.ofEvents) {
+			if (method.accepts(type)) {
+				method.tell(event, this.publisher);
+			}
 		}
 	}
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.service;
 
+import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,8 @@ public final class EventPublisher {
 	private final PayloadMapper mapper;
 
 	private final Map<Class<?>, ValueCodec<Object>> codecs = new ConcurrentHashMap<>();
+
+	private final EventTypes types = new EventTypes();
 
 	private volatile Observer observer = (published, index) -> {
 	};
@@ -74,11 +77,10 @@ public final class EventPublisher {
 	}
 
 	private Event write(Object event) {
-		Class<?> type = event.getClass();
-		Assert.isTrue(!type.getSimpleName().isEmpty(), () -> "'" + type.getName()
-				+ "' cannot be published because an anonymous class has no name. Declare it as a record");
+		Class<?> type = (event instanceof Enum<?> constant) ? constant.getDeclaringClass() : event.getClass();
 		try {
-			return new Event(type.getSimpleName(), new String(codec(type).encode(event), StandardCharsets.UTF_8));
+			return new Event(this.types.nameOf(type), new String(codec(type).encode(event), StandardCharsets.UTF_8),
+					type.getName());
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("%s cannot be published: %s".formatted(type.getName(), ex.getMessage()),
@@ -87,23 +89,38 @@ public final class EventPublisher {
 	}
 
 	/**
-	 * Make an event of what was published.
-	 * @param type the class that has its name here
-	 * @param event what was published
-	 * @return a new object
-	 * @throws IllegalArgumentException if this release of the class cannot be made of it
+	 * Return the class of a published event.
+	 * @param event the event
+	 * @return the class, or {@code null} if this process does not have it
 	 */
-	public Object read(Class<?> type, Event event) {
-		return codec(type).decode(event.json().getBytes(StandardCharsets.UTF_8));
+	public @Nullable Class<?> classOf(Event event) {
+		return this.types.classOf(event);
 	}
 
 	/**
-	 * Check that events of a class can be written and read.
-	 * @param type the class
-	 * @throws IllegalArgumentException if they cannot; names the cure
+	 * Deserialize an event for a listener.
+	 * @param type the parameter type of the listener
+	 * @param event the event
+	 * @return a new object of the event's own class, if that is a known subtype
+	 * @throws IllegalArgumentException if this release cannot read the event
 	 */
-	public void check(Class<?> type) {
-		codec(type);
+	public Object read(Class<?> type, Event event) {
+		Class<?> own = classOf(event);
+		Class<?> target = (own != null && type.isAssignableFrom(own)) ? own : type;
+		Assert.isTrue(target == own || (target != Object.class && !Modifier.isAbstract(target.getModifiers())),
+				() -> "This release has no subtype of %s for the event '%s' (%s). Deploy a release that has it"
+					.formatted(type.getName(), event.type(), event.className()));
+		return codec(target).decode(event.json().getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Register the parameter type of a listener.
+	 * @param type the type
+	 * @throws IllegalArgumentException if its events cannot be read, or if another class
+	 * has the same name
+	 */
+	public void register(Class<?> type) {
+		this.types.register(type).forEach(this::codec);
 	}
 
 	private ValueCodec<Object> codec(Class<?> type) {

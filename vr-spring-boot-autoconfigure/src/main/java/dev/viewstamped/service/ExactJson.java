@@ -57,6 +57,7 @@ final class ExactJson {
 	static JsonMapper mapper() {
 		SimpleModule module = new SimpleModule("viewstamped");
 		module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+		module.setDeserializerModifier(new EncapsulatedClasses());
 		JsonFactory factory = JsonFactory.builder()
 			.streamReadConstraints(StreamReadConstraints.builder()
 				.maxNestingDepth(MAX_DEPTH)
@@ -76,7 +77,8 @@ final class ExactJson {
 			.annotationIntrospector(new ExactAnnotations())
 			.accessorNaming(new NoRecordGetters())
 			.changeDefaultVisibility((checker) -> checker.withFieldVisibility(Visibility.ANY))
-			.enable(MapperFeature.USE_GETTERS_AS_SETTERS, MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
+			.enable(MapperFeature.USE_GETTERS_AS_SETTERS, MapperFeature.REQUIRE_SETTERS_FOR_GETTERS,
+					MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			.disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
 			.enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 			.disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)

@@ -85,7 +85,9 @@ final class HandlerFailures {
 					"The %s '%s' cannot be read: %s".formatted(kind, handler.name(), failure.getMessage()));
 		}
 		if (failure instanceof UnwritableResultException) {
-			return failed("unwritable-result", "The result of the %s '%s' cannot be written as JSON", kind, handler);
+			return this.mapper.encodeFailure("unwritable-result",
+					"The result of the %s '%s' cannot be written as JSON: %s".formatted(kind, handler.name(),
+							FailureCode.of(failure).message().replaceFirst("^.*? cannot be written as JSON: ", "")));
 		}
 		FailureCode code = FailureCode.of(failure);
 		HttpError error = HttpError.of(failure);

@@ -20,8 +20,6 @@ import org.springframework.util.ClassUtils;
  */
 record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind) {
 
-	private static final int MAX_NAME_LENGTH = 200;
-
 	/**
 	 * What the method handles.
 	 */
@@ -49,14 +47,19 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	 */
 	String wireName(MessageType type) {
 		String declared = this.kind.nameOn(method());
-		String name = (declared == null || declared.isEmpty()) ? type.message().simpleName() : declared;
+		String name = (declared == null || declared.isEmpty()) ? TypeNames.of(type.messageClass()) : declared;
+		String explicit = TypeNames.explicit(type.messageClass());
+		if (explicit != null && !explicit.equals(name)) {
+			throw invalid("its name '%s' differs from the @ReplicatedName '%s' of its %s".formatted(name, explicit,
+					this.kind), "Remove the name from the method's annotation");
+		}
 		if (name.isBlank()) {
 			throw invalid("its name '" + name + "' is blank",
 					"Give the " + this.kind + " a name, or leave the name out to use the simple name of its class");
 		}
-		if (name.length() > MAX_NAME_LENGTH) {
+		if (name.length() > TypeNames.MAX_LENGTH) {
 			throw invalid("its name '%s' has %s characters and at most %s are allowed".formatted(name, name.length(),
-					MAX_NAME_LENGTH), "Give the " + this.kind + " a shorter name");
+					TypeNames.MAX_LENGTH), "Give the " + this.kind + " a shorter name");
 		}
 		return name;
 	}

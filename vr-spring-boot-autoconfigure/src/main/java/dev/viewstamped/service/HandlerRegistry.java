@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import dev.viewstamped.CommandRejectedException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.util.Assert;
 
 /**
  * Registry of the beans' methods that handle commands and queries. Found and checked once
@@ -26,16 +26,29 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 
 	private final PayloadMapper mapper;
 
+	private final boolean hasReplica;
+
 	private volatile HandlerTable commands = HandlerTable.EMPTY;
 
 	private volatile HandlerTable queries = HandlerTable.EMPTY;
 
 	/**
-	 * Create a registry that is empty until the singletons of the bean factory exist.
+	 * Create a registry for a process without a replica.
 	 * @param beanFactory the beans
 	 * @param mapper writes and reads commands, queries and results
 	 */
 	public HandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper) {
+		this(beanFactory, mapper, false);
+	}
+
+	/**
+	 * Create a registry that is empty until the singletons of the bean factory exist.
+	 * @param beanFactory the beans
+	 * @param mapper writes and reads commands, queries and results
+	 * @param hasReplica whether this process has a replica, and therefore all handlers
+	 */
+	public HandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper, boolean hasReplica) {
+		this.hasReplica = hasReplica;
 		this.beanFactory = beanFactory;
 		this.mapper = mapper;
 	}
@@ -87,17 +100,38 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 
 	/**
 	 * Name of a command or query on the wire.
-	 * @return the name of its handler; without one the simple class name, to which
+	 * @return the name of its handler; without one the explicit or simple name, to which
 	 * handlers elsewhere answer
 	 * @throws IllegalArgumentException if the class can have no name
 	 */
 	String nameOf(Class<?> messageType) {
 		Handler handler = this.commands.handlerOf(messageType);
 		handler = (handler != null) ? handler : this.queries.handlerOf(messageType);
-		String name = (handler != null) ? handler.name() : messageType.getSimpleName();
-		Assert.isTrue(!name.isEmpty(), () -> "'" + messageType.getName()
-				+ "' cannot be sent because an anonymous class has no name. Declare it as a record");
-		return name;
+		return (handler != null) ? handler.name() : TypeNames.of(messageType);
+	}
+
+	/**
+	 * Refuse a command or query that could reach the handler of another class.
+	 * @throws CommandRejectedException if the class cannot be identified by its name
+	 */
+	void checkName(HandlerKind kind, Class<?> messageType, String name) {
+		HandlerTable table = (kind == HandlerKind.COMMAND) ? this.commands : this.queries;
+		if (table.handlerOf(messageType) != null) {
+			return;
+		}
+		Handler other = table.handlerNamed(name);
+		if (other != null) {
+			throw new CommandRejectedException(
+					"The %s %s has no handler, and its name '%s' belongs to %s. Add a handler, or give the class a unique @ReplicatedName"
+						.formatted(kind, messageType.getName(), name, other.type().messageClass().getName()),
+					CommandRejectedException.Reason.OTHER);
+		}
+		if (this.hasReplica && table != HandlerTable.EMPTY && TypeNames.explicit(messageType) == null) {
+			throw new CommandRejectedException(
+					"The %s '%s' (%s) has no handler in this application. Add one or, if only another release handles it, give the class a @ReplicatedName"
+						.formatted(kind, name, messageType.getName()),
+					CommandRejectedException.Reason.OTHER);
+		}
 	}
 
 	@Nullable Handler command(@Nullable String name) {

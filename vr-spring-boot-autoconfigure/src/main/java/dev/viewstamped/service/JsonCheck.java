@@ -1,25 +1,41 @@
 package dev.viewstamped.service;
 
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.WeakHashMap;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.AbstractDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.deser.impl.TypeWrappedDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Validates that Jackson can write and read a type, as far as that can be seen without a
- * value: the type itself and its type arguments.
+ * value: the type itself, its type arguments, its properties and its permitted
+ * subclasses.
  */
 final class JsonCheck {
 
 	/** What helps with a type that Jackson cannot write or read. */
 	static final String CURE = "Make it a record, or tell Jackson how to write and read it with its annotations";
 
+	/** Generic types can expand without end. */
+	private static final int MAX_TYPES = 1000;
+
 	private final JsonMapper mapper;
+
+	private final Set<JavaType> visited = new HashSet<>();
 
 	JsonCheck(JsonMapper mapper) {
 		this.mapper = mapper;
@@ -33,11 +49,17 @@ final class JsonCheck {
 		if (type.hasRawClass(Object.class)) {
 			return "Object does not tell what to read from JSON";
 		}
-		for (JavaType contained : type.getBindings().getTypeParameters()) {
-			String problem = contained.hasRawClass(Object.class) ? null : problemWith(contained);
-			if (problem != null) {
-				return problem;
-			}
+		if (!this.visited.add(type) || this.visited.size() > MAX_TYPES) {
+			return null;
+		}
+		if (type.hasRawClass(IdentityHashMap.class) || type.hasRawClass(WeakHashMap.class)) {
+			return "%s depends on the identity of its keys, which JSON does not have"
+				.formatted(type.getRawClass().getName());
+		}
+		JavaType content = type.getContentType();
+		String inside = (content != null) ? problemAt("[]", content) : null;
+		if (inside != null) {
+			return inside;
 		}
 		try {
 			this.mapper._serializationContext().findRootValueSerializer(type);
@@ -49,7 +71,46 @@ final class JsonCheck {
 		}
 	}
 
-	private static @Nullable String problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
+	private @Nullable String problemAt(String step, JavaType type) {
+		String problem = type.hasRawClass(Object.class) ? null : problemWith(type);
+		if (problem == null) {
+			return null;
+		}
+		return problem.startsWith("at ") ? "at " + step + (problem.startsWith("at [") ? "" : ".") + problem.substring(3)
+				: "at " + step + ": " + problem;
+	}
+
+	private @Nullable String problemWithProperties(BeanDeserializerBase bean) {
+		for (Iterator<SettableBeanProperty> properties = bean.properties(); properties.hasNext();) {
+			SettableBeanProperty property = properties.next();
+			JavaType type = property.getType();
+			boolean customized = property.getAnnotation(JsonDeserialize.class) != null
+					|| property.getAnnotation(JsonTypeInfo.class) != null;
+			String problem = (customized || property.isIgnorable()) ? null : problemAt(property.getName(), type);
+			if (problem != null) {
+				return problem;
+			}
+		}
+		return null;
+	}
+
+	private @Nullable String problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
+		if (type.getRawClass().isSealed() && !type.isEnumType() && !ReadBack.isOfPlatform(type.getRawClass())
+				&& deserializer instanceof TypeWrappedDeserializer) {
+			for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
+				boolean concrete = permitted.isSealed() || !Modifier.isAbstract(permitted.getModifiers());
+				String problem = concrete ? problemAt(permitted.getSimpleName(), this.mapper.constructType(permitted))
+						: null;
+				if (problem != null) {
+					return problem;
+				}
+			}
+		}
+		if (deserializer instanceof TypeWrappedDeserializer && type.isConcrete()
+				&& this.mapper._deserializationContext()
+					.findNonContextualValueDeserializer(type) instanceof BeanDeserializerBase bean) {
+			return problemWithProperties(bean);
+		}
 		if (deserializer instanceof AbstractDeserializer) {
 			return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
 		}
@@ -57,7 +118,7 @@ final class JsonCheck {
 			return "%s cannot be read from JSON because no constructor can be used%s"
 				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass()));
 		}
-		return null;
+		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
 	}
 
 	/**

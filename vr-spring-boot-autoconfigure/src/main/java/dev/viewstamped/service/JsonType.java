@@ -85,10 +85,14 @@ final class JsonType {
 	 * there, and the cure
 	 */
 	byte[] writeExactly(byte[] before, Object value) {
+		return writeExactly(before, value, ReadBack.Purpose.STORE);
+	}
+
+	byte[] writeExactly(byte[] before, Object value, ReadBack.Purpose purpose) {
 		byte[] plainJson = writePlain(before, value);
 		return (plainJson != null) ? plainJson : orRefuse(() -> {
 			byte[] bytes = write(before, value);
-			check(value, bytes, before.length);
+			check(value, bytes, before.length, purpose);
 			return bytes;
 		});
 	}
@@ -98,7 +102,11 @@ final class JsonType {
 	 * @throws IllegalArgumentException if it makes something else
 	 */
 	void check(Object value, byte[] bytes, int start) {
-		Difference difference = ReadBack.compare(value, read(bytes, start));
+		check(value, bytes, start, ReadBack.Purpose.STORE);
+	}
+
+	private void check(Object value, byte[] bytes, int start, ReadBack.Purpose purpose) {
+		Difference difference = ReadBack.compare(value, read(bytes, start), purpose);
 		Assert.isTrue(difference == null, () -> refusal(String.valueOf(difference)));
 	}
 

@@ -36,15 +36,14 @@ record MessageType(HandlerKind kind, JsonType message, JsonType result) {
 	}
 
 	/**
-	 * Write a command or query. A command must arrive as it is, or what is kept would not
-	 * be what the caller has said; a query may be less strict.
+	 * Write a command or query, which must arrive as it is.
 	 * @param before what comes before the JSON
 	 * @return both
 	 * @throws IllegalArgumentException if it cannot be written
 	 */
 	byte[] write(byte[] before, Object value) {
-		return (this.kind == HandlerKind.COMMAND) ? this.message.writeExactly(before, value)
-				: this.message.orRefuse(() -> this.message.write(before, value));
+		return this.message.writeExactly(before, value,
+				(this.kind == HandlerKind.COMMAND) ? ReadBack.Purpose.STORE : ReadBack.Purpose.READ);
 	}
 
 }

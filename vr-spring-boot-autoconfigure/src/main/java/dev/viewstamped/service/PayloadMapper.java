@@ -148,10 +148,10 @@ public final class PayloadMapper {
 			return encodeNothing();
 		}
 		try {
-			return type.result().write(SUCCESS, value);
+			return type.result().writeExactly(SUCCESS, value, ReadBack.Purpose.READ);
 		}
 		catch (RuntimeException ex) {
-			throw new UnwritableResultException("The result cannot be written as JSON", ex);
+			throw new UnwritableResultException(String.valueOf(ex.getMessage()), ex);
 		}
 	}
 

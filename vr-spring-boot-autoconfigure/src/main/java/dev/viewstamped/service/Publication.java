@@ -3,6 +3,8 @@ package dev.viewstamped.service;
 import java.util.List;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The events published by one command, stored in the replicated state until the next
  * publishing command overwrites them.
@@ -16,10 +18,12 @@ public record Publication(long opNumber, UUID command, List<Event> events) {
 	/**
 	 * An event as it was written.
 	 *
-	 * @param type the simple name of its class
+	 * @param type the explicit or simple name of its class
 	 * @param json the event
+	 * @param className the qualified name of its class; absent in events of older
+	 * versions
 	 */
-	public record Event(String type, String json) {
+	public record Event(String type, String json, @Nullable String className) {
 
 	}
 

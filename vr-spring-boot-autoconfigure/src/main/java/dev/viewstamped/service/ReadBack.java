@@ -3,10 +3,13 @@ package dev.viewstamped.service;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URL;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -18,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -54,10 +59,25 @@ final class ReadBack {
 
 	};
 
+	private static final int FINGERPRINT_DEPTH = 3;
+
+	private static final int MAX_COMPARATOR_PARTS = 256;
+
 	/** Ends the comparison of objects that refer to each other. */
 	private final Map<Object, Object> compared = new IdentityHashMap<>();
 
-	private ReadBack() {
+	private final Purpose purpose;
+
+	private final @Nullable ReadBack outer;
+
+	private ReadBack(ReadBack outer) {
+		this.outer = outer;
+		this.purpose = outer.purpose;
+	}
+
+	private ReadBack(Purpose purpose) {
+		this.outer = null;
+		this.purpose = purpose;
 	}
 
 	/**
@@ -66,11 +86,15 @@ final class ReadBack {
 	 * @return the first difference; {@code null} if the object came back as it was
 	 */
 	static @Nullable Difference compare(Object written, @Nullable Object read) {
-		return new ReadBack().difference(written, read);
+		return compare(written, read, Purpose.STORE);
+	}
+
+	static @Nullable Difference compare(Object written, @Nullable Object read, Purpose purpose) {
+		return new ReadBack(purpose).difference(written, read);
 	}
 
 	private @Nullable Difference difference(@Nullable Object written, @Nullable Object read) {
-		if (written == read || (written == null && ObjectUtils.isEmpty(read))) {
+		if (written == read || (written == null && this.purpose != Purpose.DIRTY_CHECK && ObjectUtils.isEmpty(read))) {
 			return null;
 		}
 		if (written == null || read == null) {
@@ -79,16 +103,31 @@ final class ReadBack {
 		if (written instanceof Optional<?> optional && read instanceof Optional<?> other) {
 			return difference(optional.orElse(null), other.orElse(null));
 		}
+		if (written instanceof AtomicReference<?> reference && read instanceof AtomicReference<?> other) {
+			return difference(reference.get(), other.get());
+		}
 		Class<?> type = written.getClass();
-		if (!kindOf(written).isInstance(read)) {
+		boolean readOnly = this.purpose == Purpose.READ && ((written instanceof Map && read instanceof LinkedHashMap)
+				|| (written instanceof Collection && (read instanceof LinkedHashSet || read instanceof List)));
+		if (!readOnly && !kindOf(written).isInstance(read)) {
 			return Difference.ofClass(type, read.getClass());
 		}
 		Optional<List<Field>> fields = FIELDS.get(type);
 		if (fields.isEmpty()) {
 			return areEqual(written, read) ? null : Difference.ofValue(written, read);
 		}
-		if (this.compared.put(written, read) == read) {
+		Object earlier = this.compared.put(written, read);
+		for (ReadBack scope = this.outer; earlier == null && scope != null; scope = scope.outer) {
+			earlier = scope.compared.get(written);
+		}
+		if (earlier == read) {
 			return null;
+		}
+		if (earlier != null && this.purpose == Purpose.STORE
+				&& fields.get().stream().anyMatch((field) -> !Modifier.isFinal(field.getModifiers()))) {
+			return new Difference("",
+					"is a mutable object that is also referenced elsewhere in the value, and would come back as a separate copy",
+					"Refer to it by its id, copy it, or give its class @JsonIdentityInfo");
 		}
 		Difference inside = ofContents(written, read);
 		return (inside != null || type != read.getClass()) ? inside : ofFields(fields.get(), written, read);
@@ -104,6 +143,9 @@ final class ReadBack {
 	}
 
 	private static boolean areEqual(Object written, Object read) {
+		if (written instanceof Pattern pattern && pattern.flags() != ((Pattern) read).flags()) {
+			return false;
+		}
 		// The equals of URL asks the network, that of the others is the one of Object
 		boolean byText = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
 				|| written instanceof JsonNode
@@ -123,66 +165,131 @@ final class ReadBack {
 	}
 
 	private @Nullable Difference ofContents(Object written, Object read) {
-		if (written instanceof Map<?, ?> map) {
-			return ofEntries(map, (Map<?, ?>) read);
-		}
-		if (written instanceof Collection<?> collection) {
-			return ofElements(collection, (Collection<?>) read);
+		if (written instanceof Map || written instanceof Collection) {
+			return ofContainer(written, read);
 		}
 		if (written instanceof Map.Entry<?, ?> entry && read instanceof Map.Entry<?, ?> other) {
-			return ofElements(Arrays.asList(entry.getKey(), entry.getValue()),
-					Arrays.asList(other.getKey(), other.getValue()));
+			Difference key = difference(entry.getKey(), other.getKey());
+			if (key != null) {
+				return (entry.getKey() != null && other.getKey() != null
+						&& entry.getKey().getClass() != other.getKey().getClass())
+								? Difference.ofKey(entry.getKey(), other.getKey()) : key.in(".<key>");
+			}
+			return difference(entry.getValue(), other.getValue());
 		}
-		return (written instanceof Object[] array) ? ofElements(Arrays.asList(array), Arrays.asList((Object[]) read))
-				: null;
+		return (written instanceof Object[] array)
+				? inOrder(Arrays.asList(array), Arrays.asList((Object[]) read), false) : null;
 	}
 
-	private @Nullable Difference ofElements(Collection<?> written, Collection<?> read) {
+	private @Nullable Difference ofContainer(Object written, Object read) {
+		CollectionTraits traits = CollectionTraits.of(written);
+		CollectionTraits others = CollectionTraits.of(read);
+		boolean sameBehaviour = traits.behaviour().equals(others.behaviour())
+				&& areAlike(traits.comparator(), others.comparator());
+		boolean orderSuffices = traits.isNaturalOrder() && others.ordered()
+				&& (this.purpose == Purpose.READ || written.getClass().getName().contains("$Unmodifiable"));
+		boolean orderIsUnspecified = !traits.ordered() && traits.behaviour().isEmpty() && others.isNaturalOrder();
+		if (!sameBehaviour && !orderSuffices && !orderIsUnspecified) {
+			return new Difference("",
+					"%s, which would be lost"
+						.formatted(traits.behaviour().isEmpty() ? "is in insertion order" : traits.behaviour()),
+					"Declare it as what it is, create it in the initializer of a final field, or copy it into a plain list, set or map");
+		}
+		boolean map = written instanceof Map;
+		Collection<?> elements = map ? ((Map<?, ?>) written).entrySet() : (Collection<?>) written;
+		Collection<?> copies = map ? ((Map<?, ?>) read).entrySet() : (Collection<?>) read;
+		if (elements.size() != copies.size()) {
+			return Difference.ofValue(written, read);
+		}
+		// Jackson writes in iteration order, so an ordered copy has the same order
+		boolean aligned = traits.ordered()
+				|| (this.purpose != Purpose.DIRTY_CHECK && others.ordered() && others.behaviour().isEmpty());
+		return aligned ? inOrder(elements, copies, map) : inAnyOrder(elements, copies, map);
+	}
+
+	private boolean areAlike(@Nullable Comparator<?> written, @Nullable Comparator<?> read) {
+		if (written == null || read == null || written.equals(read)) {
+			return Objects.equals(written, read);
+		}
+		List<Object> parts = CollectionTraits.partsOf(written, MAX_COMPARATOR_PARTS);
+		List<Object> others = CollectionTraits.partsOf(read, MAX_COMPARATOR_PARTS);
+		boolean alike = written.getClass() == read.getClass() && parts.size() == others.size();
+		for (int i = 0; alike && i < parts.size(); i++) {
+			Class<?> type = parts.get(i).getClass();
+			alike = type == others.get(i).getClass() && ((isOfPlatform(type) && type != String.class)
+					|| difference(parts.get(i), others.get(i)) == null);
+		}
+		return alike;
+	}
+
+	private @Nullable Difference inOrder(Collection<?> written, Collection<?> read, boolean entries) {
 		if (written.size() != read.size()) {
 			return Difference.ofValue(written, read);
 		}
-		boolean ordered = !(read instanceof Set) || read instanceof LinkedHashSet || read instanceof SortedSet;
 		Iterator<?> others = read.iterator();
 		int index = 0;
 		for (Object element : written) {
-			Object other = others.next();
-			Difference inside = (ordered || isMissing(element, read)) ? difference(element, other) : null;
+			Difference inside = ofElement(element, others.next(), entries, index++);
 			if (inside != null) {
-				return inside.in("[" + index + "]");
+				return inside;
 			}
+		}
+		return null;
+	}
+
+	private @Nullable Difference ofElement(@Nullable Object written, @Nullable Object read, boolean entry, int index) {
+		if (entry && written instanceof Map.Entry<?, ?> pair && read instanceof Map.Entry<?, ?> other) {
+			Difference inside = ofContents(pair, other);
+			return (inside != null && Objects.equals(pair.getKey(), other.getKey())) ? inside.in("." + pair.getKey())
+					: inside;
+		}
+		Difference inside = difference(written, read);
+		return (inside != null) ? inside.in("[" + index + "]") : null;
+	}
+
+	private @Nullable Difference inAnyOrder(Collection<?> written, Collection<?> read, boolean entries) {
+		Map<Integer, List<Object>> unmatched = new HashMap<>();
+		for (Object copy : read) {
+			unmatched.computeIfAbsent(fingerprint(copy, FINGERPRINT_DEPTH), (key) -> new ArrayList<>()).add(copy);
+		}
+		int index = 0;
+		for (Object element : written) {
+			List<Object> candidates = unmatched.getOrDefault(fingerprint(element, FINGERPRINT_DEPTH), List.of());
+			Difference last = null;
+			int match = candidates.size() - 1;
+			// Each attempt starts afresh: a failed one must not count as a comparison
+			while (match >= 0
+					&& (last = new ReadBack(this).ofElement(element, candidates.get(match), entries, index)) != null) {
+				match--;
+			}
+			if (match < 0) {
+				return (last != null) ? last : Difference.ofValue(element, read).in("[" + index + "]");
+			}
+			candidates.remove(match);
 			index++;
 		}
 		return null;
 	}
 
-	private @Nullable Difference ofEntries(Map<?, ?> written, Map<?, ?> read) {
-		if (written.size() != read.size()) {
-			return Difference.ofValue(written, read);
+	/** A hash of the contents, which does not depend on identity hash codes. */
+	private static int fingerprint(@Nullable Object object, int depth) {
+		if (object instanceof String || object instanceof Enum || object instanceof UUID
+				|| object instanceof Temporal) {
+			return object.hashCode() + 1;
 		}
-		Iterator<?> others = read.keySet().iterator();
-		for (Map.Entry<?, ?> entry : written.entrySet()) {
-			Object other = others.next();
-			if (isMissing(entry.getKey(), read.keySet())) {
-				return Difference.ofKey(entry.getKey(), other);
-			}
-			Difference inside = read.containsKey(entry.getKey())
-					? difference(entry.getValue(), read.get(entry.getKey())) : null;
-			if (inside != null) {
-				return inside.in("." + entry.getKey());
+		if (object instanceof Number number) {
+			return number.intValue();
+		}
+		if (object instanceof Map.Entry<?, ?> entry) {
+			return fingerprint(entry.getKey(), depth);
+		}
+		int hash = 0;
+		if (object != null && depth > 0) {
+			for (Field field : FIELDS.get(object.getClass()).orElse(List.of())) {
+				hash = 31 * hash + fingerprint(ReflectionUtils.getField(field, object), depth - 1);
 			}
 		}
-		return null;
-	}
-
-	/**
-	 * Whether an element has not come back. Of one without {@code equals} nobody can
-	 * tell.
-	 */
-	private static boolean isMissing(@Nullable Object element, Collection<?> read) {
-		return element != null && !read.contains(element)
-				&& !Objects.requireNonNull(ReflectionUtils.findMethod(element.getClass(), "equals", Object.class))
-					.getDeclaringClass()
-					.equals(Object.class);
+		return hash;
 	}
 
 	private static Optional<List<Field>> fieldsOf(Class<?> type) {
@@ -206,9 +313,25 @@ final class ReadBack {
 		return complete ? Optional.of(fields) : Optional.empty();
 	}
 
-	private static boolean isOfPlatform(Class<?> type) {
+	static boolean isOfPlatform(Class<?> type) {
 		ClassLoader loader = type.getClassLoader();
 		return loader == null || loader == ClassLoader.getPlatformClassLoader();
+	}
+
+	/**
+	 * What a comparison is for.
+	 */
+	enum Purpose {
+
+		/** The copy may be stored and modified. */
+		STORE,
+
+		/** The copy is a query or a result, which is only read. */
+		READ,
+
+		/** The copy is a second reading of the stored value. */
+		DIRTY_CHECK
+
 	}
 
 }

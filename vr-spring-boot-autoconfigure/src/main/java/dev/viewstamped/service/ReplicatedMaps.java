@@ -30,9 +30,24 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final CurrentHandler handlers = new CurrentHandler();
 
-	private final JsonMapper mapper = ExactJson.mapper();
+	private final JsonMapper mapper;
 
 	private boolean sealed;
+
+	/**
+	 * Create a factory with a mapper of its own.
+	 */
+	public ReplicatedMaps() {
+		this(new PayloadMapper());
+	}
+
+	/**
+	 * Create a factory whose values are written like commands, results and events.
+	 * @param mapper the shared mapper
+	 */
+	public ReplicatedMaps(PayloadMapper mapper) {
+		this.mapper = mapper.json();
+	}
 
 	@Override
 	public <K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, Class<V> valueType) {

@@ -23,8 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  * as many of them.
  *
  * @param names the names of all members that some class did not know
+ * @param omitAbsent whether to omit properties that were absent and are unchanged
  */
-record UnknownMembers(Set<String> names) {
+record UnknownMembers(Set<String> names, boolean omitAbsent) {
 
 	/**
 	 * Add the unknown members.
@@ -54,7 +55,16 @@ record UnknownMembers(Set<String> names) {
 				merged.set(name, value);
 			}
 		});
-		changed.forEachEntry((name, value) -> merged.set(name, keep(stored.path(name), known.path(name), value)));
+		// An alias is dropped, so the property that it stands for has to be written
+		boolean hasAlias = stored.propertyNames()
+			.stream()
+			.anyMatch((name) -> !known.has(name) && !this.names.contains(name));
+		changed.forEachEntry((name, value) -> {
+			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
+			if (!this.omitAbsent || !absentAndUnchanged || (hasAlias && !value.isNull())) {
+				merged.set(name, keep(stored.path(name), known.path(name), value));
+			}
+		});
 		return merged;
 	}
 

@@ -122,6 +122,11 @@ final class ValueCodec<V> {
 			if (Arrays.equals(known, json) && !isForgotten(before, untouched, value)) {
 				return before;
 			}
+			if (isPermutation(known, json)
+					&& ReadBack.compare(value, untouched, ReadBack.Purpose.DIRTY_CHECK) == null) {
+				// Only the iteration order of unordered collections differs
+				return before;
+			}
 			this.type.check(value, json, 0);
 			// The members of another class mean something else
 			boolean sameClass = untouched.getClass() == value.getClass();
@@ -150,14 +155,31 @@ final class ValueCodec<V> {
 			return json;
 		}
 		Set<String> unknown = this.type.unknownMembers(before, 0);
-		if (unknown.isEmpty()) {
+		if (unknown.isEmpty() && isPermutation(known, before)) {
 			return json;
 		}
-		JsonNode merged = new UnknownMembers(unknown).keep(this.mapper.readTree(before), this.mapper.readTree(known),
-				this.mapper.readTree(json));
+		JsonNode merged = new UnknownMembers(unknown, true).keep(this.mapper.readTree(before),
+				this.mapper.readTree(known), this.mapper.readTree(json));
 		byte[] mergedJson = this.mapper.writeValueAsBytes(merged);
-		this.type.check(value, mergedJson, 0);
+		if (ReadBack.compare(value, decode(mergedJson)) != null) {
+			// An omitted property would not come back, for example a default that varies
+			mergedJson = this.mapper.writeValueAsBytes(new UnknownMembers(unknown, false)
+				.keep(this.mapper.readTree(before), this.mapper.readTree(known), this.mapper.readTree(json)));
+			this.type.check(value, mergedJson, 0);
+		}
 		return mergedJson;
+	}
+
+	private static boolean isPermutation(byte[] first, byte[] second) {
+		if (first.length != second.length) {
+			return false;
+		}
+		int[] counts = new int[1 << Byte.SIZE];
+		for (int i = 0; i < first.length; i++) {
+			counts[first[i] & 0xff]++;
+			counts[second[i] & 0xff]--;
+		}
+		return Arrays.stream(counts).allMatch((count) -> count == 0);
 	}
 
 }

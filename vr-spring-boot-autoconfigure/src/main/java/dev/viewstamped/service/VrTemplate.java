@@ -106,6 +106,7 @@ public class VrTemplate implements VrOperations {
 		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
 		byte[] payload = this.mapper.encode(name, type, command);
 		return new PendingCall<>(HandlerKind.COMMAND, name, this.observer, () -> {
+			this.registry.checkName(HandlerKind.COMMAND, command.getClass(), name);
 			PayloadMapper.checkSize(HandlerKind.COMMAND, name, payload, this.maxCommandBytes);
 			return client.submit(payload, timeout);
 		}, (executed) -> result(name, type, executed));
@@ -119,10 +120,11 @@ public class VrTemplate implements VrOperations {
 		String name = this.registry.nameOf(query.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
 		TypedQuery typed = new TypedQuery(name, type, query, this.mapper, this.maxCommandBytes, this.service);
-		return new PendingCall<>(HandlerKind.QUERY, name, this.observer,
-				() -> (token != null) ? this.causalReads.read(typed, token)
-						: client.query(typed, options.consistency(), 0, this.requestTimeout),
-				Answered::result);
+		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, () -> {
+			this.registry.checkName(HandlerKind.QUERY, query.getClass(), name);
+			return (token != null) ? this.causalReads.read(typed, token)
+					: client.query(typed, options.consistency(), 0, this.requestTimeout);
+		}, Answered::result);
 	}
 
 	private <R extends @Nullable Object> CommandResult<R> result(String name, MessageType type, Reply reply) {

@@ -4,7 +4,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -135,7 +134,6 @@ class EventListenersTests {
 					WithoutMap     | does not say of which map. Name the map
 					WrongMap       | There is no replicated map of the name 'stok'. Name one of those that beans have declared: [stock,
 					WrongTypes     | The changes of 'stock' are no dev.viewstamped.MapChange<java.lang.String, java.lang.String>
-					Interface      | is abstract, and listeners find events by the name of their class
 					ChangeOnce     | only events can be kept for one copy. Publish an event
 					AsyncMethod    | it has @Async, so the call would return before the work is done
 					AsyncClass     | it has @Async
@@ -235,14 +233,6 @@ class EventListenersTests {
 
 		@ReplicatedEventListener(map = "stock")
 		void on(MapChange<String, String> change) {
-		}
-
-	}
-
-	static class Interface {
-
-		@ReplicatedEventListener
-		void on(List<String> event) {
 		}
 
 	}

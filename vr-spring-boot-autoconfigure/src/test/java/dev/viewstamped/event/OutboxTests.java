@@ -55,8 +55,8 @@ class OutboxTests {
 		@ReplicatedCommand
 		void order(Order command, CommandContext context) {
 			this.outbox.events()
-				.put(new Key("mails", context.opNumber(), 0),
-						new Kept(new UUID(0, 0), new Publication.Event("Ordered", "x".repeat(command.characters()))));
+				.put(new Key("mails", context.opNumber(), 0), new Kept(new UUID(0, 0),
+						new Publication.Event("Ordered", "x".repeat(command.characters()), null)));
 		}
 
 	}

@@ -88,7 +88,7 @@ class HandlerInspectorTests {
 		assertRefused(TakesUnreadable.class, "put(Unreadable)",
 				PACKAGE + "Unreadable cannot be read from JSON because no constructor can be used", action);
 		assertRefused(ReturnsAbstract.class, "put(PutAbstract)",
-				PACKAGE + "Shape is abstract and cannot be read from JSON", action);
+				"at []: " + PACKAGE + "Shape is abstract and cannot be read from JSON", action);
 	}
 
 	private void assertRefused(Class<?> beanType, String method, String reason, String action) {

@@ -166,14 +166,18 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void queriesAndResultsMayHoldAnything() {
+	void queriesAndResultsHoldWhatComesBackAsItWas() {
 		Map<String, Object> details = Map.of("a", "text", "b", 1.1, "c", List.of(true, BigInteger.TEN.pow(30)));
 		assertRoundTrip(Details.class, details);
 		MessageType type = queryType(Details.class);
 		assertThat(this.mapper.decode(this.mapper.encode("x", type, new Details(details)), type))
 			.isEqualTo(new Details(details));
-		assertThat(this.mapper.decodeResult(this.mapper.encodeResult(type, Map.of("a", 5L)), type))
-			.isEqualTo(Map.of("a", 5));
+		assertThatExceptionOfType(UnwritableResultException.class)
+			.isThrownBy(() -> this.mapper.encodeResult(type, Map.of("a", 5L)))
+			.withMessageContaining("a is a java.lang.Long");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> this.mapper.encode("x", type, new Details(Map.of("a", 5L))))
+			.withMessageContaining("a is a java.lang.Long");
 	}
 
 	@Test

@@ -75,7 +75,7 @@ class ServiceStateMachineTests {
 	@Test
 	void resultThatCannotBeWrittenFailsTheCommand() {
 		assertFails(new Fail("unwritable"), "unwritable-result",
-				"The result of the command 'Fail' cannot be written as JSON");
+				"The result of the command 'Fail' cannot be written as JSON: it contains itself, or has more than 500 levels. Refer to objects by their ids");
 		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
 	}
 

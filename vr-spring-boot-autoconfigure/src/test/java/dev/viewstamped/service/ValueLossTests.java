@@ -68,7 +68,8 @@ class ValueLossTests {
 		assertRefused(new Document(Map.of("a", Color.RED)), "Declare it as a Color");
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(FileInfo.class, MAPPER))
 			.withMessageContaining("compiled without -parameters");
-		assertRefused(new Place(new FileInfo("a", new byte[0])), "compiled without -parameters");
+		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Place.class, MAPPER))
+			.withMessageContainingAll("at file: ", "compiled without -parameters");
 	}
 
 	@Test
@@ -76,9 +77,6 @@ class ValueLossTests {
 		User user = new User();
 		user.note = "secret";
 		assertRefused(user, "note would come back as null", "transient");
-		FinalList list = new FinalList();
-		list.items().add("a");
-		assertRefused(list, "items is '[a]' and would come back as '[]'", "parameter of the constructor");
 		assertRefused(new Hourly(LocalDateTime.of(2024, 1, 1, 12, 30)), "at is '2024-01-01T12:30'");
 		assertRefused(new Loud("a"), "text is 'a!' and would come back as 'a!!'");
 	}
@@ -104,7 +102,8 @@ class ValueLossTests {
 
 	@Test
 	void whatJacksonCannotReadIsRefusedWithItsPath() {
-		assertRefused(new Zoo(List.of(new Lion(1))), "animals[0]: ", "abstract types", "tell Jackson how");
+		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Zoo.class, MAPPER))
+			.withMessageContainingAll("at animals[]: ", "is abstract", "tell Jackson how");
 		assertRefused(new Broken(), "name: ", "out of order");
 		Map<@Nullable String, Object> withNullKey = new HashMap<>();
 		withNullKey.put(null, 1);
@@ -233,21 +232,7 @@ class ValueLossTests {
 
 	}
 
-	static class FinalList {
-
-		private final List<String> items = new ArrayList<>();
-
-		List<String> items() {
-			return this.items;
-		}
-
-	}
-
 	interface Animal {
-
-	}
-
-	record Lion(int number) implements Animal {
 
 	}
 
