@@ -130,7 +130,7 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 			throw new CommandRejectedException(
 					"The %s '%s' (%s) has no handler in this application. Add one or, if only another release handles it, give the class a @ReplicatedName"
 						.formatted(kind, name, messageType.getName()),
-					CommandRejectedException.Reason.OTHER);
+					CommandRejectedException.Reason.UNKNOWN_COMMAND);
 		}
 	}
 
