@@ -11,8 +11,9 @@ import java.lang.annotation.Target;
  * committed commands. Its parameter says what it is notified of:
  * <ul>
  * <li>{@link MapChange}: of each change of the replicated map that {@link #map()} names;
- * <li>the class of an event: of each event of that class that a handler has given to
- * {@link CommandContext#publish}. A second parameter may take the {@link EventContext};
+ * <li>the class of an event: of each event of that type or a subtype that a handler has
+ * given to {@link CommandContext#publish}. A second parameter may take the
+ * {@link EventContext};
  * <li>{@link EventsMissed}: that the bean was not told of everything.
  * </ul>
  * The methods of one bean are called one at a time, in the order of the log, so they need

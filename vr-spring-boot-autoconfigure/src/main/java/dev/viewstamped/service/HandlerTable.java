@@ -61,11 +61,18 @@ final class HandlerTable {
 			}
 		}
 		simpleNames.forEach((simpleName, handler) -> {
-			Handler named = (handler != null) ? this.byName.putIfAbsent(simpleName, handler) : null;
-			if (named != null && named != handler) {
+			if (handler != null) {
+				this.byName.putIfAbsent(simpleName, handler);
+			}
+		});
+		handlers.forEach((handler) -> {
+			String simpleName = handler.type().message().simpleName();
+			Handler named = this.byName.get(simpleName);
+			if (named != null && named != handler && !handler.name().startsWith(HandlerRegistry.OWN_PREFIX)
+					&& TypeNames.explicit(handler.type().messageClass()) == null) {
 				logger.warn(("The %s name '%s' of %s is also the simple class name of what %s handles:"
 						+ " an application without handlers that sends the latter would reach the former."
-						+ " Rename one of the two")
+						+ " Give the latter a @ReplicatedName")
 					.formatted(this.kind, simpleName, named, handler));
 			}
 		});

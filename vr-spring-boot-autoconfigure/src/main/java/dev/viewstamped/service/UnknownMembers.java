@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -39,7 +41,7 @@ record UnknownMembers(Set<String> names, boolean omitAbsent) {
 			return keepInObject(object, known, other);
 		}
 		boolean lists = stored.isArray() && changed.isArray() && stored.size() == known.size();
-		return lists ? keepInElements(stored, known, changed) : changed;
+		return lists ? keepInElements(inOrderOf(known, stored), known, changed) : changed;
 	}
 
 	private JsonNode keepInObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
@@ -66,6 +68,35 @@ record UnknownMembers(Set<String> names, boolean omitAbsent) {
 			}
 		});
 		return merged;
+	}
+
+	/**
+	 * Arrange the stored elements as this release wrote them after reading: a set may
+	 * iterate in another order. Elements are matched by the scalar properties that all of
+	 * them have; if that fails, the order is taken to be the same.
+	 */
+	private static JsonNode inOrderOf(JsonNode known, JsonNode stored) {
+		Set<String> shared = new LinkedHashSet<>(known.path(0).propertyNames());
+		for (int i = 0; i < known.size(); i++) {
+			JsonNode first = known.get(i);
+			JsonNode second = stored.get(i);
+			shared.removeIf((name) -> !first.path(name).isValueNode() || !second.path(name).isValueNode());
+		}
+		Map<List<JsonNode>, Deque<JsonNode>> byScalars = new HashMap<>();
+		for (JsonNode element : stored) {
+			byScalars.computeIfAbsent(shared.stream().map(element::path).toList(), (key) -> new ArrayDeque<>())
+				.add(element);
+		}
+		ArrayNode arranged = JsonNodeFactory.instance.arrayNode(known.size());
+		for (JsonNode element : known) {
+			JsonNode match = byScalars.getOrDefault(shared.stream().map(element::path).toList(), new ArrayDeque<>())
+				.poll();
+			if (match == null) {
+				return stored;
+			}
+			arranged.add(match);
+		}
+		return arranged;
 	}
 
 	private JsonNode keepInElements(JsonNode stored, JsonNode known, JsonNode changed) {

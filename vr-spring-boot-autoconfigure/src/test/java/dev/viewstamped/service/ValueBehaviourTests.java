@@ -2,6 +2,7 @@ package dev.viewstamped.service;
 
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -146,6 +147,19 @@ class ValueBehaviourTests {
 		assertThat(codec.update(before, read)).isSameAs(before);
 		read.people().iterator().next().number = -1;
 		assertThat(codec.decode(codec.update(before, read)).people()).anyMatch((person) -> person.number == -1);
+	}
+
+	@Test
+	void unknownPropertiesStayWithTheirElementsOfAnUnorderedSet() {
+		ValueCodec<Team> codec = ValueCodec.of(Team.class, MAPPER);
+		List<String> people = Stream.iterate(0, (i) -> i + 1)
+			.limit(30)
+			.map((i) -> "{\"later\":%1$s,\"number\":%1$s}".formatted(i))
+			.toList();
+		byte[] before = ("{\"people\":" + people + "}").getBytes(StandardCharsets.UTF_8);
+		Team team = codec.decode(before);
+		team.people().add(new Person());
+		assertThat(codec.update(before, team)).asString().contains(people);
 	}
 
 	@Test
