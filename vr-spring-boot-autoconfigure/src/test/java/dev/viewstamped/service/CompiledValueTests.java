@@ -42,6 +42,8 @@ class CompiledValueTests {
 			data class Data(val name: String, val tags: List<String>, val role: String = "user", val limit: Int = 500)
 			data class Defaults(val name: String = "", val tags: List<String> = emptyList(), val limit: Int = 500)
 			data class Nullable(val name: String?, var tags: Set<String>?, val limit: Int? = 500)
+			@JvmInline value class Name(val text: String)
+			data class Inline(val name: Name, val tags: List<String>, val limit: Int = 500)
 			class Body(val name: String) { val tags = mutableListOf<String>(); var limit = 500 }
 			""";
 
@@ -72,7 +74,8 @@ class CompiledValueTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "Both", "Bean", "Required", "Built", "Entity", "Data", "Defaults", "Nullable", "Body" })
+	@ValueSource(strings = { "Both", "Bean", "Required", "Built", "Entity", "Data", "Defaults", "Nullable", "Body",
+			"Inline" })
 	void addedPropertyHasItsDeclaredDefault(String type) throws ClassNotFoundException {
 		ValueCodec<Object> codec = ValueCodec.of(classes.loadClass(type), ExactJson.mapper());
 		Object old = codec.decode("{\"name\":\"a\",\"tags\":[\"x\"]}".getBytes(StandardCharsets.UTF_8));

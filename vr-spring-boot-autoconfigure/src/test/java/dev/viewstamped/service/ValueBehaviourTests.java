@@ -3,11 +3,13 @@ package dev.viewstamped.service;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Hashtable;
@@ -18,6 +20,7 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -163,6 +166,21 @@ class ValueBehaviourTests {
 	}
 
 	@Test
+	void defaultsOfPropertiesAndOrderOfEnumSetAreNotLostSilently() {
+		ValueCodec<Settings> codec = ValueCodec.of(Settings.class, MAPPER);
+		Properties plain = new Properties();
+		plain.setProperty("a", "b");
+		Settings settings = new Settings(plain, Set.of(DayOfWeek.MONDAY));
+		assertThat(codec.decode(codec.encode(settings))).isEqualTo(settings);
+		assertThatExceptionOfType(IllegalArgumentException.class)
+			.isThrownBy(() -> codec.encode(new Settings(new Properties(plain), Set.of())))
+			.withMessageContaining("properties has defaults");
+		assertThatExceptionOfType(IllegalArgumentException.class)
+			.isThrownBy(() -> codec.encode(new Settings(plain, EnumSet.of(DayOfWeek.MONDAY))))
+			.withMessageContaining("days keeps its elements in natural order");
+	}
+
+	@Test
 	void sharedMutableObjectIsRefused() {
 		Person person = new Person();
 		assertThatExceptionOfType(IllegalArgumentException.class)
@@ -203,6 +221,9 @@ class ValueBehaviourTests {
 	}
 
 	record Box<T>(List<T> content) {
+	}
+
+	record Settings(Properties properties, Set<DayOfWeek> days) {
 	}
 
 	record Team(HashSet<Person> people) {
