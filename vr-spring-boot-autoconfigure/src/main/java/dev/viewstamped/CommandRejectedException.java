@@ -1,9 +1,9 @@
 package dev.viewstamped;
 
 /**
- * Thrown when a command or query was refused before it got a place in the log: the group
- * is busy, the command is too large, or the primary has no handler for it. The command
- * did not happen.
+ * Thrown when a command or query was refused: the group is busy, the command is too
+ * large, the primary has no handler for it, or its changes do not fit into the state
+ * quota. The command did not happen.
  */
 @SuppressWarnings("serial")
 public class CommandRejectedException extends VrException {
@@ -32,8 +32,8 @@ public class CommandRejectedException extends VrException {
 	/**
 	 * Whether the same command may succeed later.
 	 * @return {@code true} if the group was busy, or a newer release of the application
-	 * may execute it once the primary runs that; {@code false} if the command can never
-	 * succeed as it is
+	 * may execute it once the primary runs that; {@code false} if a retry alone does not
+	 * help
 	 */
 	public boolean isRetryable() {
 		return this.reason == Reason.BUSY || this.reason == Reason.UNKNOWN_COMMAND;
@@ -62,7 +62,15 @@ public class CommandRejectedException extends VrException {
 		UNKNOWN_COMMAND,
 
 		/** Anything else that will not change by itself. */
-		OTHER
+		OTHER,
+
+		/**
+		 * The changes of the command would exceed the state quota
+		 * ({@code vr.limits.state-size}) or a share of it. The handler has run, but none
+		 * of its changes, events or timers were committed. The command can succeed after
+		 * entries are removed or the quota is raised.
+		 */
+		STATE_FULL
 
 	}
 

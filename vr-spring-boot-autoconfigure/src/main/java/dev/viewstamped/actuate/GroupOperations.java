@@ -136,7 +136,8 @@ final class GroupOperations {
 		}
 		return switch (reply.outcome()) {
 			case ACCEPTED -> sentence(ACCEPTED, reply.message());
-			case CONFLICT, INVALID -> sentence(CONFLICT, reply.message());
+			case CONFLICT, INVALID -> new WebEndpointResponse<>(new JsonObject().with("message", reply.message())
+				.with("retryable", reply.outcome() == OperatorReply.Outcome.CONFLICT), CONFLICT);
 			case NO_PRIMARY -> sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}

@@ -20,6 +20,8 @@ import dev.viewstamped.replica.port.TransferReport;
 import dev.viewstamped.replica.port.UpgradeReport;
 import dev.viewstamped.runtime.ControllerReport;
 import dev.viewstamped.runtime.NodeReport;
+import dev.viewstamped.state.StateArea;
+import dev.viewstamped.state.StateQuota;
 import dev.viewstamped.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,24 @@ final class NodeDescription {
 		}
 	}
 
+	/**
+	 * Describe the size of the state and its limits.
+	 * @return {@code null} if there is no quota
+	 */
+	private static @Nullable JsonObject describe(StateQuota quota) {
+		if (!quota.isEnforced()) {
+			return null;
+		}
+		JsonObject areas = new JsonObject();
+		for (StateArea area : StateArea.values()) {
+			areas.with(area.label(), new JsonObject().with("sizeBytes", quota.used().bytes(area))
+				.with("limitBytes", quota.limitBytes(area)));
+		}
+		return new JsonObject().with("sizeBytes", quota.used().totalBytes())
+			.with("quotaBytes", quota.quotaBytes())
+			.with("areas", areas);
+	}
+
 	private void learn(int memberId, String address) {
 		if (memberId >= 0 && !address.isEmpty() && !address.endsWith(UNKNOWN_PORT)) {
 			this.addresses.put(memberId, address);
@@ -80,6 +100,7 @@ final class NodeDescription {
 			.with("opNumber", member, ReplicaReport::opNumber)
 			.with("commitNumber", member, ReplicaReport::commitNumber)
 			.with("checkpointNumber", member, (it) -> it.figures().checkpoints().opNumber())
+			.with("state", member, (it) -> describe(it.figures().quota()))
 			.with("storage", replica, (it) -> (storage != null) ? "durable" : "memory")
 			.with("build", member, (it) -> build(it.membership().upgrade().build()))
 			.with("versions", member, (it) -> versions(it.membership().versions()))

@@ -8,7 +8,8 @@ import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.runtime.FormationGuard;
 import dev.viewstamped.runtime.NodeReport;
 import dev.viewstamped.runtime.VrNode;
-
+import dev.viewstamped.state.StateQuota;
+import dev.viewstamped.state.StateQuota.Usage;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -52,6 +53,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 		if (replica != null) {
 			describe(builder, replica);
+			describe(builder, replica.figures().quota());
 		}
 		else if (report.primary() >= 0) {
 			builder.withDetail("primary", report.primary());
@@ -62,6 +64,26 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		Condition condition = report.condition();
 		if (condition != null) {
 			builder.withDetail("condition", condition.code()).withDetail("message", condition.message());
+		}
+	}
+
+	/**
+	 * A full state does not change the status: the replica still serves reads, and the
+	 * commands that free space.
+	 */
+	private static void describe(Health.Builder builder, StateQuota quota) {
+		if (!quota.isEnforced()) {
+			return;
+		}
+		builder.withDetail("stateSizeBytes", quota.used().totalBytes())
+			.withDetail("stateQuotaBytes", quota.quotaBytes());
+		List<String> warnings = quota.usages()
+			.stream()
+			.filter((usage) -> usage.percent() >= Usage.WARNING_PERCENT)
+			.map(Usage::describe)
+			.toList();
+		if (!warnings.isEmpty()) {
+			builder.withDetail("quotaWarning", String.join(". ", warnings));
 		}
 	}
 

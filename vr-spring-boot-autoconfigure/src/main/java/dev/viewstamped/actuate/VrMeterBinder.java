@@ -8,6 +8,7 @@ import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.runtime.GroupControllers;
 import dev.viewstamped.runtime.NodeReport;
 import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.state.StateArea;
 import dev.viewstamped.storage.StorageReport;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -95,6 +96,7 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(registry, "vr.sessions", "Open client sessions", (replica) -> replica.figures().sessions());
 		gauge(registry, "vr.quorum.reachable", "Members in contact, this one included",
 				(replica) -> replica.quorum().reachable());
+		bindState(registry);
 		bindLog(registry);
 		bindCheckpoints(registry);
 		bindTransfer(registry);
@@ -109,6 +111,32 @@ public class VrMeterBinder implements MeterBinder {
 		}
 		counter(registry, "vr.view.changes", "Views entered since the start",
 				(node) -> replica(node, (replica) -> replica.figures().viewChanges()));
+	}
+
+	private void bindState(MeterRegistry registry) {
+		gauge(registry, "vr.state.size", "Size of the replicated state", BaseUnits.BYTES,
+				(replica) -> replica.figures().quota().used().totalBytes());
+		gauge(registry, "vr.state.quota", "Size above which commands that grow the state are refused", BaseUnits.BYTES,
+				(replica) -> limit(replica, replica.figures().quota().quotaBytes()));
+		for (StateArea area : StateArea.values()) {
+			areaGauge(registry, "vr.state.area.size", "Size of an area of the replicated state", area,
+					(replica) -> replica.figures().quota().used().bytes(area));
+			areaGauge(registry, "vr.state.area.limit", "Size up to which an area of the state may grow", area,
+					(replica) -> limit(replica, replica.figures().quota().limitBytes(area)));
+		}
+	}
+
+	private static double limit(ReplicaReport replica, long bytes) {
+		return replica.figures().quota().isEnforced() ? bytes : Double.NaN;
+	}
+
+	private void areaGauge(MeterRegistry registry, String name, String description, StateArea area,
+			ToDoubleFunction<ReplicaReport> value) {
+		Gauge.builder(name, this.node, (node) -> replica(node, value))
+			.description(description)
+			.baseUnit(BaseUnits.BYTES)
+			.tag("area", area.label())
+			.register(registry);
 	}
 
 	private void bindLog(MeterRegistry registry) {

@@ -23,6 +23,7 @@ import dev.viewstamped.replica.port.ReplicaLimits;
 import dev.viewstamped.replica.port.ReplicaOptions;
 import dev.viewstamped.replica.port.ReplicaTiming;
 import dev.viewstamped.replica.port.UpgradeOptions;
+import dev.viewstamped.runtime.HeapBudget;
 import dev.viewstamped.runtime.JoinSettings;
 import dev.viewstamped.runtime.StorageSettings;
 import dev.viewstamped.service.StartupException;
@@ -37,6 +38,7 @@ import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Converts {@link VrProperties} to the options of replica, client, storage and transport.
@@ -68,6 +70,12 @@ class NodeSettings {
 	 * of them together.
 	 */
 	private static final int HEAP_PER_LOG = 8;
+
+	/**
+	 * Pages that changed since the latest checkpoint are on the heap twice, and the log
+	 * and the application need the rest.
+	 */
+	private static final int HEAP_PER_STATE = 5;
 
 	/** The rest is for what came since the two latest checkpoints. */
 	private static final int MAX_LOG_PER_KEPT = 3;
@@ -101,8 +109,11 @@ class NodeSettings {
 
 	private final @Nullable BuildProperties buildProperties;
 
+	private final HeapBudget heap;
+
 	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
-			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties) {
+			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
+		this.heap = heap;
 		this.properties = properties;
 		this.connectionDetails = connectionDetails;
 		this.environment = environment;
@@ -214,10 +225,24 @@ class NodeSettings {
 		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
 				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
 				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
-				this.properties.limits().commandTime().toNanos());
+				this.properties.limits().commandTime().toNanos(), stateQuotaBytes());
 		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits, checkpoints())
 			.withUpgrades(upgrades())
 			.withAdvice(new OperatorAdvice(this.properties.storage().mode() != StorageMode.MEMORY));
+	}
+
+	private long stateQuotaBytes() {
+		DataSize configured = this.properties.limits().stateSize();
+		if (configured == null) {
+			return this.heap.bytes() / HEAP_PER_STATE;
+		}
+		if (configured.toBytes() > this.heap.bytes() / 2) {
+			logger
+				.warn(("'vr.limits.state-size' is %s bytes, more than half of the %s bytes of heap that this replica has."
+						+ " All replicas may run out of memory before the quota refuses a command. Lower it, or raise -Xmx")
+					.formatted(configured.toBytes(), this.heap.bytes()));
+		}
+		return configured.toBytes();
 	}
 
 	private UpgradeOptions upgrades() {
@@ -244,7 +269,7 @@ class NodeSettings {
 
 	private CheckpointOptions checkpoints() {
 		VrProperties.Log log = this.properties.log();
-		long shareBytes = Runtime.getRuntime().maxMemory() / HEAP_PER_LOG;
+		long shareBytes = this.heap.bytes() / HEAP_PER_LOG;
 		long keptBytes = Math.min(log.maxSize().toBytes(), shareBytes);
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
 				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), keptBytes, MAX_LOG_PER_KEPT * shareBytes, PAGE_BYTES);

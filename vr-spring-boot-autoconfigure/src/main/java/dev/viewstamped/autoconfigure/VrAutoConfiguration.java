@@ -5,8 +5,7 @@ import dev.viewstamped.service.PayloadMapper;
 import dev.viewstamped.service.ReplicatedMaps;
 import dev.viewstamped.service.ServiceStateMachine;
 import dev.viewstamped.state.StateMachine;
-import tools.jackson.databind.json.JsonMapper;
-
+import dev.viewstamped.state.StateShares;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -21,6 +20,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the core beans of replicas and
@@ -76,8 +76,10 @@ public final class VrAutoConfiguration {
 	@ConditionalOnMissingBean(StateMachine.class)
 	ServiceStateMachine vrStateMachine(VrProperties properties, HandlerRegistry registry, PayloadMapper mapper,
 			ReplicatedMaps maps) {
+		VrProperties.Limits.StateShares shares = properties.limits().stateShares();
 		return new ServiceStateMachine(registry, mapper, maps,
-				Math.toIntExact(properties.limits().commandSize().toBytes()));
+				Math.toIntExact(properties.limits().commandSize().toBytes()),
+				new StateShares(shares.sessions(), shares.outbox(), shares.timers()));
 	}
 
 }

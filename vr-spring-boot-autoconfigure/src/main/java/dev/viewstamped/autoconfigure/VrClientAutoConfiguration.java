@@ -6,12 +6,12 @@ import java.util.UUID;
 
 import dev.viewstamped.client.VrClient;
 import dev.viewstamped.runtime.ClientRuntime;
+import dev.viewstamped.runtime.HeapBudget;
 import dev.viewstamped.runtime.SystemTime;
 import dev.viewstamped.service.StartupException;
 import dev.viewstamped.transport.TransportSettings;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -43,7 +43,7 @@ public final class VrClientAutoConfiguration {
 	ClientRuntime vrClientRuntime(VrProperties properties, VrConnectionDetails connectionDetails,
 			ObjectProvider<SslBundles> sslBundles, Environment environment) {
 		NodeSettings settings = new NodeSettings(properties, connectionDetails, environment,
-				sslBundles.getIfAvailable(), null);
+				sslBundles.getIfAvailable(), null, HeapBudget.sharedBy(1));
 		if (settings.fromProperties() && properties.members().isEmpty()) {
 			throw StartupException.ofProperty("vr.members", null,
 					"with 'vr.mode=client' there is no replica here, so the addresses of the group are needed",

@@ -6,12 +6,13 @@ import dev.viewstamped.actuate.CommandTimers;
 import dev.viewstamped.actuate.VrMeterBinder;
 import dev.viewstamped.event.EventListeners;
 import dev.viewstamped.runtime.GroupControllers;
+import dev.viewstamped.runtime.ReplicaRuntime;
 import dev.viewstamped.runtime.VrNode;
 import dev.viewstamped.service.ServiceStateMachine;
+import dev.viewstamped.session.SessionStore;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -24,7 +25,8 @@ import org.springframework.context.annotation.Bean;
  * {@link EnableAutoConfiguration Auto-configuration} for the meters of the replica group.
  */
 @AutoConfiguration(
-		after = { VrReplicaAutoConfiguration.class, VrClientAutoConfiguration.class, VrEventAutoConfiguration.class },
+		after = { VrReplicaAutoConfiguration.class, VrClientAutoConfiguration.class, VrEventAutoConfiguration.class,
+				VrSessionAutoConfiguration.class },
 		afterName = { "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterRegistry.class)
@@ -48,6 +50,22 @@ public final class VrMetricsAutoConfiguration {
 	MeterBinder vrTimerMeters(ServiceStateMachine service) {
 		return (registry) -> FunctionCounter.builder("vr.timers.failed", service, ServiceStateMachine::failedTimers)
 			.description("Timers that were removed because their command failed")
+			.register(registry);
+	}
+
+	@Bean
+	@ConditionalOnBean({ ServiceStateMachine.class, ReplicaRuntime.class })
+	MeterBinder vrQuotaMeters(ServiceStateMachine service) {
+		return (registry) -> FunctionCounter.builder("vr.state.refusals", service, ServiceStateMachine::quotaRefusals)
+			.description("Commands that the state quota refused while this replica was the primary")
+			.register(registry);
+	}
+
+	@Bean
+	@ConditionalOnBean({ SessionStore.class, ReplicaRuntime.class })
+	MeterBinder vrSessionMeters(SessionStore store) {
+		return (registry) -> FunctionCounter.builder("vr.http.sessions.evicted", store, SessionStore::evictions)
+			.description("Anonymous HTTP sessions that the state quota evicted while this replica was the primary")
 			.register(registry);
 	}
 

@@ -192,8 +192,24 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * @param commandSize Size of the largest command that is accepted.
 	 * @param commandTime How long a command may run before it is given up. Other commands
 	 * wait for it meanwhile.
+	 * @param stateSize Quota of the replicated state, above which commands that grow it
+	 * are refused. Defaults to a fifth of the maximum heap, divided among embedded
+	 * replicas. The group enforces the smallest quota among its members.
+	 * @param stateShares Parts of the state quota that the library's features may take.
 	 */
-	public record Limits(@DefaultValue("1MB") DataSize commandSize, @DefaultValue("2s") Duration commandTime) {
+	public record Limits(@DefaultValue("1MB") DataSize commandSize, @DefaultValue("2s") Duration commandTime,
+			@Nullable DataSize stateSize, @DefaultValue StateShares stateShares) {
+
+		/**
+		 * Parts of the state quota that the library's features may take.
+		 *
+		 * @param sessions Percentage of the state quota that HTTP sessions may take.
+		 * @param outbox Percentage of the state quota that undelivered events may take.
+		 * @param timers Percentage of the state quota that timers may take.
+		 */
+		public record StateShares(@DefaultValue("25") int sessions, @DefaultValue("10") int outbox,
+				@DefaultValue("15") int timers) {
+		}
 
 	}
 

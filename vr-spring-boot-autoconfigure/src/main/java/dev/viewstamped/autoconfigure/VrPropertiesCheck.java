@@ -33,6 +33,10 @@ final class VrPropertiesCheck {
 
 	private static final DataSize LARGEST_LOG = DataSize.ofTerabytes(1);
 
+	private static final DataSize SMALLEST_STATE = DataSize.ofKilobytes(1);
+
+	private static final DataSize LARGEST_STATE = DataSize.ofTerabytes(1024);
+
 	private static final int LARGEST_WINDOW = 1 << 20;
 
 	private static final int MOST_SESSIONS = 1 << 20;
@@ -70,6 +74,7 @@ final class VrPropertiesCheck {
 		between("vr.limits.command-size", this.properties.limits().commandSize(), DataSize.ofBytes(1), LARGEST_COMMAND,
 				"Use at most '64MB', and keep large values elsewhere: a command must fit into one message.");
 		between("vr.limits.command-time", this.properties.limits().commandTime(), SHORTEST, LONGEST, DURATION);
+		checkStateQuota(this.properties.limits());
 		between("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
 		if (this.properties.group() != null && this.properties.group().isBlank()) {
@@ -83,6 +88,17 @@ final class VrPropertiesCheck {
 						+ "is cut off for longer loses them.");
 		checkSoak(this.properties.upgrade());
 		checkTransport(this.properties.transport(), sslBundles);
+	}
+
+	private static void checkStateQuota(VrProperties.Limits limits) {
+		if (limits.stateSize() != null) {
+			between("vr.limits.state-size", limits.stateSize(), SMALLEST_STATE, LARGEST_STATE,
+					"Use a size such as '256MB', or remove the property to derive the quota from the heap.");
+		}
+		String action = "Use a percentage of the state quota, such as 25.";
+		between("vr.limits.state-shares.sessions", limits.stateShares().sessions(), 1, 100, action);
+		between("vr.limits.state-shares.outbox", limits.stateShares().outbox(), 1, 100, action);
+		between("vr.limits.state-shares.timers", limits.stateShares().timers(), 1, 100, action);
 	}
 
 	private static void checkSoak(Upgrade upgrade) {

@@ -12,6 +12,7 @@ import dev.viewstamped.client.VrClient;
 import dev.viewstamped.replica.port.ReplicaOptions;
 import dev.viewstamped.runtime.Departure;
 import dev.viewstamped.runtime.FormationGuard;
+import dev.viewstamped.runtime.HeapBudget;
 import dev.viewstamped.runtime.JoinSettings;
 import dev.viewstamped.runtime.ReplicaRuntime;
 import dev.viewstamped.runtime.SystemTime;
@@ -64,9 +65,10 @@ public final class VrReplicaAutoConfiguration {
 	ReplicaRuntime vrReplicaRuntime(VrProperties properties, VrConnectionDetails connectionDetails,
 			StateMachine stateMachine, ObjectProvider<SslBundles> sslBundles,
 			ObjectProvider<BuildProperties> buildProperties, ObjectProvider<FormationGuard> guards,
-			WornOutProcess process, ApplicationContext context) {
+			ObjectProvider<HeapBudget> heap, WornOutProcess process, ApplicationContext context) {
 		NodeSettings settings = new NodeSettings(properties, connectionDetails, context.getEnvironment(),
-				sslBundles.getIfAvailable(), buildProperties.getIfUnique());
+				sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
+				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)));
 		ReplicaRuntime runtime = settings.joins() ? newReplica(properties, settings, stateMachine, context)
 				: firstMember(properties, settings, stateMachine, guards, context);
 		runtime.whenWornOut(process::report);

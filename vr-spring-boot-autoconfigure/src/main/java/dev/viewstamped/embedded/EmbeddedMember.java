@@ -7,9 +7,8 @@ import java.util.Map;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.runtime.FormationGuard;
-
+import dev.viewstamped.runtime.HeapBudget;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
@@ -51,6 +50,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	private static final String CONNECTION_DETAILS_BEAN_NAME = "vrEmbeddedConnectionDetails";
 
 	private static final String FORMATION_GUARD_BEAN_NAME = "vrEmbeddedFormationGuard";
+
+	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
 
 	/** Whoever knows of the group is in this JVM. */
 	private static final FormationGuard NOBODY_ELSE = new FormationGuard() {
@@ -138,6 +139,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
 		context.getBeanFactory().registerSingleton(FORMATION_GUARD_BEAN_NAME, NOBODY_ELSE);
+		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, HeapBudget.sharedBy(this.group.size()));
 		context.addApplicationListener(new PortListener(this.group, this.memberId));
 		endPreparation();
 	}

@@ -3,11 +3,13 @@ package dev.viewstamped.event;
 import java.util.List;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.service.ChangeFeed;
 import dev.viewstamped.service.ChangeListener;
+import dev.viewstamped.service.InternalCommandContext;
 
 /**
  * Replicated list of the maps that client-only applications listen to. Each replica keeps
@@ -49,7 +51,9 @@ public final class RemoteSubscriptions {
 	}
 
 	@ReplicatedCommand("vr.subscribe")
-	void subscribe(Subscribe command) {
+	void subscribe(Subscribe command, CommandContext context) {
+		// Bounded by the number of maps
+		InternalCommandContext.of(context).exemptFromQuota();
 		// The value has no meaning. It alternates so that replicas see each renewal as a
 		// change
 		command.maps()

@@ -7,12 +7,14 @@ import org.jspecify.annotations.Nullable;
  * token if the lock was granted.
  *
  * @param outcome what has become of it
- * @param fencingNumber op-number of the grant, 0 if there is none
+ * @param fencingNumber the fencing token of the grant, 0 if there is none
+ * @param grantedAt op-number of the grant; 0 if there is none, or if an earlier release
+ * granted the lock
  */
-record Answer(Outcome outcome, long fencingNumber) {
+record Answer(Outcome outcome, long fencingNumber, long grantedAt) {
 
 	static Answer of(Outcome outcome) {
-		return new Answer(outcome, 0);
+		return new Answer(outcome, 0, 0);
 	}
 
 	/**
@@ -25,9 +27,16 @@ record Answer(Outcome outcome, long fencingNumber) {
 		}
 		return switch (claim.standing()) {
 			case WAITING -> of(Outcome.WAITING);
-			case ASKED -> new Answer(Outcome.WANTED, claim.fencingNumber());
-			default -> new Answer(Outcome.GRANTED, claim.fencingNumber());
+			case ASKED -> new Answer(Outcome.WANTED, claim.fencingNumber(), claim.grantedAt());
+			default -> new Answer(Outcome.GRANTED, claim.fencingNumber(), claim.grantedAt());
 		};
+	}
+
+	/**
+	 * Return the op-number of the grant. Earlier releases use it as the fencing token.
+	 */
+	long grantOpNumber() {
+		return (this.grantedAt != 0) ? this.grantedAt : this.fencingNumber;
 	}
 
 	boolean isGranted() {

@@ -9,16 +9,19 @@ package dev.viewstamped.lock;
  * @param place its place in the queue: op-number of the request
  * @param leaseMillis length of its own lease, 0 if it lasts as long as its session
  * @param standing what it has of the lock
- * @param fencingNumber op-number of the grant, 0 until then
+ * @param fencingNumber the fencing token of the grant, 0 until then
  * @param sinceMillis when it was granted, or else asked for, in milliseconds of the Unix
  * epoch
  * @param renewals number of the latest renewal of its own lease
+ * @param grantedAt op-number of the grant; 0 until then, and if an earlier release
+ * granted the lock
  */
 record Claim(String lock, String owner, long place, long leaseMillis, Standing standing, long fencingNumber,
-		long sinceMillis, long renewals) {
+		long sinceMillis, long renewals, long grantedAt) {
 
-	Claim granted(Standing as, long opNumber, long millis) {
-		return new Claim(this.lock, this.owner, this.place, this.leaseMillis, as, opNumber, millis, this.renewals);
+	Claim granted(Standing as, long token, long opNumber, long millis) {
+		return new Claim(this.lock, this.owner, this.place, this.leaseMillis, as, token, millis, this.renewals,
+				opNumber);
 	}
 
 	Claim with(Standing other) {
@@ -27,7 +30,7 @@ record Claim(String lock, String owner, long place, long leaseMillis, Standing s
 
 	Claim renewed(long number, long otherLeaseMillis, Standing other) {
 		return new Claim(this.lock, this.owner, this.place, otherLeaseMillis, other, this.fencingNumber,
-				this.sinceMillis, number);
+				this.sinceMillis, number, this.grantedAt);
 	}
 
 	/**

@@ -128,7 +128,7 @@ final class ClaimNews implements ChangeListener<ClaimId, Claim> {
 			return;
 		}
 		this.operations.submitQuery(new FindClaim(claim.id(), 0), options).whenComplete((found, failure) -> {
-			if (failure != null || found.opNumber() < claim.fencingNumber()) {
+			if (failure != null || found.opNumber() < claim.grantOpNumber()) {
 				// The replica of this process may not follow the group any more
 				this.background.schedule(() -> ask(claim, ReadOptions.linearizable()), RETRY_MILLIS,
 						TimeUnit.MILLISECONDS);

@@ -38,6 +38,8 @@ final class LocalClaim {
 
 	private volatile long fencingNumber;
 
+	private volatile long grantOpNumber;
+
 	/** Of a lease of its own; {@code null} while it lasts as long as the session. */
 	private volatile @Nullable Term term;
 
@@ -99,6 +101,10 @@ final class LocalClaim {
 		return this.fencingNumber;
 	}
 
+	long grantOpNumber() {
+		return this.grantOpNumber;
+	}
+
 	/**
 	 * The group has changed the claim. Called on the replica's loop.
 	 * @return whether it has the lock already, so that nobody waits for the news
@@ -147,19 +153,20 @@ final class LocalClaim {
 
 	/**
 	 * The claim has its lock.
-	 * @param opNumber op-number of the grant
+	 * @param grant the answer that granted it
 	 * @param keep whether the process may keep the lock until others want it
 	 */
-	void granted(long opNumber, boolean keep) {
+	void granted(Answer grant, boolean keep) {
 		this.keepable = keep;
-		this.fencingNumber = opNumber;
+		this.grantOpNumber = grant.grantOpNumber();
+		this.fencingNumber = grant.fencingNumber();
 	}
 
 	/**
 	 * Whether the group has changed the claim after it had the lock.
 	 */
 	boolean isChangedSinceGrant() {
-		long granted = this.fencingNumber;
+		long granted = this.grantOpNumber;
 		return granted != 0 && this.changed > granted;
 	}
 

@@ -151,7 +151,7 @@ public final class LocalClaims {
 	 * @return whether it has the lock still
 	 */
 	boolean granted(LocalClaim claim, Answer answer, boolean keep) {
-		claim.granted(answer.fencingNumber(), keep);
+		claim.granted(answer, keep);
 		if (claim.isChangedSinceGrant()) {
 			this.background.execute(() -> this.news.look(claim));
 		}

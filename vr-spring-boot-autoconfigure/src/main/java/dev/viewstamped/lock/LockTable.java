@@ -28,6 +28,7 @@ import dev.viewstamped.lock.LockCommands.ReleaseLocks;
 import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.lock.LockCommands.RenewSession;
 import dev.viewstamped.lock.LockCommands.UseLock;
+import dev.viewstamped.service.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * {@link LeaseWatch} tells when a lease has ended. Only a lock that was released for
  * later also ends by the time of the group.
+ * <p>
+ * The state quota limits new claims only. The other commands add a bounded amount for
+ * each process or claim, and refusing them would cost holders their locks.
  */
 public final class LockTable {
 
@@ -57,6 +61,8 @@ public final class LockTable {
 	/** Numbers of the claims that a session's process is to look at. */
 	private final ReplicatedMap<UUID, List<Long>> asked;
 
+	private final FencingTokens tokens;
+
 	/**
 	 * Create a table that is empty in a new group.
 	 * @param state where it is kept
@@ -64,6 +70,7 @@ public final class LockTable {
 	public LockTable(ReplicatedState state) {
 		this.queues = state.map("vr.locks", Place.class, ClaimId.class);
 		this.claims = state.map(CLAIMS, ClaimId.class, Claim.class);
+		this.tokens = new FencingTokens(state);
 		this.leases = state.map("vr.lock.leases", ClaimId.class, Lease.class);
 		this.asked = state.map(ASKED, UUID.class, new ValueType<List<Long>>() {
 		});
@@ -79,6 +86,7 @@ public final class LockTable {
 
 	@ReplicatedCommand("vr.lock.session")
 	boolean renew(RenewSession command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		ClaimId id = ClaimId.ofSession(command.session());
 		Lease present = this.leases.get(id);
 		if ((present != null) ? present.ended() : !command.opens()) {
@@ -114,10 +122,9 @@ public final class LockTable {
 		// If it has to wait, its own lease begins when its process has heard of the grant
 		long leaseMillis = (holder == null) ? command.leaseMillis() : 0;
 		Claim claim = new Claim(command.lock(), command.owner(), context.opNumber(), leaseMillis, Standing.WAITING, 0,
-				context.time().toEpochMilli(), 0);
+				context.time().toEpochMilli(), 0, 0);
 		if (holder == null) {
-			grant(id, claim, command.keeps() ? Standing.KEPT : Standing.USED, context);
-			return new Answer(Outcome.GRANTED, context.opNumber());
+			return Answer.of(grant(id, claim, command.keeps() ? Standing.KEPT : Standing.USED, context));
 		}
 		this.claims.put(id, claim);
 		if (claim(holder).standing() == Standing.KEPT) {
@@ -161,7 +168,8 @@ public final class LockTable {
 	}
 
 	@ReplicatedCommand("vr.lock.use")
-	boolean use(UseLock command) {
+	boolean use(UseLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		answered(command.id());
 		Claim claim = this.claims.get(command.id());
 		if (claim != null && claim.maybeUnused()) {
@@ -172,6 +180,7 @@ public final class LockTable {
 
 	@ReplicatedCommand("vr.lock.renew")
 	boolean renew(RenewLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		answered(command.id());
 		Claim claim = this.claims.get(command.id());
 		if (claim == null || claim.standing() == Standing.WAITING) {
@@ -194,6 +203,7 @@ public final class LockTable {
 
 	@ReplicatedCommand("vr.lock.release")
 	boolean release(ReleaseLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		ClaimId id = command.id();
 		answered(id);
 		if (this.claims.containsKey(id)) {
@@ -218,6 +228,7 @@ public final class LockTable {
 
 	@ReplicatedCommand("vr.lock.end")
 	boolean end(EndLease command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		Lease lease = this.leases.get(command.id());
 		boolean renewedSince = lease != null && command.renewed() != 0 && command.renewed() != lease.renewed();
 		if (lease == null || (renewedSince && !lease.ended())) {
@@ -267,6 +278,7 @@ public final class LockTable {
 
 	@ReplicatedCommand("vr.lock.break")
 	boolean take(BreakLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		ClaimId holder = holder(command.lock());
 		if (holder == null || claim(holder).fencingNumber() != command.fencingNumber()) {
 			return false;
@@ -338,12 +350,13 @@ public final class LockTable {
 		return Objects.requireNonNull(this.claims.get(id));
 	}
 
-	private void grant(ClaimId id, Claim claim, Standing as, CommandContext context) {
-		Claim granted = claim.granted(as, context.opNumber(), context.time().toEpochMilli());
+	private Claim grant(ClaimId id, Claim claim, Standing as, CommandContext context) {
+		Claim granted = claim.granted(as, this.tokens.next(context), context.opNumber(), context.time().toEpochMilli());
 		this.claims.put(id, granted);
 		if (granted.leaseMillis() > 0) {
 			lease(id, granted, context);
 		}
+		return granted;
 	}
 
 	private void lease(ClaimId id, Claim claim, CommandContext context) {

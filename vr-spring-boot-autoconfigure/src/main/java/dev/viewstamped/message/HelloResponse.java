@@ -12,9 +12,10 @@ import java.util.UUID;
  * @param token made for this answer; a proposal must bring the latest one back
  * @param standing what the sender has
  * @param mayForm whether the sender takes part in forming a new group
+ * @param newest the newest versions that the sender supports
  */
-public record HelloResponse(Header header, UUID nonce, UUID boot, UUID token, Standing standing,
-		boolean mayForm) implements PeerMessage {
+public record HelloResponse(Header header, UUID nonce, UUID boot, UUID token, Standing standing, boolean mayForm,
+		Versions newest) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -10,8 +10,9 @@ import java.util.UUID;
  * @param header the coordinator, with the new group's identity
  * @param boots the process of each member, by ascending member id
  * @param tokens the latest token of each member, by ascending member id
+ * @param versions the newest versions that all founders support
  */
-public record Propose(Header header, List<UUID> boots, List<UUID> tokens) implements PeerMessage {
+public record Propose(Header header, List<UUID> boots, List<UUID> tokens, Versions versions) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

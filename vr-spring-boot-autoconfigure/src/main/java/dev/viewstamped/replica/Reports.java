@@ -57,7 +57,8 @@ final class Reports {
 		return new ReplicaFigures(this.state.viewChanges(), this.state.log().opNumber() - this.state.commitNumber(),
 				this.protocols.execution.clientTable().size(), this.state.log().firstOpNumber(),
 				this.state.log().bytes(), this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(),
-				transfer.receivedPages(), transfer.receivedBytes(), this.state.clocks().correctionNanos());
+				transfer.receivedPages(), transfer.receivedBytes(), this.state.clocks().correctionNanos(),
+				this.protocols.execution.quota(this.protocols.liveness.stateQuotaBytes()));
 	}
 
 	private MembershipReport membership() {

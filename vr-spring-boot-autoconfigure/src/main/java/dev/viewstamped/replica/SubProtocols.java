@@ -117,7 +117,7 @@ final class SubProtocols {
 		this.stateServer = new StateServer(state, this.checkpoints, fetching);
 		this.normalCase = new NormalCase(state, this.stateTransfer, this.execution);
 		this.admission = new Admission(state, stateMachine, this.execution, this.normalCase, this.releases,
-				background.forCommands());
+				this.liveness, background.forCommands());
 		LeaseGrant grant = new LeaseGrant(state);
 		Lease lease = new Lease(state);
 		this.reads = new Reads(state, this.execution, this.normalCase, lease, grant);
@@ -169,6 +169,7 @@ final class SubProtocols {
 		this.execution.becameNormal();
 		this.admission.enteredView();
 		this.normalCase.enteredView();
+		this.upgrade.enteredView(this.genesis.foundingVersions());
 		this.epochs.enteredView();
 		this.viewChange.enteredNormally();
 		this.routes.announcePrimary();

@@ -24,6 +24,8 @@ final class NodeWatch {
 
 	private final ClockWatch clocks;
 
+	private final QuotaWatch quota;
+
 	private @Nullable NodeReport last;
 
 	/** Member whose storage was named. */
@@ -40,6 +42,7 @@ final class NodeWatch {
 		this.log = log;
 		this.conditions = new ConditionWatch(log, graceNanos);
 		this.clocks = new ClockWatch(log);
+		this.quota = new QuotaWatch(log);
 	}
 
 	/**
@@ -63,6 +66,7 @@ final class NodeWatch {
 			}
 			logGroup(report, replica);
 			logPlace(report, replica);
+			this.quota.accept(name(report), replica.figures().quota());
 			replica.peers().forEach((peer) -> this.clocks.accept(name(report), peer));
 		}
 		boolean stopped = replica != null && replica.status() == Status.STOPPED;

@@ -185,7 +185,8 @@ final class ReplicaLoop implements EventLoop.Handler<Event> {
 					.exchangeWith(members.members().stream().filter((member) -> member.memberId() != stored).toList());
 				return replica(new ReplicaOptions(stored, this.options.boot(), members, false, this.options.timing(),
 						this.options.limits(), this.options.checkpoints())
-					.withUpgrades(this.options.upgrades()));
+					.withUpgrades(this.options.upgrades())
+					.withAdvice(this.options.advice()));
 			}
 			storage.leave();
 		}

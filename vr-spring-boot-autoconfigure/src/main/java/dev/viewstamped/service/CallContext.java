@@ -7,13 +7,15 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.state.CompletedCallWriter;
 import dev.viewstamped.state.Invocation;
+import dev.viewstamped.state.StateGrowth;
+import dev.viewstamped.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@link CommandContext} for one execution of a command at the primary: gives the handler
  * its op-number, time and id, and lets it set timers and publish events.
  */
-final class CallContext implements CommandContext {
+final class CallContext implements InternalCommandContext {
 
 	private static final long VERSION_8 = 0x8000L;
 
@@ -32,7 +34,15 @@ final class CallContext implements CommandContext {
 
 	private final EventPublisher publisher;
 
-	private final @Nullable UUID timer;
+	private final @Nullable DueTimer timer;
+
+	private final UnitOfWork work;
+
+	private final StateQuota quota;
+
+	private boolean exempt;
+
+	private boolean mayUseReserve;
 
 	private int scheduled;
 
@@ -41,12 +51,17 @@ final class CallContext implements CommandContext {
 	/**
 	 * Create a context.
 	 * @param timer the timer that has called; {@code null} if a client has
+	 * @param work the changes of the command
+	 * @param quota the quota, with the size of the state before the command
 	 */
-	CallContext(Invocation invocation, TimerQueue timers, EventPublisher publisher, @Nullable UUID timer) {
+	CallContext(Invocation invocation, TimerQueue timers, EventPublisher publisher, @Nullable DueTimer timer,
+			UnitOfWork work, StateQuota quota) {
 		this.invocation = invocation;
 		this.timers = timers;
 		this.publisher = publisher;
 		this.timer = timer;
+		this.work = work;
+		this.quota = quota;
 	}
 
 	@Override
@@ -64,6 +79,38 @@ final class CallContext implements CommandContext {
 		return this.invocation.level();
 	}
 
+	@Override
+	public int protocol() {
+		return this.invocation.protocol();
+	}
+
+	@Override
+	public void exemptFromQuota() {
+		this.exempt = true;
+	}
+
+	@Override
+	public void useQuotaReserve() {
+		this.mayUseReserve = true;
+	}
+
+	@Override
+	public long quotaExcessBytes() {
+		CompletedCallWriter changes = new CompletedCallWriter("", new byte[0]);
+		this.work.addTo(changes);
+		QuotaRefusal refusal = checkQuota(changes.growth());
+		return (refusal != null) ? refusal.excess().bytes() : 0;
+	}
+
+	/**
+	 * Check the changes of this command against the quota.
+	 * @return {@code null} if they fit
+	 */
+	@Nullable QuotaRefusal checkQuota(StateGrowth growth) {
+		StateQuota.Excess excess = this.exempt ? null : this.quota.check(growth, this.mayUseReserve);
+		return (excess != null) ? new QuotaRefusal(this.quota, growth, excess, this.timer) : null;
+	}
+
 	/**
 	 * {@inheritDoc} The upper half is that of the client's random id. In the lower half,
 	 * the session and the number of the request lead to another number for each call.
@@ -71,7 +118,7 @@ final class CallContext implements CommandContext {
 	@Override
 	public UUID id() {
 		if (this.timer != null) {
-			return this.timer;
+			return this.timer.id();
 		}
 		UUID client = this.invocation.client();
 		return uuid(client.getMostSignificantBits(), client.getLeastSignificantBits()
@@ -100,7 +147,7 @@ final class CallContext implements CommandContext {
 	 */
 	void takeTimer() {
 		if (this.timer != null) {
-			this.timers.cancel(this.timer);
+			this.timers.cancel(this.timer.id());
 		}
 	}
 

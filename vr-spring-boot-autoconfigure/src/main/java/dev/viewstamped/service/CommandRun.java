@@ -40,6 +40,8 @@ final class CommandRun {
 
 	private boolean givenUp;
 
+	private volatile @Nullable QuotaRefusal refusal;
+
 	CommandRun(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
 			HandlerFailures failures, CurrentHandler handlers, int maxReplyBytes) {
 		this.handler = handler;
@@ -71,8 +73,11 @@ final class CommandRun {
 			}
 			CompletedCallWriter record = new CompletedCallWriter(this.handler.name(), reply);
 			this.work.addTo(record);
-			return (record.length() <= Entry.MAX_PAYLOAD_BYTES) ? record.toByteArray()
-					: unchanged(this.failures.tooLarge(this.handler, record.changes(), record.length()));
+			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
+				return unchanged(this.failures.tooLarge(this.handler, record.changes(), record.length()));
+			}
+			QuotaRefusal refused = this.context.checkQuota(record.growth());
+			return (refused != null) ? refuse(refused) : record.toByteArray();
 		}
 		catch (Throwable ex) {
 			// There may be no memory but that of the work
@@ -94,6 +99,23 @@ final class CommandRun {
 		this.thread = null;
 		// Whoever has this thread next has nothing to do with what the handler has left
 		Thread.interrupted();
+	}
+
+	/**
+	 * Unlike a failure, a refusal leaves the command's timer in place.
+	 */
+	private byte[] refuse(QuotaRefusal refused) {
+		this.refusal = refused;
+		byte[] reply = this.mapper.encodeFailure(QuotaRefusal.CODE, refused.message(this.handler.name()));
+		return new CompletedCallWriter(this.handler.name(), reply).toByteArray();
+	}
+
+	/**
+	 * Return why the quota refused the command.
+	 * @return {@code null} if it did not
+	 */
+	@Nullable QuotaRefusal refusal() {
+		return this.refusal;
 	}
 
 	private byte[] unchanged(byte[] reply) {

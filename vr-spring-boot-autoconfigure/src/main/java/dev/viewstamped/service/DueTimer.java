@@ -9,7 +9,8 @@ import java.util.UUID;
  * @param command the command, as clients send it
  * @param handler executes the command
  * @param suspicious whether an earlier primary may have failed because of it
+ * @param stored the value of the timer in the state
  */
-record DueTimer(UUID id, byte[] command, Handler handler, boolean suspicious) {
+record DueTimer(UUID id, byte[] command, Handler handler, boolean suspicious, byte[] stored) {
 
 }

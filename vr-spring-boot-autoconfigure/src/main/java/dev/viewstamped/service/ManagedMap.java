@@ -135,7 +135,7 @@ final class ManagedMap<V> {
 			byte[] before = value.stored();
 			byte[] after = encode(key, value);
 			if (after == null && before != null) {
-				record.remove(this.map.name(), key);
+				record.remove(this.map.name(), key, before);
 			}
 			else if (after != null && after != before && !Arrays.equals(after, before)) {
 				record.put(this.map.name(), key, after, before);

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentMap;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.VrException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DatabindException;
@@ -190,7 +191,8 @@ public final class PayloadMapper {
 	 * Return the failure that a result describes, or {@code null} if it is not a failure.
 	 */
 	@Nullable CommandFailedException failureIn(byte[] result) {
-		return (result.length > 0 && result[0] == FAILED) ? failure(result) : null;
+		return (result.length > 0 && result[0] == FAILED && failure(result) instanceof CommandFailedException failed)
+				? failed : null;
 	}
 
 	/**
@@ -215,7 +217,7 @@ public final class PayloadMapper {
 		return (result.length > 1) ? read(result, 1, type.result()) : null;
 	}
 
-	private static CommandFailedException failure(byte[] result) {
+	private static VrException failure(byte[] result) {
 		int codeLength = (result.length > 1) ? result[1] & 0xff : 0;
 		int messageStart = 2 + codeLength;
 		if (result.length < messageStart) {
@@ -223,6 +225,9 @@ public final class PayloadMapper {
 		}
 		String code = new String(result, 2, codeLength, StandardCharsets.UTF_8);
 		String message = new String(result, messageStart, result.length - messageStart, StandardCharsets.UTF_8);
+		if (code.equals(QuotaRefusal.CODE)) {
+			return new CommandRejectedException(message, CommandRejectedException.Reason.STATE_FULL);
+		}
 		int blank = code.indexOf(' ');
 		if (blank < 0) {
 			return new CommandFailedException(code, message);

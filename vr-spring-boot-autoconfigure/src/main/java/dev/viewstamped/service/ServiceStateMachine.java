@@ -2,6 +2,7 @@ package dev.viewstamped.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -15,6 +16,8 @@ import dev.viewstamped.state.News;
 import dev.viewstamped.state.Snapshot;
 import dev.viewstamped.state.StateMachine;
 import dev.viewstamped.state.StateMaps;
+import dev.viewstamped.state.StateQuota;
+import dev.viewstamped.state.StateShares;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,8 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 
 	private final int maxReplyBytes;
 
+	private final StateShares shares;
+
 	private final LongSupplier nanoTime;
 
 	private final StateMaps applied = new StateMaps();
@@ -59,6 +64,11 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 
 	/** The command that runs on another thread. */
 	private @Nullable CommandRun running;
+
+	/** The command whose entry is appended next. */
+	private @Nullable CommandRun latest;
+
+	private final AtomicLong refusals = new AtomicLong();
 
 	/** Commands that were given up and have not ended since. */
 	private final List<CommandRun> lost = new ArrayList<>();
@@ -81,9 +91,11 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	 * @param mapper writes and reads commands, queries and results
 	 * @param maps the replicated maps of the handlers
 	 * @param maxReplyBytes size of the largest result of a command
+	 * @param shares the parts of the state quota that features may take
 	 */
-	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes) {
-		this(registry, mapper, maps, maxReplyBytes, System::nanoTime);
+	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
+			StateShares shares) {
+		this(registry, mapper, maps, maxReplyBytes, shares, System::nanoTime);
 	}
 
 	/**
@@ -91,7 +103,8 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	 * @param nanoTime the clock that says how long handlers take
 	 */
 	ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			LongSupplier nanoTime) {
+			StateShares shares, LongSupplier nanoTime) {
+		this.shares = shares;
 		this.maxReplyBytes = maxReplyBytes;
 		this.registry = registry;
 		this.mapper = mapper;
@@ -144,6 +157,20 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	 */
 	public long failedTimers() {
 		return this.failedTimers.count();
+	}
+
+	/**
+	 * Return how many commands the state quota refused while this replica was the
+	 * primary. May be called on any thread.
+	 * @return the number of refusals
+	 */
+	public long quotaRefusals() {
+		return this.refusals.get();
+	}
+
+	@Override
+	public StateQuota quota(long quotaBytes) {
+		return new StateQuota(quotaBytes, this.shares, this.applied.size());
 	}
 
 	/**
@@ -225,39 +252,38 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	public Answer execute(Invocation invocation, byte[] command) {
 		this.maps.seal();
 		String name = this.mapper.nameIn(command);
+		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), this.shares, this.head.maps().size());
 		if (TimerQueue.RUN.equals(name)) {
-			DueTimer due = this.timers.next(this.head.maps(), invocation);
-			return (due != null)
-					? execute(due.handler(), due.command(),
-							new CallContext(invocation, this.timers, this.events, due.id()), due.suspicious())
+			DueTimer due = this.timers.next(this.head.maps(), invocation, quota);
+			return (due != null) ? execute(due.handler(), due.command(), invocation, due, quota)
 					: Answer.of(new CompletedCallWriter(TimerQueue.RUN, this.mapper.encodeNothing()).toByteArray());
 		}
 		Handler handler = this.registry.command(name);
 		if (handler == null) {
 			throw new IllegalStateException("No @ReplicatedCommand method handles the command '%s'".formatted(name));
 		}
-		return execute(handler, command, new CallContext(invocation, this.timers, this.events, null),
-				invocation.repeated());
+		return execute(handler, command, invocation, null, quota);
 	}
 
-	private Answer execute(Handler handler, byte[] command, CallContext context, boolean suspicious) {
-		if (handler.cost().isSmall() && !suspicious) {
-			StateMaps state = this.head.maps();
-			UnitOfWork work = new UnitOfWork((map) -> state.map(map).entries());
-			CommandRun run = run(handler, command, context, work);
+	private Answer execute(Handler handler, byte[] command, Invocation invocation, @Nullable DueTimer timer,
+			StateQuota quota) {
+		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
+		boolean inline = handler.cost().isSmall() && !suspicious;
+		StateMaps state = this.head.maps();
+		UnitOfWork work = new UnitOfWork(inline ? (map) -> state.map(map).entries() : state.snapshot()::map);
+		CallContext context = new CallContext(invocation, this.timers, this.events, timer, work, quota);
+		CommandRun run = new CommandRun(handler, command, context, work, this.mapper, this.failures,
+				this.maps.handlers(), this.maxReplyBytes);
+		this.latest = run;
+		if (inline) {
 			this.onLoop = run;
 			byte[] payload = run.run(this.nanoTime);
 			this.onLoop = null;
 			return Answer.of(payload);
 		}
-		CommandRun run = run(handler, command, context, new UnitOfWork(this.head.maps().snapshot()::map));
+
 		this.running = run;
 		return Answer.by(() -> run.run(this.nanoTime));
-	}
-
-	private CommandRun run(Handler handler, byte[] command, CallContext context, UnitOfWork work) {
-		return new CommandRun(handler, command, context, work, this.mapper, this.failures, this.maps.handlers(),
-				this.maxReplyBytes);
 	}
 
 	@Override
@@ -267,6 +293,7 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 			throw new IllegalStateException("No command runs on another thread");
 		}
 		this.running = null;
+		this.latest = null;
 		byte[] payload = given.giveUp();
 		this.lost.removeIf((run) -> !run.isRunning());
 		this.lost.add(given);
@@ -280,10 +307,17 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	public void appended(long opNumber, byte[] payload) {
 		this.running = null;
 		this.head.appended(opNumber, payload);
+		QuotaRefusal refusal = (this.latest != null) ? this.latest.refusal() : null;
+		this.latest = null;
+		if (refusal != null) {
+			this.refusals.incrementAndGet();
+			this.timers.refused(refusal);
+		}
 	}
 
 	@Override
 	public void forgetAppended() {
+		this.latest = null;
 		this.timers.beginAnew();
 		this.head.forget();
 	}

@@ -12,11 +12,12 @@ import dev.viewstamped.Command;
 import dev.viewstamped.state.CompletedCallWriter;
 import dev.viewstamped.state.Cursor;
 import dev.viewstamped.state.Invocation;
+import dev.viewstamped.state.StateGrowth;
 import dev.viewstamped.state.StateMaps;
+import dev.viewstamped.state.StateQuota;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 
 /**
@@ -24,6 +25,9 @@ import org.springframework.util.Assert;
  * time, so the map is ordered by that. Whoever sends {@link #runCommand()} has the
  * primary execute the command of the first timer, if it is due, in the same unit of work
  * that removes it: exactly once and in order, however often and by whomever it is sent.
+ * <p>
+ * A timer whose command the state quota refuses stays in the queue. Later timers pass it,
+ * because they may be the ones that free space.
  */
 public final class TimerQueue {
 
@@ -39,6 +43,9 @@ public final class TimerQueue {
 	private static final long NANOS_PER_SECOND = 1_000_000_000;
 
 	private static final long AGAIN_NANOS = NANOS_PER_SECOND;
+
+	/** Refused timers are retried this often even if the first of them would not fit. */
+	private static final long REFUSED_RETRY_NANOS = 30 * NANOS_PER_SECOND;
 
 	/** The loop has other work too. */
 	private static final int MOST_PASSED = 100;
@@ -67,6 +74,15 @@ public final class TimerQueue {
 
 	/** What was due by then may be why an earlier primary is gone. */
 	private long beganNanos = Long.MAX_VALUE;
+
+	/** The effect of the first timer that the quota refused since the last retry. */
+	private @Nullable StateGrowth firstRefused;
+
+	/** When the quota last refused a timer. */
+	private long refusedNanos;
+
+	/** The time of the latest call of {@link #next}. */
+	private long lastNanos;
 
 	private Runnable whenNextChanged = () -> {
 	};
@@ -135,20 +151,22 @@ public final class TimerQueue {
 	/**
 	 * Remove a timer in a command that changes nothing else.
 	 */
-	void remove(UUID timer, CompletedCallWriter record) {
-		record.remove(this.timers.name(), this.timers.keys().encode(timer));
+	void remove(DueTimer timer, CompletedCallWriter record) {
+		record.remove(this.timers.name(), this.timers.keys().encode(timer.id()), timer.stored());
 	}
 
 	/**
 	 * The first timer that is due and that this process can execute.
 	 * @param head the state that the command will find
 	 * @param invocation the command that asks for it
+	 * @param quota the quota, with the size of that state
 	 */
-	@Nullable DueTimer next(StateMaps head, Invocation invocation) {
+	@Nullable DueTimer next(StateMaps head, Invocation invocation, StateQuota quota) {
 		long nowNanos = invocation.timestampNanos();
+		this.lastNanos = nowNanos;
 		this.beganNanos = Math.min(this.beganNanos, nowNanos);
 		if (nowNanos >= this.againNanos) {
-			lookAgain();
+			retryPassed(quota, nowNanos);
 		}
 		Cursor cursor = head.map(this.timers.name()).entries().cursor(this.start, null);
 		for (int passed = 0; passed < MOST_PASSED && cursor.next(); passed++) {
@@ -160,7 +178,7 @@ public final class TimerQueue {
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
 			if (handler != null && this.mapper.reads(command, handler.type())) {
 				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
-					return new DueTimer(id, command, handler, dueNanos(id) <= this.beganNanos);
+					return new DueTimer(id, command, handler, dueNanos(id) <= this.beganNanos, cursor.value());
 				}
 				// Not before all are passed: others may be behind them
 				this.againNanos = nowNanos + AGAIN_NANOS;
@@ -168,6 +186,41 @@ public final class TimerQueue {
 			pass(cursor.key(), this.mapper.nameIn(command));
 		}
 		return null;
+	}
+
+	/**
+	 * Go back to the timers that were passed, unless the quota would refuse them again.
+	 */
+	private void retryPassed(StateQuota quota, long nowNanos) {
+		StateGrowth refused = this.firstRefused;
+		if (refused == null || quota.check(refused, false) == null
+				|| nowNanos - this.refusedNanos >= REFUSED_RETRY_NANOS) {
+			lookAgain();
+		}
+		else {
+			this.againNanos = nowNanos + AGAIN_NANOS;
+			this.whenNextChanged.run();
+		}
+	}
+
+	/**
+	 * Pass the timer of a command that the quota refused, if a timer ran it.
+	 */
+	void refused(QuotaRefusal refusal) {
+		DueTimer timer = refusal.timer();
+		if (timer == null) {
+			return;
+		}
+		if (this.firstRefused == null) {
+			this.firstRefused = refusal.growth();
+			logger.warn("Timer %s is due, and waits until its changes fit. %s".formatted(timer.id(),
+					refusal.message(timer.handler().name())));
+		}
+		byte[] key = this.timers.keys().encode(timer.id());
+		this.start = Arrays.copyOf(key, key.length + 1);
+		this.refusedNanos = this.lastNanos;
+		this.againNanos = this.lastNanos + AGAIN_NANOS;
+		this.whenNextChanged.run();
 	}
 
 	private void pass(byte[] key, @Nullable String command) {
@@ -190,6 +243,7 @@ public final class TimerQueue {
 
 	private void lookAgain() {
 		this.start = null;
+		this.firstRefused = null;
 		this.againNanos = Long.MAX_VALUE;
 		this.whenNextChanged.run();
 	}

@@ -32,6 +32,11 @@ record SessionProblem(HttpStatus status, String code, String detail) {
 
 	static SessionProblem of(VrException failure, boolean writeAfterServlet) {
 		Reason reason = (failure instanceof CommandRejectedException rejected) ? rejected.getReason() : null;
+		if (reason == Reason.STATE_FULL) {
+			return new SessionProblem(HttpStatus.INSUFFICIENT_STORAGE, "session-storage-full",
+					writeAfterServlet ? "The request may have taken effect, but there is no room to save the session."
+							: "There is no room to save the session.");
+		}
 		if (writeAfterServlet || failure instanceof CommandFailedException || reason == Reason.TOO_LARGE) {
 			return new SessionProblem(HttpStatus.INTERNAL_SERVER_ERROR, "session-not-saved",
 					"The request may have taken effect, but the session may not have been saved.");

@@ -1,11 +1,14 @@
 package dev.viewstamped.session;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
@@ -13,9 +16,9 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.service.InternalCommandContext;
 import dev.viewstamped.session.ReplicatedSessionEvent.Kind;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 
 /**
@@ -31,6 +34,9 @@ public final class SessionStore {
 	/** Bounds the cost of a lookup for a user who has many sessions. */
 	private static final int MAX_COMPARED_SESSIONS = 16;
 
+	/** A lower bound of what a session takes in the state, without its attributes. */
+	private static final int MIN_SESSION_BYTES = 256;
+
 	/** The first one in the order of keys. */
 	private static final UUID LEAST = new UUID(0, 0);
 
@@ -42,6 +48,10 @@ public final class SessionStore {
 
 	private final ReplicatedMap<UserKey, Boolean> users;
 
+	private final AnonymousSessions anonymous;
+
+	private final AtomicLong evictions = new AtomicLong();
+
 	/**
 	 * Create a store.
 	 * @param state has the maps
@@ -51,6 +61,15 @@ public final class SessionStore {
 		this.ids = state.map("vr.session.ids", String.class, UUID.class);
 		this.attributes = state.map("vr.session.attributes", AttributeKey.class, byte[].class);
 		this.users = state.map("vr.session.users", UserKey.class, Boolean.class);
+		this.anonymous = new AnonymousSessions(state, this.sessions);
+	}
+
+	/**
+	 * Return how many anonymous sessions were evicted while this replica was the primary.
+	 * @return the number of evictions
+	 */
+	public long evictions() {
+		return this.evictions.get();
 	}
 
 	@ReplicatedCommand("vr.session.save")
@@ -72,6 +91,7 @@ public final class SessionStore {
 			// Who logs out wins over requests that are still under way
 			return;
 		}
+		long attributeCount = this.attributes.size();
 		int moreBytes = 0;
 		for (Map.Entry<String, byte @Nullable []> attribute : command.attributes().entrySet()) {
 			moreBytes += change(new AttributeKey(key, attribute.getKey()), attribute.getValue());
@@ -84,10 +104,49 @@ public final class SessionStore {
 		if (!after.user().isEmpty()) {
 			this.users.put(new UserKey(after.user(), key), true);
 		}
+		else {
+			this.anonymous.add(key, after);
+		}
 		if (command.createdAt() != null) {
 			publish(Kind.CREATED, key, after, context);
 		}
 		keep(key, after, context);
+		InternalCommandContext internal = InternalCommandContext.of(context);
+		boolean sameEntries = command.createdAt() == null && after.user().equals(before.user())
+				&& this.attributes.size() <= attributeCount;
+		if (sameEntries && moreBytes <= 0) {
+			// A full state must not let a session expire that is in use
+			internal.exemptFromQuota();
+			return;
+		}
+		if (!evictFor(key, internal) && command.createdAt() == null && !before.user().isEmpty()) {
+			internal.useQuotaReserve();
+		}
+	}
+
+	/**
+	 * Evict anonymous sessions, oldest first, until the changes of a command fit.
+	 * @param key the session that needs the space
+	 * @return whether they fit
+	 */
+	private boolean evictFor(UUID key, InternalCommandContext context) {
+		long excessBytes = context.quotaExcessBytes();
+		Iterator<UUID> oldest = Collections.emptyIterator();
+		int evicted = 0;
+		while (excessBytes > 0) {
+			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(key, this.users.size()).iterator();
+			if (!oldest.hasNext()) {
+				return context.quotaExcessBytes() == 0;
+			}
+			UUID victim = oldest.next();
+			StoredSession session = Objects.requireNonNull(this.sessions.get(victim));
+			end(Kind.EXPIRED, victim, session, context);
+			// Attributes are stored in Base64
+			excessBytes -= MIN_SESSION_BYTES + session.attributeBytes() * 4L / 3;
+			evicted++;
+		}
+		this.evictions.addAndGet(evicted);
+		return true;
 	}
 
 	@ReplicatedCommand("vr.session.delete")
@@ -101,6 +160,7 @@ public final class SessionStore {
 
 	@ReplicatedCommand("vr.session.expire")
 	void expire(ExpireSession command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
 		StoredSession session = this.sessions.get(command.session());
 		if (session != null) {
 			keep(command.session(), session, context);
@@ -206,6 +266,7 @@ public final class SessionStore {
 	private void removeFromIndexes(UUID key, StoredSession session) {
 		this.ids.remove(session.id());
 		this.users.remove(new UserKey(session.user(), key));
+		this.anonymous.remove(key, session);
 	}
 
 	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {

@@ -171,6 +171,11 @@ final class Branch extends Page {
 	}
 
 	@Override
+	long entryBytes() {
+		return Arrays.stream(this.children).mapToLong(Page::entryBytes).sum();
+	}
+
+	@Override
 	Page part(int from, int to, Edits edits) {
 		return new Branch(PageBytes.range(bytes(), from, to), null, Arrays.copyOfRange(this.children, from, to), edits);
 	}

@@ -100,7 +100,7 @@ public final class Checkpoint {
 		SortedMap<String, PageTree> trees = new TreeMap<>();
 		for (int i = 1; i < root.width(); i++) {
 			trees.put(new String(PageBytes.key(root.bytes(), i), StandardCharsets.UTF_8),
-					new PageTree(root.child(i), root.child(i).entries()));
+					new PageTree(root.child(i), root.child(i).entries(), root.child(i).entryBytes()));
 		}
 		return new Checkpoint(new Viewstamp(viewstamp.getLong(), viewstamp.getLong(), viewstamp.getLong()),
 				new Snapshot(trees), root, 0);

@@ -33,6 +33,12 @@ public final class CompletedCallWriter {
 
 	private int changes;
 
+	private @Nullable StateArea area;
+
+	private final long[] growthBytes = StateSize.emptyAreas();
+
+	private boolean removesEntries;
+
 	/**
 	 * Begin a record.
 	 * @param command name of the command
@@ -53,6 +59,7 @@ public final class CompletedCallWriter {
 	 */
 	public void put(String mapName, byte[] key, byte[] value, byte @Nullable [] before) {
 		begin(mapName, key);
+		count(StateSize.ofEntry(key, value) - StateSize.ofEntry(key, before));
 		if (before != null && value.length >= LARGE_VALUE_BYTES) {
 			int prefix = commonPrefix(value, before);
 			int suffix = commonSuffix(value, before, Math.min(value.length, before.length) - prefix);
@@ -72,10 +79,27 @@ public final class CompletedCallWriter {
 	 * Remove a key.
 	 * @param mapName name of the map
 	 * @param key the key
+	 * @param before the value that is removed
 	 */
-	public void remove(String mapName, byte[] key) {
+	public void remove(String mapName, byte[] key, byte[] before) {
 		begin(mapName, key);
+		count(-StateSize.ofEntry(key, before));
+		this.removesEntries |= this.area == StateArea.APPLICATION;
 		this.out.writeNumber(REMOVED);
+	}
+
+	private void count(long bytes) {
+		if (this.area != null) {
+			this.growthBytes[this.area.ordinal()] += bytes;
+		}
+	}
+
+	/**
+	 * Return the effect of the changes on the size of the state.
+	 * @return the growth
+	 */
+	public StateGrowth growth() {
+		return new StateGrowth(new StateSize(this.growthBytes.clone()), this.removesEntries);
 	}
 
 	/**
@@ -105,6 +129,7 @@ public final class CompletedCallWriter {
 	/** A name is written where another map begins, and an empty one where none does. */
 	private void begin(String mapName, byte[] key) {
 		byte[] name = mapName.equals(this.map) ? new byte[0] : mapName.getBytes(StandardCharsets.UTF_8);
+		this.area = (name.length > 0) ? StateArea.of(mapName) : this.area;
 		this.map = mapName;
 		this.changes++;
 		this.out.writeBytes(name);

@@ -8,8 +8,11 @@ final class Edits {
 
 	private long size;
 
-	Edits(long size) {
+	private long bytes;
+
+	Edits(long size, long bytes) {
 		this.size = size;
+		this.bytes = bytes;
 	}
 
 	/**
@@ -19,8 +22,16 @@ final class Edits {
 		return this.size;
 	}
 
-	void added(int entries) {
+	/**
+	 * Encoded length of the entries after the changes.
+	 */
+	long bytes() {
+		return this.bytes;
+	}
+
+	void added(int entries, int entryBytes) {
 		this.size += entries;
+		this.bytes += entryBytes;
 	}
 
 }

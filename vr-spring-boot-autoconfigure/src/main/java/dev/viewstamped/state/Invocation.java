@@ -17,10 +17,13 @@ import java.util.UUID;
  * may have ended the process that ran it
  * @param level the level of the application that the group has agreed on: never lower
  * than any earlier command has seen, at whatever primary
+ * @param protocol the protocol version that the group has agreed on; no release that
+ * lacks it can become the primary again
+ * @param stateQuotaBytes the smallest state quota among the members
  * @param newerElsewhere whether another member runs a newer release of the service, and
  * is about to become the primary
  */
 public record Invocation(long opNumber, long timestampNanos, UUID client, long session, long requestNumber,
-		boolean repeated, int level, boolean newerElsewhere) {
+		boolean repeated, int level, int protocol, long stateQuotaBytes, boolean newerElsewhere) {
 
 }

@@ -55,8 +55,9 @@ final class Leaf extends Page {
 		}
 		leaf.draft = changed;
 		int width = changed.width();
+		int length = changed.length();
 		boolean grownAtEnd = changed.put(key, value);
-		edits.added(changed.width() - width);
+		edits.added(changed.width() - width, changed.length() - length);
 		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, edits).fit(grownAtEnd, edits) : leaf;
 	}
 
@@ -65,10 +66,10 @@ final class Leaf extends Page {
 		if (!contains(key)) {
 			return this;
 		}
-		edits.added(-1);
 		byte[] page = pack();
-		return new Leaf(PageBytes.splice(page, PageBytes.find(page, key), 1, new byte[0][], new byte[0][]), null,
-				edits);
+		byte[] rest = PageBytes.splice(page, PageBytes.find(page, key), 1, new byte[0][], new byte[0][]);
+		edits.added(-1, rest.length - page.length);
+		return new Leaf(rest, null, edits);
 	}
 
 	/**
@@ -106,6 +107,11 @@ final class Leaf extends Page {
 	@Override
 	long entries() {
 		return width();
+	}
+
+	@Override
+	long entryBytes() {
+		return length() - PageBytes.EMPTY_LENGTH;
 	}
 
 	@Override

@@ -65,6 +65,11 @@ abstract sealed class Page permits Leaf, Branch {
 	abstract long entries();
 
 	/**
+	 * Sum the encoded lengths of the entries in and below the page. Visits every leaf.
+	 */
+	abstract long entryBytes();
+
+	/**
 	 * A new page with some of the slots.
 	 */
 	abstract Page part(int from, int to, Edits edits);

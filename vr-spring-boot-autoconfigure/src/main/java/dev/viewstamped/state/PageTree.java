@@ -11,15 +11,22 @@ public final class PageTree {
 	/**
 	 * A tree without entries.
 	 */
-	public static final PageTree EMPTY = new PageTree(Leaf.EMPTY, 0);
+	public static final PageTree EMPTY = new PageTree(Leaf.EMPTY, 0, 0);
 
 	private final Page root;
 
 	private final long size;
 
-	PageTree(Page root, long size) {
+	private final long entryBytes;
+
+	PageTree(Page root, long size, long entryBytes) {
 		this.root = root;
 		this.size = size;
+		this.entryBytes = entryBytes;
+	}
+
+	long entryBytes() {
+		return this.entryBytes;
 	}
 
 	Page root() {

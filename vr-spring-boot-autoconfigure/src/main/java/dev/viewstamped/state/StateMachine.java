@@ -123,6 +123,15 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return how much of a quota the applied state uses, for reports.
+	 * @param quotaBytes the state quota of the group
+	 * @return the usage; {@link StateQuota#NONE} if the service enforces no quota
+	 */
+	default StateQuota quota(long quotaBytes) {
+		return StateQuota.NONE;
+	}
+
+	/**
 	 * The state as it is now, which entries that are applied later do not change. Takes a
 	 * moment for each map, however large it is.
 	 * @return the snapshot

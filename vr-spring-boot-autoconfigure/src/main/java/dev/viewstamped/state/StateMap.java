@@ -16,7 +16,7 @@ public final class StateMap {
 
 	private Page root = Leaf.EMPTY;
 
-	private Edits edits = new Edits(0);
+	private Edits edits = new Edits(0, 0);
 
 	private @Nullable PageTree shared = PageTree.EMPTY;
 
@@ -46,7 +46,7 @@ public final class StateMap {
 	 */
 	public PageTree entries() {
 		PageTree known = this.shared;
-		return (known != null) ? known : new PageTree(this.root, this.edits.size());
+		return (known != null) ? known : new PageTree(this.root, this.edits.size(), this.edits.bytes());
 	}
 
 	/**
@@ -57,7 +57,7 @@ public final class StateMap {
 		PageTree entries = entries();
 		if (this.shared == null) {
 			this.shared = entries;
-			this.edits = new Edits(entries.size());
+			this.edits = new Edits(entries.size(), entries.entryBytes());
 		}
 		return entries;
 	}
@@ -68,8 +68,15 @@ public final class StateMap {
 	 */
 	void restore(PageTree entries) {
 		this.root = entries.root();
-		this.edits = new Edits(entries.size());
+		this.edits = new Edits(entries.size(), entries.entryBytes());
 		this.shared = entries;
+	}
+
+	/**
+	 * Return the size of the entries as the quota counts it.
+	 */
+	long sizeBytes() {
+		return this.edits.bytes() + this.edits.size() * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
 	}
 
 	private void become(Page changed) {

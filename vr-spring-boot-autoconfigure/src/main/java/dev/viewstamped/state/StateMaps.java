@@ -1,5 +1,7 @@
 package dev.viewstamped.state;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -10,6 +12,9 @@ import java.util.TreeMap;
 public final class StateMaps {
 
 	private final SortedMap<String, StateMap> maps = new TreeMap<>();
+
+	/** The maps that count towards the quota. */
+	private final List<CountedMap> counted = new ArrayList<>();
 
 	/**
 	 * Create a state without maps.
@@ -23,7 +28,28 @@ public final class StateMaps {
 	 * @return the map, the same one for as long as this state is used
 	 */
 	public StateMap map(String name) {
-		return this.maps.computeIfAbsent(name, (absent) -> new StateMap());
+		return this.maps.computeIfAbsent(name, this::create);
+	}
+
+	private StateMap create(String name) {
+		StateMap map = new StateMap();
+		StateArea area = StateArea.of(name);
+		if (area != null) {
+			this.counted.add(new CountedMap(area, map));
+		}
+		return map;
+	}
+
+	/**
+	 * Return the current size of the state. The cost is constant for each map.
+	 * @return the size
+	 */
+	public StateSize size() {
+		long[] bytes = StateSize.emptyAreas();
+		for (CountedMap each : this.counted) {
+			bytes[each.area.ordinal()] += each.map.sizeBytes();
+		}
+		return new StateSize(bytes);
 	}
 
 	/**
@@ -46,6 +72,9 @@ public final class StateMaps {
 	public void restore(Snapshot snapshot) {
 		snapshot.mapNames().forEach(this::map);
 		this.maps.forEach((name, map) -> map.restore(snapshot.map(name)));
+	}
+
+	private record CountedMap(StateArea area, StateMap map) {
 	}
 
 }

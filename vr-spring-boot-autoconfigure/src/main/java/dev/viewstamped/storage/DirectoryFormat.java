@@ -15,7 +15,10 @@ enum DirectoryFormat {
 	FORMAT_2(2, Versions.OLDEST_PROTOCOL, "0.1.0"),
 
 	/** Has entries that agree on {@link Versions}. */
-	FORMAT_3(3, 10, "0.2.0");
+	FORMAT_3(3, 10, "0.2.0"),
+
+	/** Has fencing tokens that are derived from the replicated time. */
+	FORMAT_4(4, 11, "0.2.0");
 
 	private final int number;
 

@@ -84,13 +84,21 @@ final class GroupCodec {
 		return new Build(readVersions(in), readText(in));
 	}
 
-	private static void write(FrameWriter out, Versions versions) {
+	static void write(FrameWriter out, Versions versions) {
 		out.writeNumber(versions.protocol());
 		out.writeNumber(versions.level());
 	}
 
-	private static Versions readVersions(FrameReader in) throws MalformedFrameException {
+	static Versions readVersions(FrameReader in) throws MalformedFrameException {
 		return new Versions(in.readNumber(Integer.MAX_VALUE), in.readNumber(Integer.MAX_VALUE));
+	}
+
+	/**
+	 * Read the versions that a founder supports. An older release does not send them, but
+	 * supports the protocol version of its connection.
+	 */
+	static Versions readFounderVersions(FrameReader in) throws MalformedFrameException {
+		return in.readSince(11, GroupCodec::readVersions, new Versions(in.version(), 0));
 	}
 
 	static void write(FrameWriter out, GroupChange change) {

@@ -35,6 +35,7 @@ import dev.viewstamped.message.Standing;
 import dev.viewstamped.message.StartEpoch;
 import dev.viewstamped.message.StartView;
 import dev.viewstamped.message.StartViewChange;
+import dev.viewstamped.message.Versions;
 import dev.viewstamped.message.Withdraw;
 
 import static dev.viewstamped.transport.FieldCodec.readCrashVector;
@@ -62,9 +63,11 @@ final class PeerMessageCodec {
 			out.writeBoolean(ping.normal());
 			out.writeBoolean(ping.stopping());
 			out.writeSince(10, ping.build(), GroupCodec::write);
+			out.writeSince(11, ping.stateQuotaBytes(), FrameWriter::writeLong);
 			out.writeLong(ping.sentAtNanos());
 		}, (in) -> new Ping(header(in), in.readBoolean(), in.readBoolean(),
-				in.readSince(10, GroupCodec::readBuild, Build.OLDEST), in.readLong())),
+				in.readSince(10, GroupCodec::readBuild, Build.OLDEST),
+				in.readSince(11, FrameReader::readLong, Long.MAX_VALUE), in.readLong())),
 				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
@@ -134,12 +137,15 @@ final class PeerMessageCodec {
 					out.writeUuid(response.token());
 					STANDINGS.write(out, response.standing());
 					out.writeBoolean(response.mayForm());
+					out.writeSince(11, response.newest(), GroupCodec::write);
 				}, (in) -> new HelloResponse(header(in), in.readUuid(), in.readUuid(), in.readUuid(),
-						STANDINGS.read(in), in.readBoolean())),
+						STANDINGS.read(in), in.readBoolean(), GroupCodec.readFounderVersions(in))),
 				type(18, Propose.class, (out, propose) -> {
 					out.writeList(propose.boots(), FrameWriter::writeUuid);
 					out.writeList(propose.tokens(), FrameWriter::writeUuid);
-				}, (in) -> new Propose(header(in), readUuids(in), readUuids(in))),
+					out.writeSince(11, propose.versions(), GroupCodec::write);
+				}, (in) -> new Propose(header(in), readUuids(in), readUuids(in),
+						in.readSince(11, GroupCodec::readVersions, Versions.FIRST))),
 				type(19, Consent.class, (out, consent) -> out.writeLong(consent.wallClockNanos()),
 						(in) -> new Consent(header(in), in.readLong())),
 				type(20, Withdraw.class, PeerMessageCodec::writeNothing, (in) -> new Withdraw(header(in))),

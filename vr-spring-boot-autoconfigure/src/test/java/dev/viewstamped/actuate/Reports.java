@@ -21,13 +21,13 @@ import dev.viewstamped.replica.port.ReplicaFigures;
 import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.replica.port.Role;
 import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.replica.port.UpgradeReport;
 import dev.viewstamped.replica.port.TransferReport;
+import dev.viewstamped.replica.port.UpgradeReport;
 import dev.viewstamped.runtime.NodeReport;
+import dev.viewstamped.state.StateQuota;
 import dev.viewstamped.storage.StorageReport;
 import dev.viewstamped.transport.LinkReport;
 import dev.viewstamped.transport.TransportCounters;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,10 +68,9 @@ public final class Reports {
 		int primary = (status == Status.NORMAL) ? 0 : -1;
 		List<PeerReport> peers = List.of(new PeerReport(1, 3, 412_345, 1, false, 0, Build.OLDEST),
 				new PeerReport(2, -1, -1, -1, false, 0, Build.OLDEST));
-		return new NodeReport("config",
-				new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125, CONFIGURATION,
-						new QuorumReport(2, reachable), condition, peers,
-						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0), false),
+		return new NodeReport("config", new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125,
+				CONFIGURATION, new QuorumReport(2, reachable), condition, peers,
+				new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE), false),
 				primary, condition, LINKS, COUNTERS, null);
 	}
 
@@ -83,11 +82,10 @@ public final class Reports {
 				3);
 		TransferReport transfer = new TransferReport(300, 2, 0.4567, 65536, 12);
 		StorageReport storage = new StorageReport("/data", false, false, 1 << 20, 2, 42, 1_234_567, 90, 4711, 10, 0, 0);
-		return new NodeReport("config",
-				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
-						new QuorumReport(2, 2), null, List.of(),
-						new ReplicaFigures(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, 0), false),
-				1, null, LINKS, COUNTERS, storage);
+		return new NodeReport("config", new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125,
+				CONFIGURATION, new QuorumReport(2, 2), null, List.of(),
+				new ReplicaFigures(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, 0, StateQuota.NONE), false), 1,
+				null, LINKS, COUNTERS, storage);
 	}
 
 	/**
@@ -110,7 +108,7 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
 						new QuorumReport(2, 2), null, peers,
-						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0),
+						new ReplicaFigures(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, links, COUNTERS, null);

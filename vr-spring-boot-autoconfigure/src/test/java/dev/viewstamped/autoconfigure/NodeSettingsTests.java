@@ -7,10 +7,11 @@ import java.util.UUID;
 import dev.viewstamped.message.Build;
 import dev.viewstamped.message.Versions;
 import dev.viewstamped.replica.port.UpgradeOptions;
+import dev.viewstamped.runtime.HeapBudget;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.mock.env.MockEnvironment;
@@ -82,6 +83,18 @@ class NodeSettingsTests {
 		return settings.replica(settings.members(), 0, new UUID(1, 1)).upgrades();
 	}
 
+	@Test
+	void stateQuotaIsAFifthOfTheHeapBudgetUnlessItIsSet() {
+		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001");
+		assertThat(stateQuotaBytes(settings(environment))).isEqualTo(100 << 20);
+		assertThat(stateQuotaBytes(settings(environment.withProperty("vr.limits.state-size", "3MB"))))
+			.isEqualTo(3 << 20);
+	}
+
+	private static long stateQuotaBytes(NodeSettings settings) {
+		return settings.replica(settings.members(), 0, new UUID(1, 1)).limits().stateQuotaBytes();
+	}
+
 	private static NodeSettings settings(MockEnvironment environment) {
 		return settings(environment, null);
 	}
@@ -89,7 +102,7 @@ class NodeSettingsTests {
 	private static NodeSettings settings(MockEnvironment environment, @Nullable BuildProperties build) {
 		VrProperties properties = Binder.get(environment).bindOrCreate("vr", VrProperties.class);
 		return new NodeSettings(properties, new PropertiesVrConnectionDetails(properties, environment, "localhost"),
-				environment, null, build);
+				environment, null, build, new HeapBudget(500 << 20));
 	}
 
 }

@@ -29,6 +29,7 @@ import dev.viewstamped.state.Answer;
 import dev.viewstamped.state.Invocation;
 import dev.viewstamped.state.Snapshot;
 import dev.viewstamped.state.StateMachine;
+import dev.viewstamped.state.StateShares;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -215,7 +216,8 @@ class RepairTests {
 		@Bean
 		FaultyMemory stateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps,
 				@Value("${vr.member-id}") int memberId) {
-			return new FaultyMemory(new ServiceStateMachine(registry, mapper, maps, 1 << 20), memberId == WRONG);
+			return new FaultyMemory(new ServiceStateMachine(registry, mapper, maps, 1 << 20, StateShares.DEFAULT),
+					memberId == WRONG);
 		}
 
 		@Bean

@@ -25,12 +25,12 @@ import dev.viewstamped.service.ReplicatedMaps;
 import dev.viewstamped.service.ServiceStateMachine;
 import dev.viewstamped.service.StartupException;
 import dev.viewstamped.state.Snapshot;
+import dev.viewstamped.state.StateShares;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.scheduling.annotation.Async;
 
@@ -50,7 +50,7 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.beans, this.mapper),
-			this.mapper, this.maps, 1 << 20);
+			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT);
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), System::nanoTime);
 

@@ -8,6 +8,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.lock.Answer.Outcome;
 import dev.viewstamped.lock.ListLocks.ListedLock;
 import dev.viewstamped.lock.LockCommands.ClaimLock;
@@ -18,11 +20,13 @@ import dev.viewstamped.lock.LockCommands.ReleaseLock;
 import dev.viewstamped.lock.LockCommands.RenewLock;
 import dev.viewstamped.lock.LockCommands.RenewSession;
 import dev.viewstamped.lock.LockCommands.UseLock;
+import dev.viewstamped.message.Versions;
 import dev.viewstamped.service.ServiceCopy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class LockTableTests {
 
@@ -56,6 +60,42 @@ class LockTableTests {
 	}
 
 	@Test
+	void fencingTokenIsTheTimeOfTheGrantOnceNoOlderReleaseCanBeThePrimary() {
+		this.group.clockOffsetNanos = 1_800_000_000_000_000_000L;
+		assertThat(claim(SHOP, 1, true).fencingNumber()).isEqualTo(this.opNumber);
+		claim(DEPOT, 1, true);
+		this.group.protocol = Versions.NEWEST_PROTOCOL;
+		release(SHOP, 1);
+		assertThat(find(DEPOT, 1))
+			.isEqualTo(new Answer(Outcome.GRANTED, 1_800_000_000_000_000L + this.opNumber, this.opNumber));
+	}
+
+	@Test
+	void fencingTokensIncreaseWhileTheTimeDoesNot() {
+		this.group.protocol = Versions.NEWEST_PROTOCOL;
+		long first = claim(SHOP, 1, true).fencingNumber();
+		release(SHOP, 1);
+		this.group.clockOffsetNanos = -2000;
+		assertThat(claim(SHOP, 2, true).fencingNumber()).isEqualTo(first + 1);
+	}
+
+	@Test
+	void fullStateLimitsNewClaimsToTheReserveAndRefusesNoRenewal() {
+		this.group.quotaBytes = 1;
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> {
+			for (long number = 1; number < 10_000; number++) {
+				run(new ClaimLock(new ClaimId(SHOP, number), "lock" + number, "thread", false, false, 0));
+			}
+		}).satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.STATE_FULL));
+		assertThat(locks()).hasSizeGreaterThan(500);
+		for (long number = 1; number <= 10; number++) {
+			assertThat(run(new RenewLock(new ClaimId(SHOP, number), 1, 60_000, true))).isTrue();
+		}
+		assertThat(run(new RenewSession(SHOP, "shop:8080", 10_000, false))).isTrue();
+		assertThat(release(SHOP, 11)).isTrue();
+	}
+
+	@Test
 	void whoGivesUpLeavesNothingBehind() {
 		claim(SHOP, 1, true);
 		claim(DEPOT, 1, true);
@@ -70,7 +110,8 @@ class LockTableTests {
 		assertThat(claim(SHOP, 2, true).outcome()).isEqualTo(Outcome.LATE);
 		assertThat(claim(SHOP, 3, true)).isEqualTo(granted());
 		long granted = this.opNumber;
-		assertThat(claim(SHOP, 3, true)).as("the same claim once more").isEqualTo(new Answer(Outcome.GRANTED, granted));
+		assertThat(claim(SHOP, 3, true)).as("the same claim once more")
+			.isEqualTo(new Answer(Outcome.GRANTED, granted, granted));
 	}
 
 	@Test
@@ -186,7 +227,7 @@ class LockTableTests {
 
 	/** Granted by the latest command. */
 	private Answer granted() {
-		return new Answer(Outcome.GRANTED, this.opNumber);
+		return new Answer(Outcome.GRANTED, this.opNumber, this.opNumber);
 	}
 
 	private Answer find(UUID session, long number) {

@@ -100,7 +100,8 @@ public final class LoneReplica implements Network, Time, StateMachine {
 		Reads reads = new Reads(this.state, this.execution, this.normalCase, new Lease(this.state), grant);
 		ViewChange viewChange = new ViewChange(this.state, liveness, this.normalCase, this.stateTransfer, reads, grant);
 		Releases releases = new Releases(this.state, liveness);
-		Admission admission = new Admission(this.state, this, this.execution, this.normalCase, releases, background);
+		Admission admission = new Admission(this.state, this, this.execution, this.normalCase, releases,
+				new PeerLiveness(this.state), background);
 		this.requests = new Requests(this.state, this.routes, this.execution, this.normalCase, admission,
 				new HandOver(this.state, liveness, releases, this.normalCase, admission, viewChange)::isUnderWay,
 				this.checkpoints, releases);

@@ -13,11 +13,12 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.client.VrClient;
+import dev.viewstamped.message.Versions;
 import dev.viewstamped.state.Answer;
 import dev.viewstamped.state.Checkpoint;
 import dev.viewstamped.state.Invocation;
+import dev.viewstamped.state.StateShares;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 /**
@@ -41,6 +42,15 @@ public final class ServiceCopy {
 	/** Whether another copy runs a newer release, and is about to become the primary. */
 	boolean newerElsewhere;
 
+	/** The protocol version that the group has agreed on. */
+	public int protocol = Versions.OLDEST_PROTOCOL;
+
+	/** The state quota of the group. */
+	public long quotaBytes = Long.MAX_VALUE;
+
+	/** Added to the time of commands, which is a microsecond for each op-number. */
+	public long clockOffsetNanos;
+
 	/**
 	 * Create a copy.
 	 * @param release creates the bean with the handlers
@@ -61,7 +71,8 @@ public final class ServiceCopy {
 	private ServiceCopy(LongSupplier nanoTime, Function<ServiceCopy, List<Object>> release) {
 		DefaultListableBeanFactory factory = new DefaultListableBeanFactory();
 		this.registry = new HandlerRegistry(factory, this.mapper);
-		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, nanoTime);
+		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
+				nanoTime);
 		List<Object> beans = release.apply(this);
 		for (int i = 0; i < beans.size(); i++) {
 			factory.registerSingleton((i == 0) ? "bean" : "bean" + i, beans.get(i));
@@ -129,17 +140,16 @@ public final class ServiceCopy {
 	}
 
 	byte[] execute(long opNumber, byte[] command) {
-		byte[] payload = result(this.service.execute(invocation(opNumber, false, this.newerElsewhere), command));
+		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
+				CLIENT, 1, opNumber, false, 3, this.protocol, this.quotaBytes, this.newerElsewhere), command));
 		this.service.appended(opNumber, payload);
 		return payload;
 	}
 
 	static Invocation invocation(long opNumber, boolean repeated) {
-		return invocation(opNumber, repeated, false);
-	}
 
-	private static Invocation invocation(long opNumber, boolean repeated, boolean newerElsewhere) {
-		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, newerElsewhere);
+		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, Versions.OLDEST_PROTOCOL,
+				Long.MAX_VALUE, false);
 	}
 
 	/**

@@ -15,6 +15,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.message.QueryReply;
 import dev.viewstamped.replica.port.OpenState;
+import dev.viewstamped.state.StateShares;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -39,7 +40,7 @@ class TypedQueryTests {
 	private final ReplicatedMaps maps = new ReplicatedMaps();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20,
-			() -> 0);
+			StateShares.DEFAULT, () -> 0);
 
 	@BeforeEach
 	void start() {

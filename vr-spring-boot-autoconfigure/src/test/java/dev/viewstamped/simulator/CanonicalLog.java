@@ -51,17 +51,18 @@ final class CanonicalLog {
 		this.commands.put(op, applied);
 		String key = applied.command().split(" ")[1];
 		Value before = this.values.get(key);
-		boolean givenUp = SimulatedHandler.withoutToken(applied.result()).equals(SimulatedHandler.GIVEN_UP);
-		Value after = givenUp ? null : Value.after(before, applied.command());
+		String result = SimulatedHandler.withoutToken(applied.result());
+		boolean unchanged = SimulatedHandler.isUnchanged(result);
+		Value after = unchanged ? null : Value.after(before, applied.command());
 		if (after != null) {
 			this.values.put(key, after);
 			this.digest.changed(key, before, after);
 		}
-		if (!givenUp) {
+		if (!unchanged) {
 			this.writes.write(op, applied.timestampNanos(),
 					(heavy, text) -> this.digest.changed(heavy, this.ballast.put(heavy, text), text));
 		}
-		this.lastModelResult = givenUp ? SimulatedHandler.GIVEN_UP : Value.result(before, after);
+		this.lastModelResult = unchanged ? result : Value.result(before, after);
 		this.digest.executed(op, applied.timestampNanos(), applied.command(), applied.result());
 		this.described.computeIfAbsent(key, (newKey) -> new TreeMap<>())
 			.put(op, Value.describe((after != null) ? after : before));

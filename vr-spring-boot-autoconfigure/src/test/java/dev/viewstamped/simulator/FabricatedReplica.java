@@ -22,6 +22,7 @@ import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.replica.port.Role;
 import dev.viewstamped.replica.port.Status;
 import dev.viewstamped.replica.port.UpgradeReport;
+import dev.viewstamped.state.StateQuota;
 
 /**
  * A replica of a group of three that is as the test of a checker says.
@@ -162,7 +163,8 @@ final class FabricatedReplica implements Inside {
 		return new ReplicaReport(GROUP, this.life.memberId(), role, status, view, this.configuration.primary(view),
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
-				new ReplicaFigures(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0),
+				new ReplicaFigures(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
+						StateQuota.NONE),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
@@ -258,7 +260,8 @@ final class FabricatedReplica implements Inside {
 			long executed) {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, executed,
 				MEMBERS, new QuorumReport(2, 3), null, List.of(),
-				new ReplicaFigures(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0), false);
+				new ReplicaFigures(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
+				false);
 	}
 
 }

@@ -63,7 +63,7 @@ final class HistorySample {
 		this.groupId = answeredBy;
 		Times known = this.times.get(invocation);
 		List<Invocation> calls = this.invocations.get(KeyModel.keyOf(invocation.text()));
-		if (result.equals(SimulatedHandler.GIVEN_UP)) {
+		if (SimulatedHandler.isUnchanged(result)) {
 			// It was executed, and nothing came of it
 			this.times.remove(invocation);
 		}

@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.message.Entry;
+import dev.viewstamped.message.Versions;
 import dev.viewstamped.state.Answer;
 import dev.viewstamped.state.CompletedCall;
 import dev.viewstamped.state.Cursor;
@@ -24,7 +25,10 @@ import dev.viewstamped.state.PageTree;
 import dev.viewstamped.state.Snapshot;
 import dev.viewstamped.state.StateMachine;
 import dev.viewstamped.state.StateMaps;
+import dev.viewstamped.state.StateQuota;
 import dev.viewstamped.state.StateReader;
+import dev.viewstamped.state.StateShares;
+import dev.viewstamped.state.StateSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +73,11 @@ public final class RecordingStateMachine implements StateMachine {
 	private @Nullable Running running;
 
 	private boolean broken;
+
+	private long largestQuotaBytes = Long.MAX_VALUE;
+
+	/** The size of the applied state, counted independently of the pages. */
+	private long countedBytes;
 
 	private long detachable;
 
@@ -119,6 +128,18 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
+	 * Set the quota that no command may exceed, whichever member is the primary.
+	 */
+	void checkQuotaWith(long bytes) {
+		this.largestQuotaBytes = bytes;
+	}
+
+	@Override
+	public StateQuota quota(long quotaBytes) {
+		return new StateQuota(quotaBytes, StateShares.DEFAULT, this.maps.size());
+	}
+
+	/**
 	 * Say who counts what becomes of commands.
 	 */
 	void countWith(Consumer<Progress.Kind> counter) {
@@ -137,6 +158,7 @@ public final class RecordingStateMachine implements StateMachine {
 		this.changes++;
 		this.applied.clear();
 		this.digest = new StateDigest();
+		this.countedBytes = 0;
 		count(snapshot.map(SimulatedHandler.VALUES), Value::decode);
 		count(snapshot.map(SimulatedHandler.BALLAST), SimulatedHandler::text);
 		byte[] known = snapshot.map(SimulatedHandler.HISTORY).get(SimulatedHandler.DIGEST);
@@ -150,7 +172,7 @@ public final class RecordingStateMachine implements StateMachine {
 	private void count(PageTree entries, Function<byte[], Object> decoder) {
 		Cursor cursor = entries.cursor(null, null);
 		while (cursor.next()) {
-			this.digest.changed(SimulatedHandler.text(cursor.key()), null, decoder.apply(cursor.value()));
+			changed(SimulatedHandler.text(cursor.key()), null, decoder.apply(cursor.value()));
 		}
 	}
 
@@ -190,7 +212,8 @@ public final class RecordingStateMachine implements StateMachine {
 		checkHead();
 		this.levels.accept(invocation.level());
 		Snapshot state = this.head.maps().snapshot();
-		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40));
+		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
+				this.head.maps().size());
 		String text = text(command);
 		if (!this.detachesCommands || this.detachable++ % BESIDE_THE_LOOP != 0) {
 			return Answer.of(handler.execute(text));
@@ -250,6 +273,7 @@ public final class RecordingStateMachine implements StateMachine {
 		this.writes.write(viewstamp.opNumber(), timestampNanos, (ballast, text) -> heavy.add(ballast));
 		List<String> ballast = heavy.stream().distinct().toList();
 		List<@Nullable String> ballastBefore = ballast.stream().map(this::ballast).toList();
+		long bytesBefore = this.countedBytes;
 		CompletedCall call = this.head.apply(viewstamp.opNumber(), payload);
 		changed(key, before, value(key));
 		for (int i = 0; i < ballast.size(); i++) {
@@ -257,15 +281,35 @@ public final class RecordingStateMachine implements StateMachine {
 		}
 		this.digest.setHistory(SimulatedHandler
 			.number(this.maps.map(SimulatedHandler.HISTORY).entries().get(SimulatedHandler.DIGEST)));
+		checkSize(bytesBefore, text(call.reply()));
 		this.changes++;
 		this.applied.add(new Applied(viewstamp, timestampNanos, call.command(), text(call.reply())));
 		return call.reply();
 	}
 
+	private void checkSize(long bytesBefore, String reply) {
+		long historyBytes = 2 * (StateSize.ENTRY_OVERHEAD_BYTES + Long.BYTES) + SimulatedHandler.DIGEST.length
+				+ SimulatedHandler.OP_NUMBER.length;
+		long reported = this.maps.size().totalBytes() - historyBytes;
+		InvariantViolation.check(reported == this.countedBytes, "S20-STATE-SIZE",
+				"the state reports %d bytes, and its entries have %d", reported, this.countedBytes);
+		InvariantViolation.check(this.countedBytes <= Math.max(bytesBefore, this.largestQuotaBytes), "S20-QUOTA",
+				"a command grew the state to %d bytes, and the quota is %d", this.countedBytes, this.largestQuotaBytes);
+		if (reply.startsWith(SimulatedHandler.STATE_FULL)) {
+			this.counter.accept(Progress.Kind.COMMAND_OVER_QUOTA);
+		}
+	}
+
 	private void changed(String key, @Nullable Object before, @Nullable Object after) {
 		if (after != null) {
 			this.digest.changed(key, before, after);
+			this.countedBytes += entryBytes(key, after) - ((before != null) ? entryBytes(key, before) : 0);
 		}
+	}
+
+	private static long entryBytes(String key, Object value) {
+		byte[] encoded = (value instanceof Value versioned) ? versioned.encode() : bytes((String) value);
+		return StateSize.ENTRY_OVERHEAD_BYTES + bytes(key).length + encoded.length;
 	}
 
 	private @Nullable Value value(String key) {
@@ -311,7 +355,8 @@ public final class RecordingStateMachine implements StateMachine {
 
 	String call(Viewstamp viewstamp, long timestampNanos, String command) {
 		long opNumber = viewstamp.opNumber();
-		Invocation invocation = new Invocation(opNumber, timestampNanos, new UUID(0, 1), 1, opNumber, false, 0, false);
+		Invocation invocation = new Invocation(opNumber, timestampNanos, new UUID(0, 1), 1, opNumber, false, 0,
+				Versions.OLDEST_PROTOCOL, Long.MAX_VALUE, false);
 		byte[] payload = Objects.requireNonNull(execute(invocation, bytes(command)).result());
 		appended(opNumber, payload);
 		return SimulatedHandler.withoutToken(text(apply(viewstamp, timestampNanos, payload)));

@@ -99,7 +99,7 @@ public final class Releases {
 			this.byMember.put(memberId, NEWEST);
 		}
 		this.required.remove(memberId);
-		this.checker.started(memberId);
+		this.checker.started(memberId, of(memberId));
 		String name = Integer.toString(1 + ALL.indexOf(of(memberId)));
 		return options.withUpgrades(new UpgradeOptions(new Build(of(memberId), name), this.soakNanos));
 	}

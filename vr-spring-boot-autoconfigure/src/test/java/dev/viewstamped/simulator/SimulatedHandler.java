@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 import dev.viewstamped.state.CompletedCallWriter;
 import dev.viewstamped.state.Invocation;
 import dev.viewstamped.state.Snapshot;
+import dev.viewstamped.state.StateQuota;
+import dev.viewstamped.state.StateShares;
+import dev.viewstamped.state.StateSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param invocation the call
  * @param writes what each command writes besides
  * @param token the token of this execution
+ * @param used the size of the state
  */
-record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, long token) {
+record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, long token, StateSize used) {
 
 	static final String VALUES = "values";
 
@@ -37,6 +41,9 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	/** Stands for the result of a command that took too long. */
 	static final String GIVEN_UP = "given up";
 
+	/** Stands for the result of a command that the quota refused. */
+	static final String STATE_FULL = "state full";
+
 	private static final String TOKEN = " #";
 
 	/**
@@ -49,7 +56,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 		byte[] written = this.state.map(VALUES).get(key);
 		Value before = (written != null) ? Value.decode(written) : null;
 		Value after = Value.after(before, command);
-		return completed(command, Value.result(before, after), (record) -> {
+		Consumer<CompletedCallWriter> changes = (record) -> {
 			if (after != null) {
 				record.put(VALUES, key, after.encode(), written);
 			}
@@ -57,7 +64,12 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 			this.writes.write(this.invocation.opNumber(), this.invocation.timestampNanos(), heavy::put);
 			heavy.forEach((name, text) -> record.put(BALLAST, bytes(name), bytes(text),
 					this.state.map(BALLAST).get(bytes(name))));
-		});
+		};
+		CompletedCallWriter trial = new CompletedCallWriter(command, key);
+		changes.accept(trial);
+		StateQuota quota = new StateQuota(this.invocation.stateQuotaBytes(), StateShares.DEFAULT, this.used);
+		return (quota.check(trial.growth(), false) == null) ? completed(command, Value.result(before, after), changes)
+				: unchanged(command, STATE_FULL);
 	}
 
 	/**
@@ -66,8 +78,19 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	 * @return what its log entry carries
 	 */
 	byte[] giveUp(String command) {
-		return completed(command, GIVEN_UP, (record) -> {
+		return unchanged(command, GIVEN_UP);
+	}
+
+	private byte[] unchanged(String command, String result) {
+		return completed(command, result, (record) -> {
 		});
+	}
+
+	/**
+	 * Whether a result says that its command changed no value.
+	 */
+	static boolean isUnchanged(String result) {
+		return result.equals(GIVEN_UP) || result.equals(STATE_FULL);
 	}
 
 	private byte[] completed(String command, String result, Consumer<CompletedCallWriter> changes) {

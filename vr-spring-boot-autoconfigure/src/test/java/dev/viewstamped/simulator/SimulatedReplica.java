@@ -138,6 +138,7 @@ public final class SimulatedReplica {
 						(message) -> replica().stop(new Condition(Condition.STORAGE_ERROR, message))));
 		Inside inside = Inside.of(this.replica);
 		this.stateMachine.checkHeadWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
+		this.stateMachine.checkQuotaWith(this.cluster.options().largestStateQuotaBytes());
 		this.stateMachine.checkLevelWith((level) -> this.cluster.releases().checker().executes(this.memberId, level));
 		this.stateMachine.countWith((kind) -> this.cluster.progress().count(kind, 1));
 		this.cluster.log().note("member " + this.memberId + " starts life " + this.life);

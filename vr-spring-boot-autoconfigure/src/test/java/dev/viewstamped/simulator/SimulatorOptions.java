@@ -73,6 +73,12 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	private static final int CHANGING_MILLIS = 2500;
 
+	private static final int SEEDS_PER_QUOTA = 5;
+
+	static final int FIRST_QUOTA_SEED = 2;
+
+	private static final long SMALLEST_QUOTA_BYTES = 4096;
+
 	private static final int SEEDS_PER_SERVICE = 24;
 
 	private static final int FIRST_SERVICE_SEED = 6;
@@ -313,9 +319,23 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 				this.leases);
 		ReplicaLimits limits = new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, window,
 				sessions, this.maxReplyBytes, this.minSessionIdleNanos, MAX_COMMAND_BYTES,
-				LONGEST_COMMAND * this.backgroundNanos);
+				LONGEST_COMMAND * this.backgroundNanos, stateQuotaBytes(memberId));
 		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits,
 				this.checkpoints);
+	}
+
+	/**
+	 * The state quota of a member. In some runs the members have different quotas, all
+	 * smaller than what the workload writes.
+	 */
+	long stateQuotaBytes(int memberId) {
+		return (this.seed % SEEDS_PER_QUOTA == FIRST_QUOTA_SEED) ? largestStateQuotaBytes() / (1 + memberId % 2)
+				: Long.MAX_VALUE;
+	}
+
+	long largestStateQuotaBytes() {
+		return (this.seed % SEEDS_PER_QUOTA == FIRST_QUOTA_SEED) ? SMALLEST_QUOTA_BYTES + ballast().bytes() / 2
+				: Long.MAX_VALUE;
 	}
 
 	ClientOptions clientOptions() {

@@ -51,6 +51,16 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
+	 * Begin with members that have a state quota: 4,096 bytes for even ids, and half of
+	 * that for odd ones.
+	 * @param replicas the size of the group
+	 * @return the story
+	 */
+	public static Story beginWithQuotas(int replicas) {
+		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_QUOTA_SEED, replicas));
+	}
+
+	/**
 	 * Begin with a group that is formed.
 	 * @param replicas size of the group
 	 * @return the story

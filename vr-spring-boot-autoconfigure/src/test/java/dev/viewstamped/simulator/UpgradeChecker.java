@@ -36,6 +36,8 @@ final class UpgradeChecker {
 
 	private final Map<Integer, Process> processes = new HashMap<>();
 
+	private final Map<Integer, Versions> newestStarted = new HashMap<>();
+
 	private final Set<Viewstamp> seen = new HashSet<>();
 
 	private Versions raised = Versions.FIRST;
@@ -53,7 +55,8 @@ final class UpgradeChecker {
 		return this.raised;
 	}
 
-	void started(int memberId) {
+	void started(int memberId, Versions supported) {
+		this.newestStarted.merge(memberId, supported, Versions::union);
 		this.processes.put(memberId, new Process(nowNanos(memberId)));
 	}
 
@@ -108,16 +111,22 @@ final class UpgradeChecker {
 				Entry entry = inside.entry(op);
 				if (entry.operation() == Operation.UPGRADE && entry.view() == report.view()
 						&& entry.epoch() == report.configuration().epoch() && this.seen.add(entry.viewstamp())) {
-					appended(process, report, Inside.versions(entry));
+					appended(process, report, entry);
 				}
 			}
 		}
 		process.lookedAt = (report.role() == Role.PRIMARY) ? inside.opNumber() : 0;
 	}
 
-	private void appended(Process process, ReplicaReport report, Versions versions) {
+	private void appended(Process process, ReplicaReport report, Entry entry) {
+		Versions versions = Inside.versions(entry);
 		this.raised = this.raised.union(versions);
 		this.cluster.progress().count(Progress.Kind.UPGRADE_BEGUN, 1);
+		if (entry.opNumber() == 1 && report.membership().formedGroup()) {
+			// Founders have reported their versions before the group existed
+			report.configuration().members().forEach((member) -> checkFounder(member.memberId(), versions));
+			return;
+		}
 		for (Member member : report.configuration().members()) {
 			checkHeard(process, report.memberId(), member.memberId(), versions);
 		}
@@ -129,6 +138,13 @@ final class UpgradeChecker {
 				checkHeard(process, report.memberId(), standby.memberId(), versions);
 			}
 		}
+	}
+
+	private void checkFounder(int memberId, Versions versions) {
+		Versions newest = this.newestStarted.getOrDefault(memberId, Versions.FIRST);
+		check(newest.cover(versions), "S17-ALL-CAN",
+				"a new group starts with %s, and member %d has never supported more than %s", versions, memberId,
+				newest);
 	}
 
 	private void checkHeard(Process process, int primary, int other, Versions versions) {

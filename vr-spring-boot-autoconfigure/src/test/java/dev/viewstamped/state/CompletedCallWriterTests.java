@@ -19,7 +19,7 @@ class CompletedCallWriterTests {
 		value[200] = 7;
 		out.put("m", new byte[] { 2 }, value, before);
 		out.put("m", new byte[] { 3 }, new byte[] { 4, 5 }, null);
-		out.remove("n", new byte[] { 6 });
+		out.remove("n", new byte[] { 6 }, new byte[] { 7 });
 		assertThat(HexFormat.of().formatHex(out.toByteArray()))
 			.isEqualTo("037075740101016d010202c80163010700010301020405016e010600");
 	}

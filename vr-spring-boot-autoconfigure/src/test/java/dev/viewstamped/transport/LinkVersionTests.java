@@ -180,9 +180,9 @@ class LinkVersionTests {
 	private static void awaitPing(TransportNode from, TransportNode to, Build expected) {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		patiently().untilAsserted(() -> {
-			from.transport.send(to.member().memberId(), new Ping(header, true, false, BUILD, 7));
+			from.transport.send(to.member().memberId(), new Ping(header, true, false, BUILD, Long.MAX_VALUE, 7));
 			from.transport.flush();
-			assertThat(to.peerMessages).contains(new Ping(header, true, false, expected, 7));
+			assertThat(to.peerMessages).contains(new Ping(header, true, false, expected, Long.MAX_VALUE, 7));
 		});
 	}
 

@@ -18,6 +18,7 @@ import dev.viewstamped.message.Configuration;
 import dev.viewstamped.message.CrashVector;
 import dev.viewstamped.message.GroupChange;
 import dev.viewstamped.message.GroupChange.MemberProgress;
+import dev.viewstamped.message.HelloResponse;
 import dev.viewstamped.message.History;
 import dev.viewstamped.message.Member;
 import dev.viewstamped.message.Membership;
@@ -25,6 +26,7 @@ import dev.viewstamped.message.Operation;
 import dev.viewstamped.message.OperatorCommand;
 import dev.viewstamped.message.Prepare;
 import dev.viewstamped.message.PrimaryLocation;
+import dev.viewstamped.message.Propose;
 import dev.viewstamped.message.Request;
 import dev.viewstamped.message.Standby;
 import dev.viewstamped.message.Versions;
@@ -78,6 +80,9 @@ class RandomMessages {
 		}
 		if (this.version < 10 && raw == Versions.class) {
 			return Versions.FIRST;
+		}
+		if (this.version < 11 && name.equals("stateQuotaBytes")) {
+			return Long.MAX_VALUE;
 		}
 		if (raw == long.class) {
 			return number(name);
@@ -179,6 +184,12 @@ class RandomMessages {
 			String name = components[i].getName();
 			values[i] = new RandomMessages(seed + name.hashCode(), this.version).value(components[i].getGenericType(),
 					name);
+		}
+		if (this.version < 11 && type == HelloResponse.class) {
+			values[values.length - 1] = new Versions(this.version, 0);
+		}
+		if (this.version < 11 && type == Propose.class) {
+			values[values.length - 1] = Versions.FIRST;
 		}
 		boolean endsWithMember = type == PrimaryLocation.class || type == Request.class || type == Prepare.class;
 		if (endsWithMember && this.random.nextBoolean()) {

@@ -37,6 +37,7 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 			case BUSY -> HttpStatus.TOO_MANY_REQUESTS;
 			case TOO_LARGE -> HttpStatus.CONTENT_TOO_LARGE;
 			case UNKNOWN_COMMAND -> HttpStatus.SERVICE_UNAVAILABLE;
+			case STATE_FULL -> HttpStatus.INSUFFICIENT_STORAGE;
 			case OTHER -> HttpStatus.INTERNAL_SERVER_ERROR;
 		};
 		return problem(ex, status, ex.getMessage(), request);

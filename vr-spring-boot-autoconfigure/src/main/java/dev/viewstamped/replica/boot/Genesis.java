@@ -15,10 +15,10 @@ import dev.viewstamped.message.HelloResponse;
 import dev.viewstamped.message.Member;
 import dev.viewstamped.message.Propose;
 import dev.viewstamped.message.Standing;
+import dev.viewstamped.message.Versions;
 import dev.viewstamped.message.Withdraw;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.port.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +72,9 @@ public final class Genesis {
 
 	private boolean formed;
 
+	/** The versions of the proposal that this process made or consented to last. */
+	private Versions proposed = Versions.FIRST;
+
 	public Genesis(ReplicaState state, Runnable whenFormed) {
 		this.state = state;
 		this.whenFormed = whenFormed;
@@ -85,6 +88,18 @@ public final class Genesis {
 	 */
 	public boolean hasFormed() {
 		return this.formed;
+	}
+
+	/**
+	 * Return the newest versions that all founders support.
+	 * @return the versions; {@link Versions#FIRST} if this process is not a founder
+	 */
+	public Versions foundingVersions() {
+		return this.formed ? this.proposed : Versions.FIRST;
+	}
+
+	private Versions supported() {
+		return this.state.options().upgrades().build().newest();
 	}
 
 	/**
@@ -106,6 +121,7 @@ public final class Genesis {
 		this.state.formation().tick();
 		if (this.state.configuration().size() == 1) {
 			if (allMayForm(this.answers)) {
+				this.proposed = supported();
 				form(this.state.randomId());
 			}
 			return;
@@ -161,7 +177,7 @@ public final class Genesis {
 		this.state.send(from,
 				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().boot(),
 						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), standing(),
-						this.state.formation().isAllowed()));
+						this.state.formation().isAllowed(), supported()));
 	}
 
 	/**
@@ -221,6 +237,7 @@ public final class Genesis {
 				return;
 			}
 			this.pending = group;
+			this.proposed = message.versions();
 		}
 		this.state.send(this.coordinator, new Consent(header(group), this.state.time().wallClockNanos()));
 	}
@@ -274,7 +291,8 @@ public final class Genesis {
 			boots.add((answer != null) ? answer.boot() : this.state.options().boot());
 			tokens.add((answer != null) ? answer.token() : Header.NO_GROUP);
 		}
-		Propose made = new Propose(header(group), boots, tokens);
+		this.proposed = this.answers.values().stream().map(HelloResponse::newest).reduce(supported(), Versions::common);
+		Propose made = new Propose(header(group), boots, tokens, this.proposed);
 		this.proposal = made;
 		this.consents.clear();
 		this.proposedNanos = this.state.nowNanos();

@@ -55,7 +55,8 @@ public final class ClockBounds {
 	 * has a bound already.
 	 */
 	public void on(Consent consent, long proposedNanos) {
-		read(consent.header().from(), new Reading(UNKNOWN, consent.wallClockNanos() - proposedNanos));
+		read(consent.header().from(), new Reading(consent.wallClockNanos() - this.state.time().monotonicNanos(),
+				consent.wallClockNanos() - proposedNanos));
 	}
 
 	private void read(int memberId, Reading reading) {

@@ -20,8 +20,8 @@ import dev.viewstamped.replica.session.Session;
 import dev.viewstamped.replica.session.StoredReply;
 import dev.viewstamped.state.Answer;
 import dev.viewstamped.state.StateMachine;
+import dev.viewstamped.state.StateQuota;
 import dev.viewstamped.state.StateReader;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,6 +173,10 @@ public final class Execution {
 			stop("The state could not be opened", ex);
 			return null;
 		}
+	}
+
+	public StateQuota quota(long quotaBytes) {
+		return this.stateMachine.quota(quotaBytes);
 	}
 
 	public boolean knows(byte[] command) {

@@ -136,6 +136,7 @@ public final class PeerLiveness {
 		Peer peer = peer(ping.header().from());
 		peer.pingNanos = this.state.nowNanos();
 		peer.stopping = ping.stopping();
+		peer.stateQuotaBytes = ping.stateQuotaBytes();
 		if (!peer.build.equals(ping.build())) {
 			peer.build = ping.build();
 			String own = this.state.options().upgrades().build().release();
@@ -143,6 +144,21 @@ public final class PeerLiveness {
 				.stream()
 				.anyMatch((other) -> !other.build.release().equals(own));
 		}
+	}
+
+	/**
+	 * Return the state quota of the group: the smallest one among its members. A member
+	 * that is down counts with its latest heartbeat, because it has to recover the state.
+	 */
+	public long stateQuotaBytes() {
+		long smallest = this.state.limits().stateQuotaBytes();
+		for (Member member : this.state.configuration().members()) {
+			Peer peer = this.peers.get(member.memberId());
+			if (peer != null) {
+				smallest = Math.min(smallest, peer.stateQuotaBytes);
+			}
+		}
+		return smallest;
 	}
 
 	public void on(Ping ping) {
@@ -165,7 +181,8 @@ public final class PeerLiveness {
 			this.lastPingNanos = this.state.nowNanos();
 			this.state.participants()
 				.broadcastToFollowers(new Ping(this.state.header(), this.state.isNormal(), this.selfStopping,
-						this.state.options().upgrades().build(), this.state.nowNanos()));
+						this.state.options().upgrades().build(), this.state.limits().stateQuotaBytes(),
+						this.state.nowNanos()));
 		}
 	}
 
@@ -255,6 +272,9 @@ public final class PeerLiveness {
 
 		/** What it runs, as it said last. */
 		private Build build = Build.OLDEST;
+
+		/** The state quota in its latest heartbeat. */
+		private long stateQuotaBytes = Long.MAX_VALUE;
 
 		private Peer(long aliveNanos) {
 			this.aliveNanos = aliveNanos;

@@ -102,6 +102,12 @@ public final class Reconfiguration {
 			return;
 		}
 		if (this.warmUp == null && !this.state.participants().endsEpoch()) {
+			if (this.handOver.isUnderWay()) {
+				// The transfer ends by itself, and clients retry on this outcome
+				this.replies.send(asked, Outcome.NO_PRIMARY,
+						"Member " + this.state.self() + " is transferring the leadership. Retry the request.", 0);
+				return;
+			}
 			String refusal = group.whyImpossible();
 			refusal = (refusal != null) ? refusal : whyUnavailable(group);
 			if (refusal != null) {
@@ -149,8 +155,7 @@ public final class Reconfiguration {
 			return "The change to epoch " + epochNumber + " is not complete: it is not yet shown that a quorum of "
 					+ TargetMembers.list(this.state.configuration()) + " is normal. Wait until it is.";
 		}
-		return this.handOver.isUnderWay()
-				? "The primary, member " + this.state.self() + ", is handing its role over. Ask again." : null;
+		return null;
 	}
 
 	/** A standby that is silent is waited for; a quorum that is not there is not. */
@@ -220,7 +225,7 @@ public final class Reconfiguration {
 	/** Who is a standby must not change between here and there. */
 	private boolean mayAppend() {
 		return !this.normalCase.isSilent() && !this.handOver.isUnderWay() && !this.admission.isRunning()
-				&& this.normalCase.hasRoom()
+				&& !this.admission.awaitsUpgrade() && this.normalCase.hasRoom()
 				&& this.execution.lastMembership().standbys().equals(this.state.participants().membership().standbys());
 	}
 

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Afterwards it cannot. So the primary waits until all members and standbys have been
  * able to do more for a while, and then appends an entry that says so. It takes effect
  * where it is executed. Not in the paper.
+ * <p>
+ * A new group has nothing to roll back to. Its first entry sets the versions that all its
+ * founders support, and requests wait for that entry.
  */
 public final class Upgrade {
 
@@ -58,6 +61,9 @@ public final class Upgrade {
 
 	/** Whether nothing but a place in the log is waited for. */
 	private boolean due;
+
+	/** The versions for the first entry of a new group, until it is appended. */
+	private @Nullable Versions founding;
 
 	public Upgrade(ReplicaState state, PeerLiveness liveness, Execution execution, NormalCase normalCase,
 			Admission admission, Requests requests, OperatorReplies replies) {
@@ -96,18 +102,48 @@ public final class Upgrade {
 	}
 
 	/**
+	 * Start a view. If the log is empty, the primary holds requests back until the
+	 * versions of the founders are in effect.
+	 * @param foundingVersions the newest versions that all founders support
+	 */
+	public void enteredView(Versions foundingVersions) {
+		this.founding = null;
+		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && !Versions.FIRST.cover(foundingVersions)) {
+			this.founding = foundingVersions;
+			this.admission.awaitUpgrade(1);
+		}
+	}
+
+	/**
+	 * Append the first entry of a new group. It waits for the clocks of a quorum, because
+	 * its timestamp is the lower bound of all fencing tokens.
+	 */
+	private void appendFoundingVersions() {
+		Versions versions = this.founding;
+		if (versions != null && this.state.isPrimary() && this.state.clocks().wallClockNanos() != 0) {
+			this.founding = null;
+			append(versions);
+		}
+	}
+
+	private void append(Versions versions) {
+		this.normalCase.propose(Operation.UPGRADE, new MembershipPayload.NewVersions(versions).encode());
+		this.admission.awaitUpgrade(this.state.log().opNumber());
+	}
+
+	/**
 	 * Go on if nothing is against it, and tell those who have asked for it. To be called
 	 * before what is committed is executed.
 	 */
 	void proceed() {
+		appendFoundingVersions();
 		if (this.due && mayAppend()) {
 			// There may be a standby more than at the last tick
 			tick();
 		}
 		if (this.due && mayAppend()) {
 			this.due = false;
-			this.normalCase.propose(Operation.UPGRADE, new MembershipPayload.NewVersions(this.possible).encode());
-			this.admission.awaitUpgrade(this.state.log().opNumber());
+			append(this.possible);
 		}
 		if (!this.waiting.isEmpty()) {
 			answerWaiting();

@@ -12,6 +12,7 @@ import dev.viewstamped.message.Operation;
 import dev.viewstamped.message.Request;
 import dev.viewstamped.replica.core.Execution;
 import dev.viewstamped.replica.core.InFlight;
+import dev.viewstamped.replica.core.PeerLiveness;
 import dev.viewstamped.replica.core.Releases;
 import dev.viewstamped.replica.core.ReplicaState;
 import dev.viewstamped.replica.core.Routes;
@@ -62,6 +63,8 @@ public final class Admission {
 
 	private final Releases releases;
 
+	private final PeerLiveness liveness;
+
 	private final Background background;
 
 	/** What comes after the command that runs, in order. */
@@ -85,12 +88,13 @@ public final class Admission {
 	private long awaitedNumber;
 
 	public Admission(ReplicaState state, StateMachine stateMachine, Execution execution, NormalCase normalCase,
-			Releases releases, Background background) {
+			Releases releases, PeerLiveness liveness, Background background) {
 		this.state = state;
 		this.stateMachine = stateMachine;
 		this.execution = execution;
 		this.normalCase = normalCase;
 		this.releases = releases;
+		this.liveness = liveness;
 		this.background = background;
 	}
 
@@ -209,7 +213,9 @@ public final class Admission {
 		Request request = arrival.request();
 		Invocation invocation = new Invocation(this.state.log().opNumber() + 1, timestampNanos, request.client(),
 				request.session(), request.requestNumber(), request.attempt() > 1 && hasJustTakenOver(),
-				this.execution.executedMembership().versions().level(), this.releases.isNewerElsewhere());
+				this.execution.executedMembership().versions().level(),
+				this.execution.executedMembership().versions().protocol(), this.liveness.stateQuotaBytes(),
+				this.releases.isNewerElsewhere());
 		Answer answer;
 		try {
 			answer = this.stateMachine.execute(invocation, request.payload());

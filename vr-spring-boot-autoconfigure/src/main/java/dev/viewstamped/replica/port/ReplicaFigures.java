@@ -1,5 +1,6 @@
 package dev.viewstamped.replica.port;
 
+import dev.viewstamped.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param transferredBytes bytes of them
  * @param clockCorrectionNanos what has to be added to its wall clock to get the time of
  * the group
+ * @param quota the size of the applied state, and its quota
  */
 public record ReplicaFigures(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
 		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
-		long clockCorrectionNanos) {
+		long clockCorrectionNanos, StateQuota quota) {
 
 	/**
 	 * Those of a replica that has done nothing yet.
 	 */
-	public static final ReplicaFigures NONE = new ReplicaFigures(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0);
+	public static final ReplicaFigures NONE = new ReplicaFigures(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
+			StateQuota.NONE);
 
 	/**
 	 * These figures once nothing is under way any more.
@@ -32,7 +35,8 @@ public record ReplicaFigures(long viewChanges, long pendingRequests, int session
 	 */
 	public ReplicaFigures atRest() {
 		return new ReplicaFigures(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
-				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clockCorrectionNanos);
+				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clockCorrectionNanos,
+				this.quota);
 	}
 
 }

@@ -14,8 +14,30 @@ package dev.viewstamped.replica.port;
  * before another client may take its place
  * @param maxCommandBytes size of the largest command
  * @param commandTimeoutNanos how long a command may run on another thread
+ * @param stateQuotaBytes the largest state that this replica can hold
  */
 public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchBytes, int clientWindow, int maxSessions,
-		long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos) {
+		long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos,
+		long stateQuotaBytes) {
+
+	/**
+	 * Create limits without a state quota.
+	 */
+	public ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchBytes, int clientWindow, int maxSessions,
+			long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos) {
+		this(maxRequestsInFlight, maxBatch, maxBatchBytes, clientWindow, maxSessions, maxReplyBytes,
+				minSessionIdleNanos, maxCommandBytes, commandTimeoutNanos, Long.MAX_VALUE);
+	}
+
+	/**
+	 * Return these limits with a state quota.
+	 * @param bytes the largest state that this replica can hold
+	 * @return the limits
+	 */
+	public ReplicaLimits withStateQuota(long bytes) {
+		return new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, this.clientWindow,
+				this.maxSessions, this.maxReplyBytes, this.minSessionIdleNanos, this.maxCommandBytes,
+				this.commandTimeoutNanos, bytes);
+	}
 
 }

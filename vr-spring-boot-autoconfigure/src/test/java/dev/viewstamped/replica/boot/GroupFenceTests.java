@@ -169,7 +169,8 @@ class GroupFenceTests {
 	 */
 	private void hearForeign(Replica replica, long durationNanos) {
 		for (long passed = 0; passed < durationNanos; passed += TIMEOUT_NANOS / 10) {
-			replica.onMessage(new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, false, Build.OLDEST, 0));
+			replica.onMessage(
+					new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, false, Build.OLDEST, Long.MAX_VALUE, 0));
 			this.group.run(TIMEOUT_NANOS / 10);
 		}
 	}

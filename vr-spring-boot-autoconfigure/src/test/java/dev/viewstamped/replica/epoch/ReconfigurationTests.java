@@ -51,6 +51,18 @@ class ReconfigurationTests {
 	}
 
 	@Test
+	void requestDuringALeadershipTransferIsToBeRetried() {
+		this.group.warmStandbys(3, 4);
+		this.group.letPass((from, to, message) -> !(message instanceof PrepareOk));
+		this.group.begin(0);
+		this.group.replica(0).handOver();
+		assertThat(this.group.change(0, 0, FIVE).outcome()).isEqualTo(Outcome.NO_PRIMARY);
+		this.group.heal();
+		this.group.runUntil(() -> this.group.report(0).role() == Role.BACKUP);
+		this.group.complete(0, FIVE);
+	}
+
+	@Test
 	void groupIsReplacedCompletely() {
 		this.group.warmStandbys(3, 4, 5);
 		this.group.write(20);

@@ -153,6 +153,16 @@ class MutationTests {
 				.of("ends the leases of locks early",
 						NaiveRule.replace("return nanos + nanos / DRIFT_PART;", "return nanos / 10;"), "ONE-HOLDER")
 				.from(102),
+			Mutation.of("checks a command against the quota without the state",
+					NaiveRule.replace("this.used.totalBytes(), size.totalBytes(), this.quotaBytes",
+							"0, size.totalBytes(), this.quotaBytes"),
+					"S20-QUOTA")
+				.from(7),
+			Mutation.of("does not count the bytes of a replaced value",
+					NaiveRule.replace("changed.length() - length",
+							"(changed.width() > width) ? changed.length() - length : 0"),
+					"S20-STATE-SIZE")
+				.from(7),
 			Mutation.of("forgets who waits for a lock",
 					NaiveRule.replace("if (next != null) { grant(next,", "if (false) { grant(next,"), "LIVENESS-LOCKS")
 				.from(6));

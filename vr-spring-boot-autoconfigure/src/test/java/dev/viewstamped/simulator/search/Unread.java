@@ -60,7 +60,7 @@ final class Unread {
 		boolean read = to == COORDINATOR && !formed;
 		return new HelloResponse(outsideGroup(response.header()), response.nonce(),
 				read ? response.boot() : Header.NO_GROUP, read ? response.token() : Header.NO_GROUP,
-				formed ? Standing.FORMED : Standing.BLANK, response.mayForm());
+				formed ? Standing.FORMED : Standing.BLANK, response.mayForm(), response.newest());
 	}
 
 	/**

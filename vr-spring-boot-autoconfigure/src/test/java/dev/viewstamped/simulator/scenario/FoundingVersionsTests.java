@@ -1,0 +1,75 @@
+package dev.viewstamped.simulator.scenario;
+
+import java.util.function.Predicate;
+
+import dev.viewstamped.message.NewState;
+import dev.viewstamped.message.Prepare;
+import dev.viewstamped.message.Versions;
+import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.simulator.Cluster;
+import dev.viewstamped.simulator.SimulatedReplica;
+import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A new group starts with the newest versions that all its founders support.
+ */
+class FoundingVersionsTests {
+
+	private static final Versions NEWER = new Versions(Versions.NEWEST_PROTOCOL, 0);
+
+	private static final Versions NEWEST = new Versions(Versions.NEWEST_PROTOCOL, 1);
+
+	@Test
+	void firstCommandSeesTheVersionsOfTheFounders() {
+		found(NEWEST, NEWER, NEWEST).write()
+			.answered()
+			.now("the first command ran with the new versions", hasAgreedOn(NEWER))
+			.converges();
+	}
+
+	@Test
+	void waitingForTheSoakTimeIsCaught() {
+		NaiveRule.replace("this.upgrade.enteredView(this.genesis.foundingVersions());", "")
+			.isCaughtBy(getClass(), "firstCommandSeesTheVersionsOfTheFounders", "STORY");
+	}
+
+	@Test
+	void founderOfAnOldReleaseKeepsTheGroupAtItsVersions() {
+		found(NEWEST, NEWEST, Versions.FIRST).writes(3)
+			.now("all founders can read the log", hasAgreedOn(Versions.FIRST))
+			.converges();
+	}
+
+	@Test
+	void nextPrimaryAppendsTheVersionsIfTheFirstOneCrashes() {
+		found(NEWER, NEWER, NEWER).drop(0, -1, Prepare.class, NewState.class)
+			.eventually("the group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 3)
+			.now("only the coordinator has the entry", (cluster) -> cluster.replica(1).report().opNumber() == 0)
+			.crash(0)
+			.write()
+			.answered()
+			.now("the first command ran with the new versions", hasAgreedOn(NEWER))
+			.restart(0)
+			.converges();
+	}
+
+	private static Story found(Versions... releases) {
+		Story story = Story.begin(3).crash(0, 1, 2);
+		for (int member = 0; member < releases.length; member++) {
+			int id = member;
+			story.happens((cluster) -> cluster.releases().set(id, releases[id]));
+		}
+		return story.restart(0, 1, 2);
+	}
+
+	private static Predicate<Cluster> hasAgreedOn(Versions versions) {
+		return (cluster) -> cluster.replicas()
+			.stream()
+			.filter(SimulatedReplica::isNormal)
+			.map(SimulatedReplica::report)
+			.anyMatch((report) -> report.role() == Role.PRIMARY && report.membership().versions().equals(versions));
+	}
+
+}

@@ -1,0 +1,38 @@
+package dev.viewstamped.simulator.scenario;
+
+import dev.viewstamped.message.Versions;
+import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The group enforces the smallest state quota among its members.
+ */
+class StateQuotaTests {
+
+	@Test
+	void memberThatIsDownCanStillHoldTheState() {
+		Story story = Story.beginWithQuotas(3).crash(0, 1, 2);
+		for (int member = 0; member < 3; member++) {
+			int id = member;
+			story.happens((cluster) -> cluster.releases().set(id, new Versions(Versions.NEWEST_PROTOCOL, 0)));
+		}
+		story.restart(0, 1, 2)
+			.writes(3)
+			.later(1)
+			.crash(1)
+			.later(5)
+			.writes(3)
+			.now("the primary enforces the quota of member 1",
+					(cluster) -> cluster.replica(0).report().figures().quota().quotaBytes() == 2048)
+			.restart(1)
+			.converges();
+	}
+
+	@Test
+	void enforcingOnlyThePrimarysOwnQuotaIsCaught() {
+		NaiveRule.replace("smallest = Math.min(smallest, peer.stateQuotaBytes);", "")
+			.isCaughtBy(getClass(), "memberThatIsDownCanStillHoldTheState", "STORY");
+	}
+
+}
