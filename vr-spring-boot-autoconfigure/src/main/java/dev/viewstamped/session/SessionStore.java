@@ -50,7 +50,7 @@ public final class SessionStore {
 
 	private final AnonymousSessions anonymous;
 
-	private final AtomicLong evictions = new AtomicLong();
+	private final transient AtomicLong evictions = new AtomicLong();
 
 	/**
 	 * Create a store.
