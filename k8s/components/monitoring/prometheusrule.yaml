@@ -35,6 +35,19 @@ spec:
         severity: warning
       annotations:
         summary: The clock of a copy differs from those of a quorum, which commands go by.
+    - alert: VrStateNearQuota
+      expr: max by (namespace) (vr_state_size_bytes / vr_state_quota_bytes) > 0.8
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The replicated state is above 80 % of its quota. At the quota, commands that grow it are refused.
+    - alert: VrCommandsRefusedByQuota
+      expr: sum by (namespace) (increase(vr_state_refusals_total[10m])) > 0
+      labels:
+        severity: critical
+      annotations:
+        summary: The replicated state, or one of its shares, is full.
     - alert: VrMemberLags
       expr: max by (namespace, peer) (vr_peer_lag) > 10000
       for: 5m

@@ -16,14 +16,15 @@ public interface HeldLock extends AutoCloseable {
 	String name();
 
 	/**
-	 * Fencing number: op-number of the command that granted the lock. Send it along with
-	 * what the lock protects, and let the receiver refuse numbers lower than the highest
-	 * that it has seen: then a holder that was paused, and does not know yet that it has
-	 * lost the lock, changes nothing. Threads of one process that had the lock one after
-	 * the other may have the same number.
-	 * @return the number, higher than that of every holder in another process before,
-	 * unless the group has lost its state since, as it does in memory mode when all
-	 * copies stop
+	 * Fencing token: the replicated time of the grant in microseconds of the Unix epoch,
+	 * or one more than the previous token if that is greater. Send it along with what the
+	 * lock protects, and let the receiver refuse numbers lower than the highest that it
+	 * has seen: then a holder that was paused, and does not know yet that it has lost the
+	 * lock, changes nothing. Threads of one process that had the lock one after the other
+	 * may have the same number.
+	 * @return the number, higher than that of every holder in another process before;
+	 * also across a new group, unless a majority of its clocks is behind the previous
+	 * token
 	 */
 	long fencingNumber();
 
