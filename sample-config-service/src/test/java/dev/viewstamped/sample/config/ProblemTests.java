@@ -238,7 +238,7 @@ class ProblemTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "UNKNOWN_COMMAND, 503, true", "OTHER, 500, false" })
+	@CsvSource({ "UNKNOWN_COMMAND, 503, true", "STATE_FULL, 507, false", "OTHER, 500, false" })
 	void errorWhenTheGroupCannotExecuteTheCommandIsNotTheCallers(CommandRejectedException.Reason reason, int status,
 			boolean retryable) {
 		willThrow(new CommandRejectedException("The replica has no handler for it", reason)).given(this.vr)

@@ -95,7 +95,7 @@ class D27DeterminismTests {
 
 	@Test
 	void followingThePrimarysClockIsCaught() {
-		NaiveRule.replace("this.state.clocks().wallClockNanos()", "this.state.time().wallClockNanos()")
+		NaiveRule.replace("+ 1, this.state.clocks().wallClockNanos()", "+ 1, this.state.time().wallClockNanos()")
 			.isCaughtBy(getClass(), "timeIsWhatTheClocksOfAQuorumSay", RIGHT_TIME);
 	}
 

@@ -167,7 +167,7 @@ final class Trials {
 	private void storm(Options options, Figures figures) throws Exception {
 		Row row = row("storm", "compared.ScanKv-all", "").reads()
 			.place(Place.BACKUP)
-			.flags("-Xmx3g", "-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=5s");
+			.flags("-Xmx3g", "-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=5s", "-Dvr.limits.state-size=2500MB");
 		try (Cluster cluster = new Cluster(row, options)) {
 			cluster.burnIn();
 			double few = 0;
@@ -203,7 +203,7 @@ final class Trials {
 	 */
 	static Row row(String name, String kv, String settings) {
 		return new Row(name, "application", "compared.ComparedReplica", kv, settings).flags("-Xmx3g",
-				"-XX:+ExitOnOutOfMemoryError", "-Xlog:safepoint", "-Dvr.timing.request-timeout=60s");
+				"-XX:+ExitOnOutOfMemoryError", "-Xlog:safepoint", "-Dvr.timing.request-timeout=60s", "-Dvr.limits.state-size=2500MB");
 	}
 
 	/**
