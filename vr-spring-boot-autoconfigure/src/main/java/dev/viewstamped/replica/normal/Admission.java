@@ -48,8 +48,8 @@ public final class Admission {
 
 	/**
 	 * The interval between two ticks counts as at most this fraction of a command's time
-	 * limit. A longer interval means that the process was paused, and the command with
-	 * it.
+	 * limit, or as one heartbeat interval if that is longer. A longer interval means that
+	 * the process was paused, and the command with it.
 	 */
 	private static final int MIN_TICKS_PER_TIMEOUT = 20;
 
@@ -308,7 +308,9 @@ public final class Admission {
 			return;
 		}
 		long timeoutNanos = this.state.limits().commandTimeoutNanos();
-		this.runningNanos += Math.min(this.state.nowNanos() - this.measuredNanos, timeoutNanos / MIN_TICKS_PER_TIMEOUT);
+		long longestTickNanos = Math.max(timeoutNanos / MIN_TICKS_PER_TIMEOUT,
+				this.state.timing().heartbeatIntervalNanos());
+		this.runningNanos += Math.min(this.state.nowNanos() - this.measuredNanos, longestTickNanos);
 		this.measuredNanos = this.state.nowNanos();
 		if (!isCurrent(current)) {
 			giveUp();
