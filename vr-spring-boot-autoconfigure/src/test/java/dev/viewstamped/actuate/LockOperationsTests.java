@@ -51,7 +51,7 @@ class LockOperationsTests {
 			.asMap()
 			.containsEntry("name", "stock/äpfel")
 			.containsEntry("owner", Thread.currentThread().getName())
-			.containsEntry("fencingNumber", Math.toIntExact(lock.fencingNumber()))
+			.containsEntry("fencingNumber", lock.fencingNumber())
 			.containsEntry("leaseMillis", 5000)
 			.containsEntry("inUse", true)
 			.containsEntry("waiting", 0)

@@ -18,7 +18,7 @@ class ConfigurationMetadataTests {
 	/** Their descriptions say what holds when they are not set. */
 	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.group", "vr.members", "vr.address", "vr.member-id",
 			"vr.join", "vr.client.secret", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
-			"vr.application.release");
+			"vr.application.release", "vr.limits.state-size");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.member-id", "vr.join", "vr.bootstrap", "vr.embedded.replicas", "vr.storage.mode",

@@ -29,7 +29,6 @@ import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A command and a query that came with a release work as soon as its first copy runs, and
@@ -64,15 +63,15 @@ class NewCommandTests {
 			assertThat(operations(cluster, copy).query(new Half(), ReadOptions.linearizable())).isEqualTo(1);
 			assertThat(operations(cluster, (copy + 1) % cluster.size()).execute(new Add(1))).isEqualTo(3);
 			cluster.awaitReady();
-			assertGoesOn(cluster.node(copy));
+			assertNeedsNoUpgrade(cluster.node(copy));
 		}
 	}
 
-	private static void assertGoesOn(VrNode node) {
-		assertThat(versions(node)).isEqualTo(Versions.FIRST);
+	private static void assertNeedsNoUpgrade(VrNode node) {
+		assertThat(versions(node)).isEqualTo(new Versions(Versions.NEWEST_PROTOCOL, 0));
 		OperatorReply reply = node.operate(OperatorCommand.UPGRADE, 0, List.of(), Duration.ofSeconds(30)).join();
 		assertThat(reply.message()).isEqualTo("The group has agreed on protocol " + Versions.NEWEST_PROTOCOL + ".");
-		await().until(() -> versions(node).protocol() == Versions.NEWEST_PROTOCOL);
+
 	}
 
 	private static Versions versions(VrNode node) {

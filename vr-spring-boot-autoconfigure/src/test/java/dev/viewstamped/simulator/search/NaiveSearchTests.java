@@ -41,7 +41,7 @@ class NaiveSearchTests {
 	@Test
 	void restartTakenForAFirstBootD3() {
 		NaiveRule.replace(
-				"if (this.state.configuration().size() == 1) { if (allMayForm(this.answers)) { form(this.state.randomId());",
+				"if (this.state.configuration().size() == 1) { if (allMayForm(this.answers)) { this.proposed = supported(); form(this.state.randomId());",
 				"if (this.state.configuration().size() > 0) { if (true) { form(new UUID(0, 1));")
 			.isCaughtBy(NaiveSearches.class, "afterARestart", "LOST: member");
 	}
