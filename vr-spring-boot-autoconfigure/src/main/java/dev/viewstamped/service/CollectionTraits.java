@@ -18,14 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Properties;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.DelayQueue;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +43,24 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 
 	private static final String NATURAL = "keeps its elements in natural order";
 
+	private static final CollectionTraits ENUMS = new CollectionTraits("is in the order of its enum", null, true);
+
 	private static final CollectionTraits ORDERED = new CollectionTraits("", null, true);
 
 	private static final CollectionTraits UNORDERED = new CollectionTraits("", null, false);
+
+	private static final Pattern WRAPPER = Pattern.compile("Unmodifiable|Synchronized|Checked|SetFromMap");
+
+	private static final int MAX_WRAPPER_PARTS = 8;
 
 	private static final ClassValue<Boolean> CUSTOM = new ClassValue<>() {
 
 		@Override
 		protected Boolean computeValue(Class<?> type) {
 			String name = type.getName();
+			if (type == DelayQueue.class || name.equals("java.util.Collections$AsLIFOQueue")) {
+				return true;
+			}
 			if (ReadBack.isOfPlatform(type) || (name.startsWith("kotlin.collections.") && !name.contains("WithDefault"))
 					|| name.matches("com\\.google\\.common\\.collect\\..*Immutable.*")) {
 				return false;
@@ -77,20 +87,38 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 			return sorted(queue.comparator());
 		}
 		if (container instanceof EnumSet || container instanceof EnumMap) {
-			return sorted(null);
+			return ENUMS;
 		}
-		if (!(container instanceof List || container instanceof Queue)
-				&& container.getClass().getEnclosingClass() == Collections.class) {
-			for (Object part : partsOf(container, 8)) {
-				if (part != container && (part instanceof Map || part instanceof Collection)) {
-					return of(part);
-				}
-			}
+		Object wrapped = (container instanceof List) ? null : wrappedBy(container);
+		if (wrapped != null) {
+			return of(wrapped);
 		}
 		String behaviour = behaviourOf(container);
 		boolean ordered = container instanceof LinkedHashMap || container instanceof LinkedHashSet
 				|| container instanceof CopyOnWriteArraySet || !(container instanceof Set || container instanceof Map);
 		return !behaviour.isEmpty() ? new CollectionTraits(behaviour, null, ordered) : ordered ? ORDERED : UNORDERED;
+	}
+
+	/**
+	 * Return the collection or map behind a wrapper from {@link Collections}.
+	 */
+	static @Nullable Object wrappedBy(Object container) {
+		String name = container.getClass().getName();
+		if (!name.startsWith("java.util.Collections$") || !WRAPPER.matcher(name).find()) {
+			return null;
+		}
+		return partsOf(container, MAX_WRAPPER_PARTS).stream()
+			.skip(1)
+			.filter((part) -> part instanceof Map || part instanceof Collection)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Return whether the class of a collection may have state besides its elements.
+	 */
+	static boolean isCustom(Object container) {
+		return CUSTOM.get(container.getClass());
 	}
 
 	private static CollectionTraits sorted(@Nullable Comparator<?> comparator) {
@@ -100,7 +128,7 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	}
 
 	private static String behaviourOf(Object container) {
-		if (CUSTOM.get(container.getClass())) {
+		if (isCustom(container)) {
 			return "is a " + container.getClass().getName();
 		}
 		if (container instanceof IdentityHashMap || container instanceof WeakHashMap) {
@@ -130,8 +158,8 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	}
 
 	/**
-	 * Return the first objects that a JDK object refers to. Its fields are closed to
-	 * reflection, but serialization visits them.
+	 * Return a JDK object and the first objects that it refers to. Its fields are closed
+	 * to reflection, but serialization visits them.
 	 */
 	static List<Object> partsOf(Object object, int limit) {
 		List<Object> parts = new ArrayList<>();
@@ -146,7 +174,7 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 				parts.add(part);
 				boolean descend = parts.size() < limit && ReadBack.isOfPlatform(part.getClass())
 						&& part instanceof Serializable
-						&& (part == object || !(part instanceof Map || part instanceof Collection));
+						&& (parts.size() == 1 || !(part instanceof Map || part instanceof Collection));
 				return descend ? part : null;
 			}
 
@@ -157,6 +185,24 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 			throw new UncheckedIOException(ex);
 		}
 		return parts;
+	}
+
+	boolean isPlain() {
+		return this.behaviour.isEmpty();
+	}
+
+	/**
+	 * Return whether a collection with other traits can replace one with these, provided
+	 * that it has the same elements in the same order.
+	 * @param modifiable whether elements may be added later
+	 */
+	boolean isReplaceableBy(CollectionTraits other, boolean modifiable) {
+		if (isPlain()) {
+			return other.equals(ENUMS) || (other.isPlain() ? other.ordered || !this.ordered
+					: other.isNaturalOrder() && (!this.ordered || !modifiable));
+		}
+		boolean onlySorted = isNaturalOrder() || Collections.reverseOrder().equals(this.comparator);
+		return (other.equals(ORDERED) || other.equals(ENUMS)) && (equals(ENUMS) || (onlySorted && !modifiable));
 	}
 
 	boolean isNaturalOrder() {

@@ -1,9 +1,13 @@
 package dev.viewstamped.service;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
@@ -13,20 +17,23 @@ import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.PropertyValueBuffer;
 import tools.jackson.databind.deser.std.StdValueInstantiator;
 
-import org.springframework.beans.BeanUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Passes the declared default for a constructor parameter that is absent from the JSON:
- * Kotlin's default argument, Lombok's {@code @Builder.Default}, or the value that the
- * no-args constructor gives to the field. Kotlin's defaults do not need Jackson's Kotlin
- * module, so the stored format does not depend on the class path.
+ * Kotlin's default argument, Lombok's {@code @Builder.Default}, or the value that a
+ * shorter constructor, usually the no-args one, gives to the field. Kotlin's defaults do
+ * not need Jackson's Kotlin module, so the stored format does not depend on the class
+ * path.
  */
 final class DeclaredDefaults extends StdValueInstantiator {
 
 	private final Class<?> type;
 
-	private final @Nullable Constructor<?> noArgs;
+	private final List<Parameter> parameters;
+
+	/** The shortest other constructor that takes only some of the parameters. */
+	private final @Nullable Constructor<?> shorter;
 
 	/** Takes the arguments, bit masks of the absent ones, and a marker. */
 	private final @Nullable Constructor<?> kotlinDefaults;
@@ -34,23 +41,33 @@ final class DeclaredDefaults extends StdValueInstantiator {
 	DeclaredDefaults(StdValueInstantiator original) {
 		super(original);
 		this.type = original.getValueClass();
-		Class<?>[] parameters = (original.getWithArgsCreator().getMember() instanceof Constructor<?> constructor)
-				? constructor.getParameterTypes() : new Class<?>[0];
-		Constructor<?> withoutArguments = null;
-		Constructor<?> withMasks = null;
-		for (Constructor<?> candidate : this.type.getDeclaredConstructors()) {
-			Class<?>[] types = candidate.getParameterTypes();
-			if (types.length == 0) {
-				withoutArguments = candidate;
-			}
-			else if (candidate.isSynthetic() && types.length == parameters.length + masks(parameters.length) + 1
-					&& types[types.length - 1].getName().equals("kotlin.jvm.internal.DefaultConstructorMarker")
-					&& Arrays.equals(types, 0, parameters.length, parameters, 0, parameters.length)) {
-				withMasks = candidate;
+		this.parameters = List.of(((Executable) original.getWithArgsCreator().getMember()).getParameters());
+		Constructor<?>[] constructors = this.type.getDeclaredConstructors();
+		this.shorter = Arrays.stream(constructors)
+			.filter((candidate) -> !candidate.isSynthetic() && candidate.getParameterCount() < this.parameters.size()
+					&& Arrays.stream(candidate.getParameters()).allMatch((parameter) -> indexOf(parameter) >= 0))
+			.min(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
+				.thenComparing(Constructor::toString))
+			.orElse(null);
+		this.kotlinDefaults = Arrays.stream(constructors).filter(this::takesMasks).findFirst().orElse(null);
+	}
+
+	private int indexOf(Parameter other) {
+		for (int i = 0; other.isNamePresent() && i < this.parameters.size(); i++) {
+			Parameter parameter = this.parameters.get(i);
+			if (parameter.getName().equals(other.getName()) && parameter.getType() == other.getType()) {
+				return i;
 			}
 		}
-		this.noArgs = withoutArguments;
-		this.kotlinDefaults = (parameters.length > 0) ? withMasks : null;
+		return -1;
+	}
+
+	private boolean takesMasks(Constructor<?> candidate) {
+		List<Class<?>> types = List.of(candidate.getParameterTypes());
+		int count = this.parameters.size();
+		return candidate.isSynthetic() && count > 0 && types.size() == count + masks(count) + 1
+				&& types.get(types.size() - 1).getName().equals("kotlin.jvm.internal.DefaultConstructorMarker")
+				&& types.subList(0, count).equals(this.parameters.stream().map(Parameter::getType).toList());
 	}
 
 	private static int masks(int parameters) {
@@ -108,19 +125,25 @@ final class DeclaredDefaults extends StdValueInstantiator {
 				ReflectionUtils.makeAccessible(lombokDefault);
 				arguments[i] = lombokDefault.invoke(null);
 			}
-			else if (this.noArgs != null) {
-				prototype = (prototype != null) ? prototype : BeanUtils.instantiateClass(this.noArgs);
+			else if (this.shorter != null) {
+				prototype = (prototype != null) ? prototype : createPrototype(this.shorter, arguments);
 				ReflectionUtils.makeAccessible(field);
 				arguments[i] = field.get(prototype);
 			}
 		}
 	}
 
+	private Object createPrototype(Constructor<?> constructor, @Nullable Object[] arguments)
+			throws ReflectiveOperationException {
+		ReflectionUtils.makeAccessible(constructor);
+		return constructor.newInstance(
+				Arrays.stream(constructor.getParameters()).map((parameter) -> arguments[indexOf(parameter)]).toArray());
+	}
+
 	private @Nullable Field fieldOf(SettableBeanProperty property, int index) {
-		String name = (getWithArgsCreator().getMember() instanceof Constructor<?> constructor
-				&& constructor.getParameters()[index].isNamePresent()) ? constructor.getParameters()[index].getName()
-						: property.getName();
-		return ReflectionUtils.findField(this.type, name, getWithArgsCreator().getRawParameterType(index));
+		Parameter parameter = this.parameters.get(index);
+		return ReflectionUtils.findField(this.type,
+				parameter.isNamePresent() ? parameter.getName() : property.getName(), parameter.getType());
 	}
 
 }

@@ -24,6 +24,11 @@ record Difference(String path, String problem, String cure) {
 						: "Declare it as a %s, in a record for example or in a Map<String, %s>".formatted(name, name));
 	}
 
+	static Difference ofBehaviour(String behaviour) {
+		return new Difference("", behaviour + ", which would be lost",
+				"Declare it as what it is, create it in the initializer of its field, or copy it into a plain list, set or map");
+	}
+
 	static Difference ofKey(Object written, Object read) {
 		return new Difference("",
 				"has the key %s of %s, which would come back as one of %s".formatted(text(written),

@@ -3,7 +3,6 @@ package dev.viewstamped.service;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -79,7 +78,8 @@ public final class EventPublisher {
 	private Event write(Object event) {
 		Class<?> type = (event instanceof Enum<?> constant) ? constant.getDeclaringClass() : event.getClass();
 		try {
-			return new Event(this.types.nameOf(type), new String(codec(type).encode(event), StandardCharsets.UTF_8),
+			return new Event(this.types.nameOf(type),
+					new String(codec(type).encode(event, ReadBack.Purpose.READ), StandardCharsets.UTF_8),
 					type.getName());
 		}
 		catch (IllegalArgumentException ex) {

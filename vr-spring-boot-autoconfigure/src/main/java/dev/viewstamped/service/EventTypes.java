@@ -105,7 +105,7 @@ final class EventTypes {
 			return (known != null && key.name().equals(TypeNames.explicit(published))) ? known : published;
 		}
 		List<Class<?>> candidates = (known != null) ? List.of(known) : withSimpleName(key.name());
-		if (candidates.size() == 1) {
+		if (candidates.size() == 1 && !isNestedElsewhere(className, candidates.get(0))) {
 			return candidates.get(0);
 		}
 		if (!candidates.isEmpty() || !this.openTypes.isEmpty()) {
@@ -113,6 +113,21 @@ final class EventTypes {
 				.formatted(key.name(), className, candidates.isEmpty() ? this.openTypes : candidates));
 		}
 		return null;
+	}
+
+	/**
+	 * A class in another package may have been moved, or be a client's copy. One with the
+	 * same simple name in another enclosing class is another event.
+	 */
+	private static boolean isNestedElsewhere(@Nullable String published, Class<?> candidate) {
+		return published != null && published.contains("$") && candidate.isMemberClass()
+				&& TypeNames.explicit(candidate) == null && published.endsWith("$" + candidate.getSimpleName())
+				&& !enclosingName(published).equals(enclosingName(candidate.getName()));
+	}
+
+	private static String enclosingName(String className) {
+		String[] parts = className.split("[.$]");
+		return parts[parts.length - 2];
 	}
 
 	private record Key(String name, @Nullable String className) {

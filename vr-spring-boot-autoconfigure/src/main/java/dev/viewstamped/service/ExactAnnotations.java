@@ -1,7 +1,11 @@
 package dev.viewstamped.service;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -15,6 +19,8 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
+
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Jackson annotation introspector that makes JSON round trips lossless, for
@@ -81,17 +87,43 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 
 	/**
 	 * The only constructor of a class takes members by the names of its parameters, also
-	 * if it is one parameter or the constructor is not public.
+	 * if it is one parameter or the constructor is not public. Of several, the longest
+	 * one whose parameters are all named after fields does.
 	 */
 	@Override
 	public @Nullable PotentialCreator findPreferredCreator(MapperConfig<?> config, AnnotatedClass type,
 			List<PotentialCreator> constructors, List<PotentialCreator> factories,
 			Optional<PotentialCreator> withoutParameters) {
-		if (constructors.size() != 1 || withoutParameters.isPresent()) {
+		if (withoutParameters.isPresent()) {
 			return null;
 		}
-		PotentialCreator only = constructors.get(0).introspectParamNames(config);
-		return only.hasNameOrInjectForAllParams(config) ? only : null;
+		if (constructors.size() == 1) {
+			PotentialCreator only = constructors.get(0).introspectParamNames(config);
+			return only.hasNameOrInjectForAllParams(config) ? only : null;
+		}
+		if (type.getRawType().isRecord() || ReadBack.isOfPlatform(type.getRawType())
+				|| isWrittenAsValue(config, type)) {
+			return null;
+		}
+		List<PotentialCreator> longestFirst = constructors.stream()
+			.filter((constructor) -> takesFields(constructor.introspectParamNames(config), type))
+			.sorted(Comparator.comparingInt(PotentialCreator::paramCount).reversed())
+			.toList();
+		boolean ambiguous = longestFirst.size() > 1
+				&& longestFirst.get(0).paramCount() == longestFirst.get(1).paramCount();
+		return (longestFirst.isEmpty() || ambiguous) ? null : longestFirst.get(0);
+	}
+
+	private boolean isWrittenAsValue(MapperConfig<?> config, AnnotatedClass type) {
+		return findSerializer(config, type) != null || Stream.of(type.fields(), type.memberMethods())
+			.flatMap((members) -> StreamSupport.stream(members.spliterator(), false))
+			.anyMatch((member) -> Boolean.TRUE.equals(hasAsValue(config, member)));
+	}
+
+	private static boolean takesFields(PotentialCreator constructor, AnnotatedClass type) {
+		return IntStream.range(0, constructor.paramCount())
+			.mapToObj(constructor::implicitNameSimple)
+			.allMatch((name) -> name != null && ReflectionUtils.findField(type.getRawType(), name) != null);
 	}
 
 }

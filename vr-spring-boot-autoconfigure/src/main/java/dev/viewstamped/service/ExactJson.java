@@ -57,6 +57,7 @@ final class ExactJson {
 	static JsonMapper mapper() {
 		SimpleModule module = new SimpleModule("viewstamped");
 		module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+		module.setDeserializers(new EnumKeyedMaps());
 		module.setDeserializerModifier(new EncapsulatedClasses());
 		JsonFactory factory = JsonFactory.builder()
 			.streamReadConstraints(StreamReadConstraints.builder()

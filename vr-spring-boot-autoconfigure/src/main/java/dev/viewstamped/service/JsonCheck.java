@@ -1,5 +1,6 @@
 package dev.viewstamped.service;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -16,9 +17,11 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.impl.TypeWrappedDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
  * Validates that Jackson can write and read a type, as far as that can be seen without a
@@ -37,8 +40,18 @@ final class JsonCheck {
 
 	private final Set<JavaType> visited = new HashSet<>();
 
+	private boolean foundObject;
+
 	JsonCheck(JsonMapper mapper) {
 		this.mapper = mapper;
+	}
+
+	/**
+	 * Return whether a type or any part of it is declared as {@code Object}.
+	 */
+	boolean findsObjectIn(JavaType type) {
+		problemAt("", type);
+		return this.foundObject;
 	}
 
 	/**
@@ -72,6 +85,7 @@ final class JsonCheck {
 	}
 
 	private @Nullable String problemAt(String step, JavaType type) {
+		this.foundObject |= type.hasRawClass(Object.class);
 		String problem = type.hasRawClass(Object.class) ? null : problemWith(type);
 		if (problem == null) {
 			return null;
@@ -81,6 +95,12 @@ final class JsonCheck {
 	}
 
 	private @Nullable String problemWithProperties(BeanDeserializerBase bean) {
+		for (Field field : ReadBack.fieldsOf(bean.handledType())) {
+			if (field.getType().getName().equals("kotlin.Lazy")) {
+				return "at %s: a lazy property cannot be stored. Annotate it with @delegate:Transient"
+					.formatted(field.getName().replace("$delegate", ""));
+			}
+		}
 		for (Iterator<SettableBeanProperty> properties = bean.properties(); properties.hasNext();) {
 			SettableBeanProperty property = properties.next();
 			JavaType type = property.getType();
@@ -114,11 +134,19 @@ final class JsonCheck {
 		if (deserializer instanceof AbstractDeserializer) {
 			return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
 		}
-		if (deserializer instanceof BeanDeserializerBase bean && !bean.getValueInstantiator().canInstantiate()) {
+		if (deserializer instanceof BeanDeserializerBase bean && !canInstantiate(type, bean.getValueInstantiator())) {
 			return "%s cannot be read from JSON because no constructor can be used%s"
 				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass()));
 		}
 		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
+	}
+
+	/** A constructor that takes a scalar does not help with a JSON object. */
+	private boolean canInstantiate(JavaType type, ValueInstantiator instantiator) {
+		boolean fromObject = instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
+				|| instantiator.canCreateUsingDelegate();
+		return fromObject || (instantiator.canInstantiate()
+				&& !(this.mapper._serializationContext().findRootValueSerializer(type) instanceof BeanSerializerBase));
 	}
 
 	/**

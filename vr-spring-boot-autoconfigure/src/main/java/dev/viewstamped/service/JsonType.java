@@ -2,8 +2,10 @@ package dev.viewstamped.service;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import dev.viewstamped.service.ReadBack.Purpose;
 import dev.viewstamped.state.ByteWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -17,6 +19,7 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.Assert;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * JSON codec for one Java type, which takes a fast path for simple values and falls back
@@ -39,6 +42,10 @@ final class JsonType {
 
 	private final @Nullable PlainType plain;
 
+	private final Supplier<Predicate<Object>> lossless;
+
+	private final Supplier<Boolean> untyped;
+
 	/** Only a guess, so threads may race for it. */
 	private int expectedBytes;
 
@@ -47,6 +54,8 @@ final class JsonType {
 		this.writer = mapper.writerFor(type);
 		this.reader = mapper.readerFor(type);
 		this.plain = new PlainTypes(mapper).of(type.getRawClass());
+		this.lossless = SingletonSupplier.of(() -> new LosslessValues(mapper).of(type))::obtain;
+		this.untyped = SingletonSupplier.of(() -> new JsonCheck(mapper).findsObjectIn(type))::obtain;
 	}
 
 	JavaType type() {
@@ -84,28 +93,31 @@ final class JsonType {
 	 * @throws IllegalArgumentException if it would not be; names the place, what is wrong
 	 * there, and the cure
 	 */
-	byte[] writeExactly(byte[] before, Object value) {
-		return writeExactly(before, value, ReadBack.Purpose.STORE);
-	}
-
-	byte[] writeExactly(byte[] before, Object value, ReadBack.Purpose purpose) {
+	byte[] writeExactly(byte[] before, Object value, Purpose purpose) {
 		byte[] plainJson = writePlain(before, value);
 		return (plainJson != null) ? plainJson : orRefuse(() -> {
 			byte[] bytes = write(before, value);
-			check(value, bytes, before.length, purpose);
+			checkWritten(value, bytes, before.length, purpose);
 			return bytes;
 		});
 	}
 
 	/**
-	 * Check that JSON makes a value.
-	 * @throws IllegalArgumentException if it makes something else
+	 * Check what {@link #write} returned for a value, unless it is certain to be exact.
+	 * @throws IllegalArgumentException if it would be read as something else
 	 */
-	void check(Object value, byte[] bytes, int start) {
-		check(value, bytes, start, ReadBack.Purpose.STORE);
+	void checkWritten(Object value, byte[] bytes, int start, Purpose purpose) {
+		if (!this.lossless.get().test(value)) {
+			check(value, bytes, start,
+					(purpose == Purpose.READ && this.untyped.get()) ? Purpose.READ_UNTYPED : purpose);
+		}
 	}
 
-	private void check(Object value, byte[] bytes, int start, ReadBack.Purpose purpose) {
+	/**
+	 * Check that JSON is read as a value.
+	 * @throws IllegalArgumentException if it is read as something else
+	 */
+	void check(Object value, byte[] bytes, int start, Purpose purpose) {
 		Difference difference = ReadBack.compare(value, read(bytes, start), purpose);
 		Assert.isTrue(difference == null, () -> refusal(String.valueOf(difference)));
 	}

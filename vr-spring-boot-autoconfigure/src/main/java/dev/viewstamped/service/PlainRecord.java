@@ -2,7 +2,6 @@ package dev.viewstamped.service;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 
 import dev.viewstamped.state.ByteWriter;
 import org.jspecify.annotations.Nullable;
@@ -39,24 +38,7 @@ record PlainRecord(RecordAccess access, List<Property> properties) implements Pl
 			}
 		}
 		out.writeByte('}');
-		return isTakenAsItIs(components);
-	}
-
-	/**
-	 * Whether the constructor makes the same of the components once more: it may check
-	 * them, and change them.
-	 */
-	private boolean isTakenAsItIs(@Nullable Object[] components) {
-		Object again = create(components);
-		if (again == OTHER) {
-			return false;
-		}
-		for (Property property : this.properties) {
-			if (!Objects.equals(this.access.get(again, property.index), components[property.index])) {
-				return false;
-			}
-		}
-		return true;
+		return this.access.retains(components);
 	}
 
 	@Override

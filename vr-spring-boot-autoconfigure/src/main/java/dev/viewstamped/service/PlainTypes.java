@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.PropertyWriter;
@@ -55,7 +56,7 @@ final class PlainTypes {
 		List<Field> fields = Arrays.stream(type.getRecordComponents()).map(RecordAccess::field).toList();
 		List<PlainRecord.Property> properties = new ArrayList<>();
 		try {
-			for (PropertyWriter written : writtenProperties(type)) {
+			for (PropertyWriter written : writtenProperties(this.mapper.constructType(type))) {
 				int index = fields.indexOf(written.getMember().getMember());
 				PlainType component = (index >= 0) ? of(fields.get(index).getType(), around) : null;
 				if (component == null || PlainText.bytesOf(written.getName()) == null) {
@@ -77,9 +78,8 @@ final class PlainTypes {
 	 * What Jackson writes, in its order.
 	 * @throws IllegalArgumentException if it does not write the type as an object
 	 */
-	private List<PropertyWriter> writtenProperties(Class<?> type) {
-		ValueSerializer<?> serializer = this.mapper._serializationContext()
-			.findPrimaryPropertySerializer(this.mapper.constructType(type), null);
+	List<PropertyWriter> writtenProperties(JavaType type) {
+		ValueSerializer<?> serializer = this.mapper._serializationContext().findPrimaryPropertySerializer(type, null);
 		Assert.isInstanceOf(BeanSerializerBase.class, serializer);
 		List<PropertyWriter> properties = new ArrayList<>();
 		serializer.properties().forEachRemaining(properties::add);
@@ -89,7 +89,7 @@ final class PlainTypes {
 	/**
 	 * Whether the class, or anything in it or above it, tells Jackson something.
 	 */
-	private static boolean isAnnotated(Class<?> type) {
+	static boolean isAnnotated(Class<?> type) {
 		Stream<AnnotatedElement> constructors = Arrays.stream(type.getDeclaredConstructors())
 			.flatMap(PlainTypes::withParameters);
 		return Stream

@@ -8,16 +8,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,8 +41,8 @@ final class ReadBack {
 	 * What may come back as another class, but not as another kind. The first one that an
 	 * object belongs to counts.
 	 */
-	private static final List<Class<?>> KINDS = List.of(SortedMap.class, LinkedHashMap.class, Map.class,
-			SortedSet.class, LinkedHashSet.class, Set.class, List.class, Deque.class, Map.Entry.class, JsonNode.class);
+	private static final List<Class<?>> KINDS = List.of(SortedMap.class, Map.class, SortedSet.class, Set.class,
+			List.class, Queue.class, Collection.class, Map.Entry.class, JsonNode.class);
 
 	/**
 	 * The fields of classes of the application; nothing for classes that only their own
@@ -54,7 +52,7 @@ final class ReadBack {
 
 		@Override
 		protected Optional<List<Field>> computeValue(Class<?> type) {
-			return fieldsOf(type);
+			return findFields(type);
 		}
 
 	};
@@ -107,9 +105,7 @@ final class ReadBack {
 			return difference(reference.get(), other.get());
 		}
 		Class<?> type = written.getClass();
-		boolean readOnly = this.purpose == Purpose.READ && ((written instanceof Map && read instanceof LinkedHashMap)
-				|| (written instanceof Collection && (read instanceof LinkedHashSet || read instanceof List)));
-		if (!readOnly && !kindOf(written).isInstance(read)) {
+		if (!kindOf(written).isInstance(read) && !servesReaders(written, read)) {
 			return Difference.ofClass(type, read.getClass());
 		}
 		Optional<List<Field>> fields = FIELDS.get(type);
@@ -130,7 +126,19 @@ final class ReadBack {
 					"Refer to it by its id, copy it, or give its class @JsonIdentityInfo");
 		}
 		Difference inside = ofContents(written, read);
-		return (inside != null || type != read.getClass()) ? inside : ofFields(fields.get(), written, read);
+		boolean onlyElements = (written instanceof Map || written instanceof Collection)
+				&& !CollectionTraits.isCustom(written);
+		return (inside != null || onlyElements || type != read.getClass()) ? inside
+				: ofFields(fields.get(), written, read);
+	}
+
+	/** A reader sees only the declared interface, unless that is {@code Object}. */
+	private boolean servesReaders(Object written, Object read) {
+		if (this.purpose == Purpose.READ && written instanceof Collection && read instanceof List) {
+			return true;
+		}
+		return this.purpose.isReadOnly()
+				&& ((written instanceof Map && read instanceof Map) || (written instanceof Set && read instanceof Set));
 	}
 
 	private static Class<?> kindOf(Object object) {
@@ -184,16 +192,12 @@ final class ReadBack {
 	private @Nullable Difference ofContainer(Object written, Object read) {
 		CollectionTraits traits = CollectionTraits.of(written);
 		CollectionTraits others = CollectionTraits.of(read);
-		boolean sameBehaviour = traits.behaviour().equals(others.behaviour())
+		boolean same = !traits.isPlain() && traits.behaviour().equals(others.behaviour())
 				&& areAlike(traits.comparator(), others.comparator());
-		boolean orderSuffices = traits.isNaturalOrder() && others.ordered()
-				&& (this.purpose == Purpose.READ || written.getClass().getName().contains("$Unmodifiable"));
-		boolean orderIsUnspecified = !traits.ordered() && traits.behaviour().isEmpty() && others.isNaturalOrder();
-		if (!sameBehaviour && !orderSuffices && !orderIsUnspecified) {
-			return new Difference("",
-					"%s, which would be lost"
-						.formatted(traits.behaviour().isEmpty() ? "is in insertion order" : traits.behaviour()),
-					"Declare it as what it is, create it in the initializer of a final field, or copy it into a plain list, set or map");
+		boolean modifiable = !this.purpose.isReadOnly() && !written.getClass().getName().contains("$Unmodifiable");
+		// All lists are read alike
+		if (!same && !traits.isReplaceableBy(others, modifiable) && (modifiable || !(written instanceof List))) {
+			return Difference.ofBehaviour(traits.isPlain() ? "is in insertion order" : traits.behaviour());
 		}
 		boolean map = written instanceof Map;
 		Collection<?> elements = map ? ((Map<?, ?>) written).entrySet() : (Collection<?>) written;
@@ -203,7 +207,7 @@ final class ReadBack {
 		}
 		// Jackson writes in iteration order, so an ordered copy has the same order
 		boolean aligned = traits.ordered()
-				|| (this.purpose != Purpose.DIRTY_CHECK && others.ordered() && others.behaviour().isEmpty());
+				|| (this.purpose != Purpose.DIRTY_CHECK && others.ordered() && others.isPlain());
 		return aligned ? inOrder(elements, copies, map) : inAnyOrder(elements, copies, map);
 	}
 
@@ -285,14 +289,21 @@ final class ReadBack {
 		}
 		int hash = 0;
 		if (object != null && depth > 0) {
-			for (Field field : FIELDS.get(object.getClass()).orElse(List.of())) {
+			for (Field field : fieldsOf(object.getClass())) {
 				hash = 31 * hash + fingerprint(ReflectionUtils.getField(field, object), depth - 1);
 			}
 		}
 		return hash;
 	}
 
-	private static Optional<List<Field>> fieldsOf(Class<?> type) {
+	/**
+	 * Return the accessible fields that hold the state of an application class.
+	 */
+	static List<Field> fieldsOf(Class<?> type) {
+		return FIELDS.get(type).orElse(List.of());
+	}
+
+	private static Optional<List<Field>> findFields(Class<?> type) {
 		if (JsonNode.class.isAssignableFrom(type)) {
 			return Optional.empty();
 		}
@@ -326,11 +337,18 @@ final class ReadBack {
 		/** The copy may be stored and modified. */
 		STORE,
 
-		/** The copy is a query or a result, which is only read. */
+		/** The copy is a query, a result or an event, which is only read. */
 		READ,
 
+		/** The same, but a part is declared as {@code Object} and will be cast. */
+		READ_UNTYPED,
+
 		/** The copy is a second reading of the stored value. */
-		DIRTY_CHECK
+		DIRTY_CHECK;
+
+		boolean isReadOnly() {
+			return this == READ || this == READ_UNTYPED;
+		}
 
 	}
 

@@ -7,6 +7,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,27 @@ final class RecordAccess {
 		catch (Throwable ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	/**
+	 * Return whether the constructor, which may validate and change its arguments,
+	 * retains these components.
+	 */
+	boolean retains(@Nullable Object[] components) {
+		Object created;
+		try {
+			created = create(components);
+		}
+		catch (Exception ex) {
+			// Jackson tries again, and reports the failure with its path
+			return false;
+		}
+		for (int i = 0; i < components.length; i++) {
+			if (!Objects.equals(get(created, i), components[i])) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	/**

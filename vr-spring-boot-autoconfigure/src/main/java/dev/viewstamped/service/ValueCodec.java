@@ -4,10 +4,10 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Set;
 
+import dev.viewstamped.service.ReadBack.Purpose;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.Assert;
@@ -55,7 +55,11 @@ final class ValueCodec<V> {
 	 * there, and the cure
 	 */
 	byte[] encode(V value) {
-		return this.type.writeExactly(NOTHING, value);
+		return encode(value, Purpose.STORE);
+	}
+
+	byte[] encode(V value, Purpose purpose) {
+		return this.type.writeExactly(NOTHING, value, purpose);
 	}
 
 	/**
@@ -122,12 +126,11 @@ final class ValueCodec<V> {
 			if (Arrays.equals(known, json) && !isForgotten(before, untouched, value)) {
 				return before;
 			}
-			if (isPermutation(known, json)
-					&& ReadBack.compare(value, untouched, ReadBack.Purpose.DIRTY_CHECK) == null) {
+			if (isPermutation(known, json) && ReadBack.compare(value, untouched, Purpose.DIRTY_CHECK) == null) {
 				// Only the iteration order of unordered collections differs
 				return before;
 			}
-			this.type.check(value, json, 0);
+			this.type.checkWritten(value, json, 0, Purpose.STORE);
 			// The members of another class mean something else
 			boolean sameClass = untouched.getClass() == value.getClass();
 			return sameClass ? withUnknownMembers(before, known, value, json) : json;
@@ -158,16 +161,18 @@ final class ValueCodec<V> {
 		if (unknown.isEmpty() && isPermutation(known, before)) {
 			return json;
 		}
-		JsonNode merged = new UnknownMembers(unknown, true).keep(this.mapper.readTree(before),
-				this.mapper.readTree(known), this.mapper.readTree(json));
-		byte[] mergedJson = this.mapper.writeValueAsBytes(merged);
-		if (ReadBack.compare(value, decode(mergedJson)) != null) {
+		byte[] merged = merge(new UnknownMembers(unknown, true), before, known, json);
+		if (ReadBack.compare(value, decode(merged)) != null) {
 			// An omitted property would not come back, for example a default that varies
-			mergedJson = this.mapper.writeValueAsBytes(new UnknownMembers(unknown, false)
-				.keep(this.mapper.readTree(before), this.mapper.readTree(known), this.mapper.readTree(json)));
-			this.type.check(value, mergedJson, 0);
+			merged = merge(new UnknownMembers(unknown, false), before, known, json);
+			this.type.check(value, merged, 0, Purpose.STORE);
 		}
-		return mergedJson;
+		return merged;
+	}
+
+	private byte[] merge(UnknownMembers members, byte[] before, byte[] known, byte[] json) {
+		return this.mapper.writeValueAsBytes(
+				members.keep(this.mapper.readTree(before), this.mapper.readTree(known), this.mapper.readTree(json)));
 	}
 
 	private static boolean isPermutation(byte[] first, byte[] second) {

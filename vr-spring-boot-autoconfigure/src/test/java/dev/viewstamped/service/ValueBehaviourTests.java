@@ -1,40 +1,24 @@
 package dev.viewstamped.service;
 
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Hashtable;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.Vector;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.PriorityBlockingQueue;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -42,86 +26,102 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.service.ReadBack.Purpose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.core.ResolvableType;
-import org.springframework.util.LinkedCaseInsensitiveMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
  * A value comes back behaving as it did, or is refused with a path.
  */
-@SuppressWarnings({ "NullAway", "unchecked" })
+@SuppressWarnings("NullAway")
 class ValueBehaviourTests {
 
 	private static final JsonMapper MAPPER = ExactJson.mapper();
 
-	private static final List<Supplier<Object>> SUPPORTED = List.of(ArrayList::new, LinkedList::new, Vector::new,
-			CopyOnWriteArrayList::new, ArrayDeque::new, PriorityQueue::new, ConcurrentLinkedQueue::new,
-			LinkedBlockingQueue::new, PriorityBlockingQueue::new, HashSet::new, LinkedHashSet::new, TreeSet::new,
-			CopyOnWriteArraySet::new, ConcurrentSkipListSet::new, HashMap::new, LinkedHashMap::new, TreeMap::new,
-			Hashtable::new, ConcurrentHashMap::new, ConcurrentSkipListMap::new);
-
-	private static final List<Supplier<Object>> SPECIAL = List.of(() -> new TreeMap<>(Collections.reverseOrder()),
-			() -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER), () -> new TreeSet<>(Collections.reverseOrder()),
-			() -> new PriorityQueue<>(Collections.reverseOrder()), () -> new LinkedBlockingQueue<>(3),
-			() -> new ConcurrentSkipListMap<>(Collections.reverseOrder()), () -> new LinkedHashMap<>(4, 1, true),
-			() -> Collections.synchronizedMap(new LinkedHashMap<>(4, 1, true)), IdentityHashMap::new,
-			() -> Collections.synchronizedSet(new TreeSet<>()), LinkedCaseInsensitiveMap::new,
-			() -> Collections.newSetFromMap(new IdentityHashMap<>()));
-
-	static Stream<Object[]> containers() {
-		return Stream.concat(SUPPORTED.stream(), SPECIAL.stream()).flatMap((factory) -> {
-			Object sample = factory.get();
-			return Stream.<Class<?>>of(sample.getClass(), Map.class, Set.class, List.class, Collection.class)
-				.filter((declared) -> declared.isInstance(sample) && declared.getEnclosingClass() == null)
-				.flatMap((declared) -> Stream.of(0, 2)
-					.map((size) -> new Object[] { declared, sample.getClass(), size, factory }));
-		});
+	@ParameterizedTest
+	@EnumSource(names = { "STORE", "READ" })
+	void generatedValueIsRefusedOrIndistinguishable(Purpose purpose) {
+		GeneratedValues.verify(Integer.getInteger("seeds", 700), purpose,
+				List.of(Box.class, Bean.class, Immutable.class));
 	}
 
-	@ParameterizedTest(name = "{1} of size {2} declared as {0}")
-	@MethodSource("containers")
-	void containerIsRefusedOrIndistinguishable(Class<?> declared, Class<?> actual, int size, Supplier<Object> factory) {
-		Class<?>[] arguments = Collections.nCopies(declared.getTypeParameters().length, String.class)
-			.toArray(Class<?>[]::new);
-		Type type = ResolvableType
-			.forClassWithGenerics(Box.class, ResolvableType.forClassWithGenerics(declared, arguments))
-			.getType();
-		Object original = factory.get();
-		Stream.of("m", "c").limit(size).forEach((element) -> add(original, element));
-		Object copy;
-		try {
-			ValueCodec<Box<Object>> codec = ValueCodec.of(type, MAPPER);
-			copy = codec.decode(codec.encode(new Box<>(List.of(original)))).content().get(0);
-		}
-		catch (IllegalArgumentException ex) {
-			assertThat(declared == actual && SUPPORTED.contains(factory)).as("supported, but %s", ex).isFalse();
-			assertThat(ex).hasMessageContaining("content[");
-			return;
-		}
-		boolean ordered = !actual.getSimpleName().matches("(Concurrent)?Hash(Set|Map|table)");
-		assertThat(use(copy, ordered)).isEqualTo(use(original, ordered));
+	@Test
+	void viewsOfAFinalCollectionStillFollowIt() {
+		Views views = new Views();
+		views.lines.add("a");
+		views.prices.put("a", 1);
+		Views read = roundTrip(views);
+		read.lines.add("b");
+		read.prices.put("b", 2);
+		assertThat(List.of(read.alias, read.before, read.view, read.names))
+			.allSatisfy((view) -> assertThat(view).containsExactly("a", "b"));
 	}
 
-	private static boolean add(Object container, String element) {
-		return (container instanceof Map<?, ?> map) ? ((Map<String, String>) map).put(element, element) == null
-				: (container instanceof LinkedBlockingQueue<?> queue)
-						? ((LinkedBlockingQueue<String>) queue).offer(element)
-						: ((Collection<String>) container).add(element);
+	@Test
+	void sortedInitializerOfAModifiableFieldIsRetained() {
+		Ranking ranking = new Ranking();
+		ranking.bids.put(100, "a");
+		ranking.names.add("m");
+		ranking.days.add(DayOfWeek.FRIDAY);
+		Ranking read = roundTrip(ranking);
+		read.bids.put(105, "b");
+		read.names.add("a");
+		read.days.add(DayOfWeek.MONDAY);
+		assertThat(read.bids.firstKey()).isEqualTo(105);
+		assertThat(read.names).containsExactly("a", "m");
+		assertThat(read.days).containsExactly(DayOfWeek.MONDAY, DayOfWeek.FRIDAY, DayOfWeek.SUNDAY);
+		assertThat(Ranking.DEFAULT_DAYS).containsExactly(DayOfWeek.SUNDAY);
+		ranking.names = new LinkedHashSet<>(List.of("z", "a"));
+		assertThat(roundTrip(ranking).names).containsExactly("z", "a");
 	}
 
-	private static List<Object> use(Object container, boolean ordered) {
-		List<Object> seen = new ArrayList<>();
-		Stream.of("z", "a", "M", new String("z"), "m").forEach((element) -> seen.add(add(container, element)));
-		Collection<?> elements = (container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container;
-		seen.add(ordered ? new ArrayList<>(elements) : new HashSet<>(elements));
-		return seen;
+	@Test
+	void sharedInitializerOfAFinalFieldIsNotModified() {
+		Ranking read = ValueCodec.<Ranking>of(Ranking.class, MAPPER)
+			.decode("{\"shared\":[\"MONDAY\"]}".getBytes(StandardCharsets.UTF_8));
+		assertThat(read.shared).containsExactly(DayOfWeek.MONDAY);
+		assertThat(Ranking.DEFAULT_DAYS).containsExactly(DayOfWeek.SUNDAY);
+	}
+
+	@Test
+	void classWithSeveralConstructorsIsReadWithTheLongest() {
+		assertThat(roundTrip(new Account("a", 7)).limit).isEqualTo(7);
+		Account old = ValueCodec.<Account>of(Account.class, MAPPER)
+			.decode("{\"name\":\"a\"}".getBytes(StandardCharsets.UTF_8));
+		assertThat(old.limit).isEqualTo(500);
+		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Ambiguous.class, MAPPER))
+			.withMessageContaining("no constructor can be used");
+	}
+
+	@Test
+	void setterWithASideEffectIsRefused() {
+		Audited audited = new Audited();
+		audited.setStatus("paid");
+		assertThatIllegalArgumentException().isThrownBy(() -> roundTrip(audited))
+			.withMessageContaining("changes is '1' and would come back as '2'");
+	}
+
+	@Test
+	void onlyValuesThatMayDifferAreReadBack() {
+		Predicate<Object> lossless = new LosslessValues(MAPPER).of(MAPPER.constructType(Found.class));
+		assertThat(lossless).accepts(new Found(Map.of("a", new byte[1]), List.of(new Release1("a", null))))
+			.rejects(new Found(new TreeMap<>(String.CASE_INSENSITIVE_ORDER), List.of()),
+					new Found(Map.of(), List.of(new Release1("\ud800", ""))));
+		assertThat(new LosslessValues(MAPPER).of(MAPPER.constructType(Couple.class)))
+			.rejects(new Couple(new Person(), null));
+		assertThatIllegalArgumentException().isThrownBy(() -> roundTrip(new Growing(List.of())))
+			.withMessageContaining("lines is '[more]'");
+	}
+
+	private static <T> T roundTrip(T value) {
+		ValueCodec<T> codec = ValueCodec.of(value.getClass(), MAPPER);
+		return codec.decode(codec.encode(value));
 	}
 
 	@Test
@@ -166,18 +166,15 @@ class ValueBehaviourTests {
 	}
 
 	@Test
-	void defaultsOfPropertiesAndOrderOfEnumSetAreNotLostSilently() {
+	void defaultsOfPropertiesAreRefused() {
 		ValueCodec<Settings> codec = ValueCodec.of(Settings.class, MAPPER);
 		Properties plain = new Properties();
 		plain.setProperty("a", "b");
-		Settings settings = new Settings(plain, Set.of(DayOfWeek.MONDAY));
+		Settings settings = new Settings(plain, EnumSet.of(DayOfWeek.MONDAY));
 		assertThat(codec.decode(codec.encode(settings))).isEqualTo(settings);
 		assertThatExceptionOfType(IllegalArgumentException.class)
 			.isThrownBy(() -> codec.encode(new Settings(new Properties(plain), Set.of())))
 			.withMessageContaining("properties has defaults");
-		assertThatExceptionOfType(IllegalArgumentException.class)
-			.isThrownBy(() -> codec.encode(new Settings(plain, EnumSet.of(DayOfWeek.MONDAY))))
-			.withMessageContaining("days keeps its elements in natural order");
 	}
 
 	@Test
@@ -217,10 +214,23 @@ class ValueBehaviourTests {
 			.withMessageContaining("sum is a java.math.BigDecimal");
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> replica.query(new FindPerson()))
 			.withMessageContaining("@JsonTypeInfo");
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> replica.query(new Tags()))
+			.withMessageContaining("tags is a java.util.HashSet");
 		assertThat(replica.query(new Sorted()).keySet()).containsExactly("a", "b");
 	}
 
-	record Box<T>(List<T> content) {
+	record Box<T>(T content) {
+	}
+
+	record Found(Map<String, byte[]> attributes, List<Release1> users) {
+	}
+
+	record Growing(List<String> lines) {
+
+		Growing {
+			lines = Stream.concat(lines.stream(), Stream.of("more")).toList();
+		}
+
 	}
 
 	record Settings(Properties properties, Set<DayOfWeek> days) {
@@ -244,10 +254,122 @@ class ValueBehaviourTests {
 	record Totals() implements Query<Map<String, Object>> {
 	}
 
+	record Tags() implements Query<Map<String, Object>> {
+	}
+
 	record Sorted() implements Query<Map<String, Integer>> {
 	}
 
 	record FindPerson() implements Query<Person> {
+	}
+
+	static class Bean<T> {
+
+		private T content;
+
+		Bean() {
+		}
+
+		Bean(T initial) {
+			this.content = initial;
+		}
+
+		public T getContent() {
+			return this.content;
+		}
+
+		public void setContent(T content) {
+			this.content = content;
+		}
+
+	}
+
+	static class Immutable<T> {
+
+		private final T content;
+
+		Immutable(T content) {
+			this.content = content;
+		}
+
+	}
+
+	static class Views {
+
+		final List<String> lines = new ArrayList<>();
+
+		final List<String> alias = this.lines;
+
+		final List<String> before = Collections.unmodifiableList(this.lines);
+
+		final Collection<String> view = Collections.unmodifiableCollection(this.lines);
+
+		final Map<String, Integer> prices = new LinkedHashMap<>();
+
+		final Set<String> names = this.prices.keySet();
+
+	}
+
+	static class Ranking {
+
+		static final Set<DayOfWeek> DEFAULT_DAYS = EnumSet.of(DayOfWeek.SUNDAY);
+
+		final Set<DayOfWeek> shared = DEFAULT_DAYS;
+
+		SortedMap<Integer, String> bids = new TreeMap<>(Comparator.reverseOrder());
+
+		Set<String> names = new TreeSet<>();
+
+		Set<DayOfWeek> days = EnumSet.copyOf(DEFAULT_DAYS);
+
+		public void setNames(Set<String> names) {
+			this.names = names;
+		}
+
+	}
+
+	static class Account {
+
+		final String name;
+
+		final int limit;
+
+		Account(String name) {
+			this(name, 500);
+		}
+
+		Account(String name, int limit) {
+			this.name = name;
+			this.limit = limit;
+		}
+
+	}
+
+	static class Ambiguous {
+
+		final long cents;
+
+		Ambiguous(String text) {
+			this(Long.parseLong(text));
+		}
+
+		Ambiguous(long amount) {
+			this.cents = amount;
+		}
+
+	}
+
+	static class Audited {
+
+		int changes;
+
+		String status;
+
+		public void setStatus(String status) {
+			this.status = status;
+			this.changes++;
+		}
+
 	}
 
 	static class Person {
@@ -288,6 +410,11 @@ class ValueBehaviourTests {
 		@ReplicatedQuery
 		Map<String, Integer> sorted(Sorted query) {
 			return new TreeMap<>(Map.of("b", 1, "a", 2));
+		}
+
+		@ReplicatedQuery
+		Map<String, Object> tags(Tags query) {
+			return Map.of("tags", new HashSet<>(Set.of("a")));
 		}
 
 		@ReplicatedQuery
