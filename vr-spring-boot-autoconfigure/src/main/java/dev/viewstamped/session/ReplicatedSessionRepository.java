@@ -129,8 +129,8 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 	@Override
 	public void deleteById(String id) {
 		SessionRequest request = SessionRequest.current();
-		request.forget(id);
-		request.write(() -> request.send(() -> this.vr.execute(new DeleteSession(id))));
+		DeleteSession command = new DeleteSession(id, request.forget(id));
+		request.write(() -> request.send(() -> this.vr.execute(command)));
 	}
 
 	private <R extends @Nullable Object> @Nullable R query(Query<R> query) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.session;
 
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -100,11 +101,17 @@ final class SessionRequest {
 		return this.sessionUsed;
 	}
 
-	void forget(String id) {
+	/**
+	 * Forget the request's own session, if it has the given id.
+	 * @return its key, or {@code null} if the id is that of another session
+	 */
+	@Nullable UUID forget(String id) {
 		ReplicatedSession own = this.session;
-		if (own != null && own.getId().equals(id)) {
-			this.session = null;
+		if (own == null || !own.getId().equals(id)) {
+			return null;
 		}
+		this.session = null;
+		return own.key();
 	}
 
 	/**

@@ -151,7 +151,7 @@ public final class SessionStore {
 
 	@ReplicatedCommand("vr.session.delete")
 	void delete(DeleteSession command, CommandContext context) {
-		UUID key = this.ids.get(command.id());
+		UUID key = (command.session() != null) ? command.session() : this.ids.get(command.id());
 		StoredSession session = (key != null) ? this.sessions.get(key) : null;
 		if (key != null && session != null) {
 			end(Kind.DELETED, key, session, context);

@@ -98,6 +98,21 @@ class HttpSessionTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void logoutEndsASessionWhoseIdAConcurrentRequestHasChanged(Store store) throws InterruptedException {
+		Browser browser = store.browser().logIn("amy");
+		ShopApplication.polling = new CountDownLatch(1);
+		ShopApplication.news = new CountDownLatch(1);
+		CompletableFuture<HttpResponse<String>> logout = get(browser.duplicate(), "/quit-slowly");
+		ShopApplication.polling.await();
+		browser.get("/change-id");
+		assertThat(browser.text("/me")).isEqualTo("amy");
+		ShopApplication.news.countDown();
+		assertThat(logout.join().body()).isEqualTo("out");
+		assertThat(browser.get("/me").statusCode()).isEqualTo(302);
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void timeoutOfZeroOrLessNeverExpires(Store store) {
 		Browser browser = store.browser().logIn("bob");
 		assertThat(browser.text("/me")).isEqualTo("bob");

@@ -222,6 +222,19 @@ class ShopApplication {
 			};
 		}
 
+		@GetMapping("/quit-slowly")
+		String quitSlowly(HttpSession session) throws InterruptedException {
+			polling.countDown();
+			news.await();
+			session.invalidate();
+			return "out";
+		}
+
+		@GetMapping("/change-id")
+		String changeId(HttpServletRequest request) {
+			return request.changeSessionId();
+		}
+
 		@GetMapping("/quit")
 		String quit(HttpServletRequest request) {
 			request.changeSessionId();
