@@ -37,6 +37,7 @@ public interface ReplicatedLocks {
 	 * @throws InterruptedException if the thread is interrupted on entry or while
 	 * waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the application is shutting down
+	 * @throws CommandRejectedException if the state quota has no room for another lock
 	 */
 	HeldLock lock(String name) throws InterruptedException;
 
@@ -51,6 +52,7 @@ public interface ReplicatedLocks {
 	 * waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
 	 * has no lock then, and none is left behind
+	 * @throws CommandRejectedException if the state quota has no room for another lock
 	 */
 	@Nullable HeldLock tryLock(String name, Duration wait) throws InterruptedException;
 
@@ -66,7 +68,9 @@ public interface ReplicatedLocks {
 	 * @throws InterruptedException if the thread is interrupted on entry or while
 	 * waiting; it has no lock then
 	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
-	 * has no lock then, and none is left behind for longer than the lease
+	 * has no lock then, and the request is withdrawn as soon as the group responds. If
+	 * the process ends before that, the lock may remain for the length of its lease
+	 * @throws CommandRejectedException if the state quota has no room for another lock
 	 */
 	@Nullable HeldLock tryLock(String name, Duration wait, Duration lease) throws InterruptedException;
 

@@ -255,7 +255,9 @@ public final class LocalClaims {
 			claim.unused();
 			return false;
 		}
-		return tellRelease(claim, held).completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
+		// Completing the stage itself would skip its handler, which retries or forgets
+		// the claim
+		return tellRelease(claim, held).copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
 	private boolean keep(LocalClaim claim) {
@@ -344,7 +346,11 @@ public final class LocalClaims {
 		if (claim.isToBeReleased()) {
 			giveUp(claim);
 		}
-		else if (!claim.outlastsSession() && !claim.session().isOpen()) {
+		else if (!claim.hasOwnLease() && !claim.session().isOpen()) {
+			// A claim with its own lease may have been granted although no reply arrived.
+			// It
+			// would outlast the session, so it stays until the group confirms its
+			// release.
 			lose(claim);
 		}
 		else if (claim.hasRunOut()) {

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.lock.LockCommands.ClaimLock;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -111,6 +113,46 @@ class LocalClaimsTests {
 		assertThat(locks()).isEqualTo(2);
 		this.world.pass(Duration.ofMillis(500));
 		assertThat(locks()).isEqualTo(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void failedAcquisitionLeavesNoLockAfterAnOutageLongerThanTheLease(boolean leaseEndsDuringTheCall) throws Exception {
+		this.process.beforeReply = (command) -> {
+			if (command instanceof ClaimLock) {
+				this.process.unanswered = true;
+				this.world.pass(leaseEndsDuringTheCall ? LockWorld.LEASE : Duration.ZERO);
+				throw new CommandOutcomeUnknownException("No answer");
+			}
+		};
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		this.world.pass(LockWorld.LEASE);
+		assertThat(locks()).isEqualTo(1);
+		this.process.endOutage();
+		this.world.pass(Duration.ofMillis(500));
+		assertThat(locks()).isZero();
+	}
+
+	@Test
+	void releaseThatFailsAfterItsCallerHasReturnedIsRetried() throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		this.process.unanswered = true;
+		lock.close();
+		this.process.endOutage();
+		this.world.pass(Duration.ofMillis(500));
+		assertThat(locks()).isZero();
+	}
+
+	@Test
+	void releaseThatSucceedsAfterItsCallerHasReturnedDoesNotDelayAStop() throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		this.process.late = new ArrayList<>();
+		lock.close();
+		this.process.receive();
+		// Waiting for the lock would exceed the timeout of the test
+		this.process.claims.stop(Duration.ofHours(1));
+		assertThat(locks()).isZero();
 	}
 
 	@Test

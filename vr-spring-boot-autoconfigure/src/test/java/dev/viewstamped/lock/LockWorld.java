@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandOutcomeUnknownException;
@@ -103,6 +104,11 @@ final class LockWorld {
 		/** Whether calls that do not block stay pending, as they do without a quorum. */
 		boolean unanswered;
 
+		private final List<CompletableFuture<?>> pending = new ArrayList<>();
+
+		/** What happens after the group has executed a command, and before it replies. */
+		@Nullable Consumer<Command<?>> beforeReply;
+
 		/** Long polls under way. */
 		int polls;
 
@@ -165,7 +171,11 @@ final class LockWorld {
 				this.underWay.add(command);
 				throw new CommandOutcomeUnknownException("No answer");
 			}
-			return new CommandResult<>(run(command), new Viewstamp(0, 0, LockWorld.this.opNumber), "");
+			R result = run(command);
+			if (this.beforeReply != null) {
+				this.beforeReply.accept(command);
+			}
+			return new CommandResult<>(result, new Viewstamp(0, 0, LockWorld.this.opNumber), "");
 		}
 
 		@Override
@@ -177,7 +187,9 @@ final class LockWorld {
 		public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
 				Duration timeout) {
 			if (this.unanswered) {
-				return new CompletableFuture<>();
+				CompletableFuture<CommandResult<R>> call = new CompletableFuture<>();
+				this.pending.add(call);
+				return call;
 			}
 			try {
 				return answer(executeForResult(command));
@@ -256,6 +268,15 @@ final class LockWorld {
 			List<Runnable> answers = Objects.requireNonNull(this.late);
 			this.late = null;
 			answers.forEach(Runnable::run);
+		}
+
+		/**
+		 * Let the unanswered calls time out, and answer new ones.
+		 */
+		void endOutage() {
+			this.unanswered = false;
+			this.pending.forEach((call) -> call.completeExceptionally(new ReplicaUnavailableException("Timed out")));
+			this.pending.clear();
 		}
 
 		private void checkLink() {
