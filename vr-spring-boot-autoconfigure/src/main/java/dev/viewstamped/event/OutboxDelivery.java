@@ -9,6 +9,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.EventContext;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReadOptions;
@@ -70,6 +72,9 @@ final class OutboxDelivery implements Runnable {
 	private Key reported;
 
 	private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
+
+	/** Whether the quota has refused the lock since it was last available. */
+	private boolean refused;
 
 	private volatile boolean news;
 
@@ -138,12 +143,28 @@ final class OutboxDelivery implements Runnable {
 				return false;
 			}
 			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
+				this.refused = false;
 				return lock != null && deliverAndAcknowledge(lock);
 			}
 		}
 		catch (VrException ex) {
-			logger.debug("The events for " + this.listener + " cannot be read now; retrying", ex);
+			logFailure(ex);
 			return false;
+		}
+	}
+
+	/**
+	 * Outages are reported elsewhere. A refusal by the quota is not, and it lasts.
+	 */
+	private void logFailure(VrException failure) {
+		if (!this.refused && failure instanceof CommandRejectedException rejection
+				&& rejection.getReason() == Reason.STATE_FULL) {
+			this.refused = true;
+			logger.warn("The events for %s wait until there is room for its lock. %s".formatted(this.listener,
+					failure.getMessage()));
+		}
+		else {
+			logger.debug("The events for " + this.listener + " cannot be read now; retrying", failure);
 		}
 	}
 

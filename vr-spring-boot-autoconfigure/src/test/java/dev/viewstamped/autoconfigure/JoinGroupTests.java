@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.EventsMissed;
 import dev.viewstamped.FreePorts;
+import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.ReplicaGroupTests.Append;
@@ -90,6 +92,8 @@ class JoinGroupTests {
 		Awaitility.await()
 			.atMost(PATIENCE)
 			.untilAsserted(() -> assertThat(replica(0).status()).as(report(0)).isEqualTo(Status.RETIRED));
+		Awaitility.await("EventsMissed at the retired replica").atMost(PATIENCE).until(() -> isDetached(0));
+		assertThat(IntStream.range(1, 4)).noneMatch(this::isDetached);
 		stop(0);
 		assertThat(executeInTheEnd(3, "c")).startsWith("abc");
 
@@ -143,6 +147,10 @@ class JoinGroupTests {
 			.untilAsserted(() -> assertThat(replica(place).available()).as(report(place)).isTrue());
 	}
 
+	private boolean isDetached(int place) {
+		return context(place).getBean(Cache.class).detached;
+	}
+
 	private String report(int place) {
 		return place + ": " + node(place).report();
 	}
@@ -180,7 +188,8 @@ class JoinGroupTests {
 	}
 
 	private void start(int place, String arg) {
-		this.running.put(place, new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
+		this.running.put(place, new SpringApplicationBuilder(Application.class, Cache.class)
+			.web(WebApplicationType.SERVLET)
 			.properties("spring.jmx.enabled=false", "vr.transport.secret=hush", "vr.group=test",
 					"vr.timing.request-timeout=10s", "vr.drain.timeout=2s", "spring.main.banner-mode=off",
 					"vr.storage.mode=" + this.mode, "vr.storage.directory=" + this.directory.resolve("place-" + place))
@@ -190,6 +199,17 @@ class JoinGroupTests {
 	private void stop(int place) {
 		context(place).close();
 		this.running.remove(place);
+	}
+
+	static class Cache {
+
+		private volatile boolean detached;
+
+		@ReplicatedEventListener
+		void on(EventsMissed missed) {
+			this.detached |= missed.opNumber() == Long.MAX_VALUE;
+		}
+
 	}
 
 }

@@ -4,12 +4,16 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
@@ -29,13 +33,18 @@ import dev.viewstamped.state.StateShares;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Async;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 @Timeout(60)
@@ -54,8 +63,14 @@ class EventListenersTests {
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), System::nanoTime);
 
+	private final VrOperations operations = mock(VrOperations.class);
+
+	private final ReplicatedLocks locks = mock(ReplicatedLocks.class);
+
+	private volatile boolean primary;
+
 	private final EventListeners listeners = new EventListeners(this.beans, this.maps, this.service, this.recent,
-			new Outbox(this.maps), mock(VrOperations.class), mock(ReplicatedLocks.class), () -> false);
+			new Outbox(this.maps), this.operations, this.locks, () -> this.primary);
 
 	@AfterEach
 	void stop() {
@@ -126,6 +141,23 @@ class EventListenersTests {
 		change(13);
 		change(14);
 		assertThat(quick.told.take()).isEqualTo("14");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void outboxWarnsOnceWhenTheQuotaRefusesItsLock(CapturedOutput output) throws InterruptedException {
+		given(this.operations.query(any(), any())).willReturn(List.of("pending"));
+		Semaphore attempts = new Semaphore(0);
+		given(this.locks.tryLock(any(), any())).willAnswer((call) -> {
+			attempts.release();
+			throw new CommandRejectedException("The state is full", Reason.STATE_FULL);
+		});
+		this.primary = true;
+		start(new Mailer());
+		attempts.acquire(3);
+		assertThat(output.getAll().lines().filter((line) -> line.contains("The state is full"))).singleElement()
+			.asString()
+			.contains("WARN", "Mailer.on");
 	}
 
 	@ParameterizedTest
@@ -209,6 +241,18 @@ class EventListenersTests {
 				throw new IllegalStateException("No quorum");
 			}
 			this.told.add("rebuilt");
+		}
+
+	}
+
+	record Ordered(String id) {
+
+	}
+
+	static class Mailer {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_COPY)
+		void on(Ordered event) {
 		}
 
 	}
