@@ -103,15 +103,30 @@ final class JsonCheck {
 		}
 		for (Iterator<SettableBeanProperty> properties = bean.properties(); properties.hasNext();) {
 			SettableBeanProperty property = properties.next();
-			JavaType type = property.getType();
 			boolean customized = property.getAnnotation(JsonDeserialize.class) != null
 					|| property.getAnnotation(JsonTypeInfo.class) != null;
-			String problem = (customized || property.isIgnorable()) ? null : problemAt(property.getName(), type);
+			String problem = (customized || property.isIgnorable()) ? null : problemOf(property);
 			if (problem != null) {
 				return problem;
 			}
 		}
 		return null;
+	}
+
+	/** An abstract collection can be filled, but not passed to a constructor. */
+	private @Nullable String problemOf(SettableBeanProperty property) {
+		JavaType type = property.getType();
+		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()
+				&& !property.hasValueTypeDeserializer()
+				&& property.getValueDeserializer() instanceof ValueInstantiator.Gettable container
+				&& container.getValueInstantiator() != null && !container.getValueInstantiator().canInstantiate()) {
+			return "at %s: %s".formatted(property.getName(), abstractTypeProblem(type));
+		}
+		return problemAt(property.getName(), type);
+	}
+
+	private static String abstractTypeProblem(JavaType type) {
+		return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
 	}
 
 	private @Nullable String problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
@@ -132,7 +147,7 @@ final class JsonCheck {
 			return problemWithProperties(bean);
 		}
 		if (deserializer instanceof AbstractDeserializer) {
-			return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
+			return abstractTypeProblem(type);
 		}
 		if (deserializer instanceof BeanDeserializerBase bean && !canInstantiate(type, bean.getValueInstantiator())) {
 			return "%s cannot be read from JSON because no constructor can be used%s"

@@ -143,7 +143,13 @@ class ReplicatedEventsTests {
 
 	}
 
-	record Taken(String item) {
+	interface StockEvent {
+
+		String item();
+
+	}
+
+	record Taken(String item) implements StockEvent {
 
 	}
 
@@ -176,7 +182,7 @@ class ReplicatedEventsTests {
 		}
 
 		@ReplicatedEventListener
-		void taken(Taken event) {
+		void taken(StockEvent event) {
 			this.lines.add("taken " + event.item());
 		}
 

@@ -32,6 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -97,6 +100,15 @@ class ValueBehaviourTests {
 		assertThat(old.limit).isEqualTo(500);
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Ambiguous.class, MAPPER))
 			.withMessageContaining("no constructor can be used");
+	}
+
+	@Test
+	void abstractCollectionIsRefusedAtStartupUnlessItsFieldIsInitialized() {
+		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Headers.class, MAPPER))
+			.withMessageContaining("at values: org.springframework.util.MultiValueMap is abstract");
+		Form form = new Form();
+		form.values.add("a", "b");
+		assertThat(roundTrip(form).values.getFirst("a")).isEqualTo("b");
 	}
 
 	@Test
@@ -291,6 +303,15 @@ class ValueBehaviourTests {
 		Immutable(T content) {
 			this.content = content;
 		}
+
+	}
+
+	record Headers(MultiValueMap<String, String> values) {
+	}
+
+	static class Form {
+
+		final MultiValueMap<String, String> values = new LinkedMultiValueMap<>();
 
 	}
 
