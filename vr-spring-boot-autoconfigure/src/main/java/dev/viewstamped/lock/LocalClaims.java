@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
@@ -384,12 +385,27 @@ public final class LocalClaims {
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
 		}
-		List<String> busy = this.claims.values().stream().filter(LocalClaim::isBusy).map(LocalClaim::lock).toList();
+		List<String> unconfirmed = busyLocks(LocalClaim::isGivenUp);
+		if (!unconfirmed.isEmpty()) {
+			logger.warn("The group has not confirmed the release of the locks " + unconfirmed + ", so they may stay"
+					+ " taken until their leases end. Once there is a quorum, check /actuator/vr/locks");
+		}
+		List<String> busy = busyLocks((claim) -> !claim.isGivenUp());
 		if (!busy.isEmpty()) {
 			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
 					+ " when their own leases end. Let such work end sooner, or raise"
 					+ " spring.lifecycle.timeout-per-shutdown-phase and the grace period of the process");
 		}
+	}
+
+	private List<String> busyLocks(Predicate<LocalClaim> filter) {
+		return this.claims.values()
+			.stream()
+			.filter(LocalClaim::isBusy)
+			.filter(filter)
+			.map(LocalClaim::lock)
+			.distinct()
+			.toList();
 	}
 
 	/** Whether locks can be taken, which is over with {@link #stop}. */

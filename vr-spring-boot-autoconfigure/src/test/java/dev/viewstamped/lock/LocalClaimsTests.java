@@ -14,8 +14,11 @@ import dev.viewstamped.lock.LockCommands.ClaimLock;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -80,6 +83,16 @@ class LocalClaimsTests {
 		this.world.pass(Duration.ofMillis(300));
 		stopping.join();
 		assertThat(locks()).isZero();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void stopWithoutAQuorumNamesTheUnconfirmedRelease(CapturedOutput output) throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		this.process.cutOff = true;
+		lock.close();
+		this.process.claims.stop(Duration.ofMillis(20));
+		assertThat(output).contains("has not confirmed the release of the locks [job]").doesNotContain("still uses");
 	}
 
 	@Test
