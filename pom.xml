@@ -300,6 +300,13 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- Only the group with small heaps that is flooded with visitors and large commands; see CONTRIBUTING.md. -->
+			<id>quota</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
 			<!-- Only the group whose processes come and go as those of a StatefulSet do. Needs root and network
 				namespaces. -->
 			<id>emulator</id>

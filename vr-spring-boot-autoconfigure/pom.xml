@@ -208,7 +208,31 @@
 									<skipTests>false</skipTests>
 									<forkCount>1</forkCount>
 									<includes combine.self="override">
-										<include>**/faults/*Verification.java</include>
+										<include>**/faults/LockVerification.java</include>
+										<include>**/faults/ScheduleVerification.java</include>
+									</includes>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<id>quota</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-test</id>
+								<configuration>
+									<skipTests>false</skipTests>
+									<forkCount>1</forkCount>
+									<includes combine.self="override">
+										<include>**/faults/QuotaVerification.java</include>
 									</includes>
 								</configuration>
 							</execution>

@@ -65,27 +65,13 @@ class NodeSettings {
 
 	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
 
-	/**
-	 * All members keep the same log, so one that is too large for the heap would end all
-	 * of them together.
-	 */
-	private static final int HEAP_PER_LOG = 8;
-
-	/**
-	 * Pages that changed since the latest checkpoint are on the heap twice, and the log
-	 * and the application need the rest.
-	 */
-	private static final int HEAP_PER_STATE = 5;
-
 	/** The rest is for what came since the two latest checkpoints. */
-	private static final int MAX_LOG_PER_KEPT = 3;
+	private static final int MAX_LOG_PER_KEPT = 5;
 
 	/**
 	 * Links keep a buffer of 128 KB to read into, and make a new one for what is larger.
 	 */
 	private static final int PAGE_BYTES = 120 * 1024;
-
-	private static final int SMALLEST_QUEUE_BYTES = 32 * 1024 * 1024;
 
 	private static final int LARGEST_COMMANDS_PER_QUEUE = 8;
 
@@ -234,7 +220,7 @@ class NodeSettings {
 	private long stateQuotaBytes() {
 		DataSize configured = this.properties.limits().stateSize();
 		if (configured == null) {
-			return this.heap.bytes() / HEAP_PER_STATE;
+			return this.heap.stateBytes();
 		}
 		if (configured.toBytes() > this.heap.bytes() / 2) {
 			logger
@@ -269,7 +255,7 @@ class NodeSettings {
 
 	private CheckpointOptions checkpoints() {
 		VrProperties.Log log = this.properties.log();
-		long shareBytes = this.heap.bytes() / HEAP_PER_LOG;
+		long shareBytes = this.heap.retainedLogBytes();
 		long keptBytes = Math.min(log.maxSize().toBytes(), shareBytes);
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
 				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), keptBytes, MAX_LOG_PER_KEPT * shareBytes, PAGE_BYTES);
@@ -298,7 +284,7 @@ class NodeSettings {
 		Duration viewChangeTimeout = this.properties.timing().viewChangeTimeout();
 		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
 				: SHORTEST_IO_TIMEOUT;
-		int queueBytes = Math.max(SMALLEST_QUEUE_BYTES, LARGEST_COMMANDS_PER_QUEUE * commandBytes());
+		int queueBytes = Math.max(this.heap.sendQueueBytes(), LARGEST_COMMANDS_PER_QUEUE * commandBytes());
 		String secret = this.properties.transport().secret();
 		String clientSecret = this.properties.client().secret();
 		return new TransportSettings(group(), memberId, boot, memberCount, secret,

@@ -15,6 +15,7 @@ import dev.viewstamped.replica.port.Condition;
 import dev.viewstamped.replica.port.ReplicaReport;
 import dev.viewstamped.replica.port.Role;
 import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.runtime.HeapBudget;
 import dev.viewstamped.runtime.ReplicaRuntime;
 import dev.viewstamped.runtime.SystemTime;
 import dev.viewstamped.runtime.VrNode;
@@ -45,8 +46,9 @@ public final class VrEventAutoConfiguration {
 	private static final int PHASE = NodeLifecycle.PHASE + 2;
 
 	@Bean
-	RecentChanges vrRecentChanges(ReplicatedMaps maps, ServiceStateMachine service) {
-		return new RecentChanges(maps, service.changes(), System::nanoTime);
+	RecentChanges vrRecentChanges(ReplicatedMaps maps, ServiceStateMachine service, ObjectProvider<HeapBudget> heap) {
+		long maxBytes = heap.getIfAvailable(() -> HeapBudget.sharedBy(1)).changeBufferBytes();
+		return new RecentChanges(maps, service.changes(), maxBytes, System::nanoTime);
 	}
 
 	@Bean

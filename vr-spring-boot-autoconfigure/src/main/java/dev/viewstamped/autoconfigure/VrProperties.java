@@ -180,7 +180,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * member while it fetches the state.
 	 * @param maxSize Maximum size of the log entries kept for members that lag behind,
 	 * beyond what the two latest checkpoints need. More are kept for a member while it
-	 * fetches the state. No more than an eighth of the heap is used, whatever the value.
+	 * fetches the state. No more than 1/32 of the heap, or 8 MB of a small one, is used,
+	 * whatever the value.
 	 */
 	public record Log(@DefaultValue("100000") int maxEntries, @DefaultValue("32MB") DataSize maxSize) {
 

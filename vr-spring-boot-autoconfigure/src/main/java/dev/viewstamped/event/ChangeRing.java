@@ -16,6 +16,9 @@ final class ChangeRing {
 	/** What all have read is kept for as long only, unless others may ask for it. */
 	private static final int MOST_READ = 1 << 12;
 
+	/** Changes that all have read also hold their deserialized objects. */
+	private static final int MAX_BYTES_PER_READ_BYTES = 8;
+
 	private final AtomicReferenceArray<@Nullable Occurrence> slots;
 
 	private final long maxBytes;
@@ -54,8 +57,8 @@ final class ChangeRing {
 		long position = this.end;
 		Occurrence added = new Occurrence(change);
 		this.bytes += change.bytes();
-		while (this.begin < position && (this.bytes > this.maxBytes || position - this.begin == this.slots.length()
-				|| (!this.shared && this.begin < this.read - MOST_READ))) {
+		while (this.begin < position
+				&& (this.bytes > this.maxBytes || position - this.begin == this.slots.length() || isFirstObsolete())) {
 			dropFirst();
 		}
 		this.slots.set(slot(position), added);
@@ -98,6 +101,11 @@ final class ChangeRing {
 		this.begin = this.end + 1;
 		this.end = this.begin;
 		this.news.raise();
+	}
+
+	private boolean isFirstObsolete() {
+		return !this.shared && (this.begin < this.read - MOST_READ
+				|| (this.begin < this.read && this.bytes > this.maxBytes / MAX_BYTES_PER_READ_BYTES));
 	}
 
 	private void dropFirst() {

@@ -26,8 +26,6 @@ public final class RecentChanges {
 	/** Some seconds of a busy group. */
 	private static final int MOST_CHANGES = 1 << 16;
 
-	private static final long MOST_BYTES = 16 << 20;
-
 	private static final long MOST_BYTES_OF_PAGE = 1 << 20;
 
 	/** How long changes are buffered for clients after the last sign of one. */
@@ -37,7 +35,7 @@ public final class RecentChanges {
 
 	private final ChangeFeed feed;
 
-	private final ChangeRing ring = new ChangeRing(MOST_CHANGES, MOST_BYTES);
+	private final ChangeRing ring;
 
 	private final Map<String, Observation> observed = new ConcurrentHashMap<>();
 
@@ -50,9 +48,11 @@ public final class RecentChanges {
 	 * Create a buffer that nobody has asked for anything.
 	 * @param maps the maps of this application
 	 * @param feed tells what the replica of this process applies, if there is one
+	 * @param maxBytes the bound of the buffered keys and values
 	 * @param nanoTime a monotonic clock
 	 */
-	public RecentChanges(ReplicatedMaps maps, ChangeFeed feed, LongSupplier nanoTime) {
+	public RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
+		this.ring = new ChangeRing(MOST_CHANGES, maxBytes);
 		this.nanoTime = nanoTime;
 		this.sharedUntilNanos = nanoTime.getAsLong();
 		this.maps = maps;

@@ -18,6 +18,8 @@ final class MailboxListener implements TransportListener, ClientTransportListene
 
 	private static final long MAX_LINKS = 4;
 
+	private static final int SMALL_CALL_BYTES = 64 * 1024;
+
 	private final Mailbox<Event> mailbox;
 
 	private final long maxBytes;
@@ -43,7 +45,9 @@ final class MailboxListener implements TransportListener, ClientTransportListene
 	 * @return {@code false} if there was no room for it
 	 */
 	boolean onCall(Event.Call call) {
-		return this.mailbox.add(call, MAX_EVENTS / 2, this.maxBytes / 2);
+		// Large commands must not crowd out the reads and logins of this application
+		boolean small = call.bytes() < SMALL_CALL_BYTES;
+		return this.mailbox.add(call, MAX_EVENTS / 2, small ? this.maxBytes + this.maxBytes / 4 : this.maxBytes / 2);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.message.Entry;
 import dev.viewstamped.message.Forward;
+import dev.viewstamped.message.HeapSize;
 import dev.viewstamped.message.Message;
 import dev.viewstamped.message.NewPages;
 import dev.viewstamped.message.NewState;
@@ -43,21 +44,21 @@ final class MessageBytes {
 			return of(forward.message());
 		}
 		if (message instanceof Request request) {
-			return request.payload().length;
+			return HeapSize.ofArray(request.payload().length);
 		}
 		if (message instanceof Reply reply) {
-			return reply.result().length;
+			return HeapSize.ofArray(reply.result().length);
 		}
 		if (message instanceof QueryRequest request) {
-			return request.payload().length;
+			return HeapSize.ofArray(request.payload().length);
 		}
-		return (message instanceof QueryReply reply) ? reply.result().length : 0;
+		return (message instanceof QueryReply reply) ? HeapSize.ofArray(reply.result().length) : 0;
 	}
 
 	private static long of(List<Entry> entries) {
 		long bytes = 0;
 		for (Entry entry : entries) {
-			bytes += BYTES_PER_ENTRY + entry.payload().length;
+			bytes += BYTES_PER_ENTRY + HeapSize.ofArray(entry.payload().length);
 		}
 		return bytes;
 	}

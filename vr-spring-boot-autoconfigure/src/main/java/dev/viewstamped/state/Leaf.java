@@ -2,6 +2,8 @@ package dev.viewstamped.state;
 
 import dev.viewstamped.Digest;
 
+import java.util.Arrays;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +22,24 @@ final class Leaf extends Page {
 	private volatile @Nullable Draft draft;
 
 	/**
+	 * The bytes of a large leaf, which never has a draft. The superclass then holds only
+	 * their header.
+	 */
+	private final @Nullable ChunkedBytes chunks;
+
+	/**
 	 * Create a leaf.
 	 * @param digest its digest, if that is known
 	 * @param owner who may change it in place
 	 */
 	Leaf(byte[] bytes, @Nullable Digest digest, @Nullable Edits owner) {
-		super(bytes, digest, owner);
+		super(ChunkedBytes.suits(bytes) ? Arrays.copyOf(bytes, PageBytes.EMPTY_LENGTH) : bytes, digest, owner);
+		this.chunks = ChunkedBytes.suits(bytes) ? new ChunkedBytes(bytes) : null;
+	}
+
+	@Override
+	byte[] bytes() {
+		return (this.chunks != null) ? this.chunks.join() : super.bytes();
 	}
 
 	byte @Nullable [] get(byte[] key) {
@@ -46,6 +60,12 @@ final class Leaf extends Page {
 	@Override
 	Page put(byte[] key, byte[] value, Edits edits) {
 		Draft changed = this.draft;
+		if (this.chunks != null || value.length >= ChunkedBytes.MIN_BYTES) {
+			// A draft would keep large arrays until the next checkpoint
+			Draft merged = (changed != null) ? changed.copy() : new Draft(bytes());
+			boolean grownAtEnd = put(merged, key, value, edits);
+			return new Leaf(merged.encode(), null, edits).fit(grownAtEnd, edits);
+		}
 		Leaf leaf = belongsTo(edits) ? this : new Leaf(bytes(), null, edits);
 		if (changed == null) {
 			changed = new Draft(leaf.bytes());
@@ -54,11 +74,16 @@ final class Leaf extends Page {
 			changed = changed.copy();
 		}
 		leaf.draft = changed;
-		int width = changed.width();
-		int length = changed.length();
-		boolean grownAtEnd = changed.put(key, value);
-		edits.added(changed.width() - width, changed.length() - length);
+		boolean grownAtEnd = put(changed, key, value, edits);
 		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, edits).fit(grownAtEnd, edits) : leaf;
+	}
+
+	private static boolean put(Draft draft, byte[] key, byte[] value, Edits edits) {
+		int width = draft.width();
+		int length = draft.length();
+		boolean grownAtEnd = draft.put(key, value);
+		edits.added(draft.width() - width, draft.length() - length);
+		return grownAtEnd;
 	}
 
 	@Override
@@ -95,6 +120,9 @@ final class Leaf extends Page {
 
 	@Override
 	int length() {
+		if (this.chunks != null) {
+			return this.chunks.length();
+		}
 		Draft changed = this.draft;
 		return (changed != null) ? changed.length() : bytes().length;
 	}

@@ -115,7 +115,7 @@ abstract sealed class Page permits Leaf, Branch {
 	/**
 	 * The encoded page, which lacks what has changed unless the page is sealed.
 	 */
-	final byte[] bytes() {
+	byte[] bytes() {
 		return this.bytes;
 	}
 
@@ -165,7 +165,8 @@ abstract sealed class Page permits Leaf, Branch {
 	private int middle() {
 		int last = width() - leastWidth();
 		int index = leastWidth();
-		while (index < last && 2 * PageBytes.length(this.bytes, 0, index) < length()) {
+		byte[] page = bytes();
+		while (index < last && 2 * PageBytes.length(page, 0, index) < length()) {
 			index++;
 		}
 		return index;

@@ -23,11 +23,12 @@ final class JournalScan {
 
 	private final SyncedMark mark;
 
-	private final LogReplay replay = new LogReplay();
+	private final LogReplay replay;
 
 	private final List<Segment> segments = new ArrayList<>();
 
-	JournalScan(StorageDirectory directory, long generation, SyncedMark mark) {
+	JournalScan(StorageDirectory directory, long generation, SyncedMark mark, long checkpointOpNumber) {
+		this.replay = new LogReplay(checkpointOpNumber);
 		this.directory = directory;
 		this.generation = generation;
 		this.mark = mark;

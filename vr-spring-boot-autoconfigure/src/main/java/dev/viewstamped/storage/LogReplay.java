@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogReplay {
 
+	private static final byte[] NO_PAYLOAD = {};
+
+	private final long checkpointOpNumber;
+
 	private List<Entry> entries = new ArrayList<>();
 
 	private @Nullable Promises promises;
@@ -21,6 +25,15 @@ final class LogReplay {
 	private long commitNumber;
 
 	private @Nullable Replacement replacement;
+
+	/**
+	 * Create a replay.
+	 * @param checkpointOpNumber entries up to this one are in a checkpoint and lose their
+	 * payloads, which together can be larger than the state
+	 */
+	LogReplay(long checkpointOpNumber) {
+		this.checkpointOpNumber = checkpointOpNumber;
+	}
 
 	/**
 	 * Records that count only together.
@@ -79,7 +92,7 @@ final class LogReplay {
 		long opNumber = 0;
 		switch (record.type()) {
 			case ENTRY -> {
-				Entry entry = Values.readEntry(body);
+				Entry entry = withoutObsoletePayload(Values.readEntry(body));
 				opNumber = entry.opNumber();
 				if (this.replacement != null) {
 					this.replacement.suffix.add(entry);
@@ -108,6 +121,14 @@ final class LogReplay {
 		}
 		body.expectEnd();
 		return opNumber;
+	}
+
+	private Entry withoutObsoletePayload(Entry entry) {
+		if (entry.opNumber() > this.checkpointOpNumber) {
+			return entry;
+		}
+		return new Entry(entry.epoch(), entry.view(), entry.opNumber(), entry.timestampNanos(), entry.operation(),
+				entry.client(), entry.session(), entry.requestNumber(), entry.acknowledged(), NO_PAYLOAD);
 	}
 
 	private void replace() throws MalformedRecordException {

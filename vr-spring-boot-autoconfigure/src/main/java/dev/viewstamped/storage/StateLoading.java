@@ -80,9 +80,10 @@ final class StateLoading {
 		Checkpoints checkpoints;
 		StoredState state;
 		try {
-			scan = new JournalScan(this.directory, found.generation(), SyncedMark.read(this.directory));
-			scan.read(found.firstSegment());
 			checkpoints = readCheckpoints(found);
+			scan = new JournalScan(this.directory, found.generation(), SyncedMark.read(this.directory),
+					checkpoints.opNumber());
+			scan.read(found.firstSegment());
 			state = state(found, scan, checkpoints.latest());
 		}
 		catch (IOException ex) {
@@ -120,6 +121,10 @@ final class StateLoading {
 	 * @param readable their files
 	 */
 	private record Checkpoints(@Nullable Checkpoint latest, List<CheckpointFile> readable) {
+
+		long opNumber() {
+			return (this.latest != null) ? this.latest.opNumber() : 0;
+		}
 
 	}
 

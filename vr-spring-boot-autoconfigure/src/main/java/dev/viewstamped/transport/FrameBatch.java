@@ -1,29 +1,37 @@
 package dev.viewstamped.transport;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 import dev.viewstamped.message.Message;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Batch of outgoing messages, encoded one after the other into as few frames as they fit
- * in.
+ * Batch of outgoing messages, encoded one after the other into frames. Each frame has its
+ * own buffer and ends once it is large, so that neither end of a link needs an array much
+ * larger than one message: G1 does not move large arrays, and may find no contiguous
+ * space for one although half of the heap is free.
  */
 final class FrameBatch<M extends Message> {
 
 	private static final Log logger = LogFactory.getLog(FrameBatch.class);
 
+	private static final int FULL_FRAME_BYTES = 1 << 17;
+
 	private final MessageCodec<M> codec;
 
 	private final int maxFrameBytes;
 
-	private final FrameWriter out;
+	private final int maxBytes;
 
-	private int[] starts = new int[4];
+	/** The buffer of the first frame, which is reused. */
+	private final FrameWriter first;
 
-	private int frames;
+	private final List<FrameWriter> frames = new ArrayList<>();
+
+	private long bytes;
 
 	private int messages;
 
@@ -32,46 +40,73 @@ final class FrameBatch<M extends Message> {
 	FrameBatch(MessageCodec<M> codec, int maxFrameBytes, int maxBytes) {
 		this.codec = codec;
 		this.maxFrameBytes = maxFrameBytes;
-		this.out = codec.writer(Math.max(maxBytes, Wire.HEADER_BYTES + maxFrameBytes));
+		this.maxBytes = maxBytes;
+		this.first = newBuffer();
 	}
 
+	private FrameWriter newBuffer() {
+		return this.codec.writer(Wire.HEADER_BYTES + this.maxFrameBytes);
+	}
+
+	/**
+	 * Add a message. The last one may take the batch beyond its bound.
+	 * @return {@code false} if the batch is full, or the message cannot be sent at all
+	 */
 	boolean add(M message) {
-		int before = this.out.position();
-		int framesBefore = this.frames;
+		if (this.bytes >= this.maxBytes) {
+			return false;
+		}
 		try {
-			if (this.frames == 0) {
-				beginFrame();
-			}
-			int start = this.out.position();
-			this.codec.write(this.out, message);
-			int end = this.out.position();
-			if (end - this.starts[this.frames - 1] > this.maxFrameBytes) {
-				this.out.rewindTo(start);
-				if (end - start + MessageCodec.FRAME_HEADER_BYTES > this.maxFrameBytes) {
-					throw new IllegalArgumentException(
-							(end - start) + " bytes do not fit in a frame of " + this.maxFrameBytes);
-				}
-				beginFrame();
-				this.codec.write(this.out, message);
+			if (!addToLastFrame(message)) {
+				addToNewFrame(message);
 			}
 			this.messages++;
 			return true;
 		}
 		catch (NotInVersionException ex) {
-			this.out.rewindTo(before);
-			this.frames = framesBefore;
 			logger.debug("Not sent to an older process: " + ex.getMessage());
 			return false;
 		}
 		catch (FrameOverflowException | IllegalArgumentException ex) {
-			this.out.rewindTo(before);
-			this.frames = framesBefore;
-			// What is full may have room later
-			if (framesBefore == 0 || ex instanceof IllegalArgumentException) {
-				warnOnce(message, ex);
-			}
+			warnOnce(message, ex);
 			return false;
 		}
+	}
+
+	private boolean addToLastFrame(M message) {
+		FrameWriter last = this.frames.isEmpty() ? null : this.frames.get(this.frames.size() - 1);
+		if (last == null || last.position() >= FULL_FRAME_BYTES) {
+			return false;
+		}
+		try {
+			write(last, message);
+			return true;
+		}
+		catch (FrameOverflowException ex) {
+			// It may fit into a frame of its own
+			return false;
+		}
+	}
+
+	private void addToNewFrame(M message) {
+		FrameWriter frame = this.frames.isEmpty() ? this.first : newBuffer();
+		frame.rewindTo(0);
+		frame.skip(Wire.HEADER_BYTES);
+		this.codec.begin(frame);
+		write(frame, message);
+		this.frames.add(frame);
+	}
+
+	private void write(FrameWriter frame, M message) {
+		int start = frame.position();
+		try {
+			this.codec.write(frame, message);
+		}
+		catch (RuntimeException ex) {
+			frame.rewindTo(start);
+			throw ex;
+		}
+		this.bytes += frame.position() - start;
 	}
 
 	private void warnOnce(M message, RuntimeException ex) {
@@ -90,7 +125,7 @@ final class FrameBatch<M extends Message> {
 	}
 
 	int frames() {
-		return this.frames;
+		return this.frames.size();
 	}
 
 	/**
@@ -98,25 +133,16 @@ final class FrameBatch<M extends Message> {
 	 * room.
 	 */
 	ByteBuffer frame(int index) {
-		int start = this.starts[index];
-		int end = (index + 1 < this.frames) ? this.starts[index + 1] - Wire.HEADER_BYTES : this.out.position();
-		this.codec.seal(this.out, start, end);
-		return ByteBuffer.wrap(this.out.buffer(), start, end - start);
+		FrameWriter frame = this.frames.get(index);
+		this.codec.seal(frame, Wire.HEADER_BYTES, frame.position());
+		return ByteBuffer.wrap(frame.buffer(), Wire.HEADER_BYTES, frame.position() - Wire.HEADER_BYTES);
 	}
 
 	void clear() {
-		this.out.clear();
-		this.frames = 0;
+		this.first.clear();
+		this.frames.clear();
+		this.bytes = 0;
 		this.messages = 0;
-	}
-
-	private void beginFrame() {
-		if (this.frames == this.starts.length) {
-			this.starts = Arrays.copyOf(this.starts, 2 * this.frames);
-		}
-		this.out.skip(Wire.HEADER_BYTES);
-		this.starts[this.frames++] = this.out.position();
-		this.codec.begin(this.out);
 	}
 
 }

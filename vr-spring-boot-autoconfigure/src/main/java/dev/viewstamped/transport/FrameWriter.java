@@ -14,6 +14,8 @@ final class FrameWriter extends ByteWriter {
 
 	private static final int SMALL_BYTES = 1 << 13;
 
+	private static final int TRAILER_BYTES = 256;
+
 	private final int maxBytes;
 
 	private final int version;
@@ -102,7 +104,8 @@ final class FrameWriter extends ByteWriter {
 		if (needed > this.maxBytes) {
 			throw new FrameOverflowException("No room for " + needed + " bytes where " + this.maxBytes + " fit");
 		}
-		return (int) Math.min(this.maxBytes, Math.max(needed, 2L * buffer().length));
+		// With room for the fields after a large payload, which would double the buffer
+		return (int) Math.min(this.maxBytes, Math.max(needed + TRAILER_BYTES, 2L * buffer().length));
 	}
 
 }

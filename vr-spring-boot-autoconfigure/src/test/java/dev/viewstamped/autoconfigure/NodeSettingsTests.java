@@ -28,7 +28,7 @@ class NodeSettingsTests {
 		NodeSettings settings = settings(environment);
 		List<MemberEntry> members = settings.members();
 		long keptBytes = settings.replica(members, 0, new UUID(1, 1)).checkpoints().keptBytes();
-		assertThat(keptBytes).isEqualTo((expectedBytes >= 0) ? expectedBytes : (500 << 20) / 8);
+		assertThat(keptBytes).isEqualTo((expectedBytes >= 0) ? expectedBytes : (500 << 20) / 32);
 	}
 
 	@ParameterizedTest

@@ -15,6 +15,20 @@ class ChangeRingTests {
 	private final ChangeRing ring = new ChangeRing(4, 100);
 
 	@Test
+	void changesThatAllHaveReadUseOnlyAnEighthOfTheBytes() {
+		ChangeRing large = new ChangeRing(64, 800);
+		for (int i = 0; i < 10; i++) {
+			large.add(change(i, 50));
+		}
+		large.read(4);
+		large.add(change(10, 50));
+		assertThat(large.begin()).isEqualTo(4);
+		large.read(11);
+		large.add(change(11, 50));
+		assertThat(large.begin()).isEqualTo(10);
+	}
+
+	@Test
 	void keepsTheLatestAndSaysUpToWhereOthersWere() {
 		for (int opNumber = 1; opNumber <= 6; opNumber++) {
 			add(opNumber, 1);

@@ -61,7 +61,8 @@ class EventListenersTests {
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.beans, this.mapper),
 			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT);
 
-	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), System::nanoTime);
+	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
+			System::nanoTime);
 
 	private final VrOperations operations = mock(VrOperations.class);
 

@@ -37,7 +37,7 @@ class RemoteChangesTests {
 	private final ServiceCopy client = ServiceCopy.of((state) -> List.of());
 
 	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(),
-			() -> this.nowNanos);
+			16 << 20, () -> this.nowNanos);
 
 	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group,
 			() -> this.nowNanos);
@@ -129,7 +129,8 @@ class RemoteChangesTests {
 			for (String name : names) {
 				maps.put(name, copy.maps().map(name, String.class, Integer.class));
 			}
-			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes(), () -> this.nowNanos);
+			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes(), 16 << 20,
+					() -> this.nowNanos);
 			return List.of(new Shop(maps), recent,
 					new RemoteSubscriptions(copy.maps(), copy.service().changes(), recent));
 		});

@@ -1,19 +1,17 @@
 package dev.viewstamped.faults;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 
 import dev.viewstamped.ReplicatedLocks;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
@@ -30,24 +28,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 @Import(Reminders.class)
 class ContendingApplication {
 
-	public static void main(String[] args) {
-		Thread parent = new Thread(ContendingApplication::endWithParent, "parent");
-		parent.setDaemon(true);
-		parent.start();
-		SpringApplication.run(ContendingApplication.class, args);
-	}
-
-	private static void endWithParent() {
-		try {
-			System.in.transferTo(OutputStream.nullOutputStream());
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		finally {
-			Runtime.getRuntime().halt(0);
-		}
-	}
+	static final Program PROGRAM = new Program(ContendingApplication.class, List.of("-Xmx384m", "-XX:+UseSerialGC"));
 
 	@Bean
 	@ConditionalOnProperty("threads")

@@ -1,10 +1,12 @@
 package dev.viewstamped.faults;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -17,7 +19,9 @@ final class LocalGroup implements AutoCloseable {
 
 	static final int MEMBERS = 3;
 
-	private static final int PORT = Integer.getInteger("locks.port", 35000);
+	private static final int PORT = Integer.getInteger("group.port", 35000);
+
+	private final Program program;
 
 	private final Path folder;
 
@@ -25,18 +29,20 @@ final class LocalGroup implements AutoCloseable {
 
 	private final Links links;
 
-	private final List<LocalProcess> processes = new ArrayList<>();
+	private final List<LocalProcess> processes = new CopyOnWriteArrayList<>();
 
 	private final Thread end = new Thread(this::kill);
 
 	/**
 	 * Start a group.
-	 * @param name name of the folder of its logs
+	 * @param program what each process runs
+	 * @param name the folder of its logs, relative to {@code target}
 	 * @param size number of processes: the members, and clients
 	 * @param arguments properties of the application
 	 */
-	LocalGroup(String name, int size, String... arguments) throws IOException {
-		this.folder = Path.of("target", "locks", name).toAbsolutePath();
+	LocalGroup(Program program, String name, int size, String... arguments) throws IOException {
+		this.program = program;
+		this.folder = Path.of("target", name).toAbsolutePath();
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
 		this.arguments = List.of(arguments);
@@ -56,8 +62,8 @@ final class LocalGroup implements AutoCloseable {
 		all.add("--server.port=" + (PORT + id));
 		all.add((id < MEMBERS) ? "--vr.member-id=" + id : "--vr.mode=client");
 		all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
-		return new LocalProcess("process-" + id, Links.localhost(id), this.folder.resolve("process-" + id + ".log"),
-				all);
+		return new LocalProcess(this.program, "process-" + id, Links.localhost(id),
+				this.folder.resolve("process-" + id + ".log"), all);
 	}
 
 	/**
@@ -67,6 +73,13 @@ final class LocalGroup implements AutoCloseable {
 		return IntStream.range(0, MEMBERS)
 			.mapToObj((id) -> "localhost:" + (PORT + id))
 			.collect(Collectors.joining(","));
+	}
+
+	/**
+	 * The address of a process's web server, without the relay.
+	 */
+	static URI uri(int id, String path) {
+		return URI.create("http://127.0.0.1:" + (PORT + id) + path);
 	}
 
 	Path folder() {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process of {@link ContendingApplication}. It ends with this one.
+ * A process of a {@link Program}. It ends with this one.
  */
 final class LocalProcess {
 
@@ -23,21 +23,23 @@ final class LocalProcess {
 
 	/**
 	 * Start a process.
+	 * @param program what it runs
 	 * @param name its name
 	 * @param localhost what {@code localhost} is for it
 	 * @param log where it writes to
 	 * @param arguments properties of the application
 	 */
-	LocalProcess(String name, String localhost, Path log, List<String> arguments) throws IOException {
+	LocalProcess(Program program, String name, String localhost, Path log, List<String> arguments) throws IOException {
 		this.name = name;
 		this.log = log;
 		Path hosts = log.resolveSibling(name + ".hosts");
 		Files.writeString(hosts, localhost + " localhost " + InetAddress.getLocalHost().getHostName() + "\n");
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx384m",
-						"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djdk.net.hosts.file=" + hosts, "-cp",
-						System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-						ContendingApplication.class.getName()));
+		List<String> command = new ArrayList<>();
+		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+		command.addAll(program.jvmOptions());
+		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Djdk.net.hosts.file=" + hosts, "-cp",
+				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+				Program.class.getName(), program.application().getName()));
 		command.addAll(arguments);
 		this.process = new ProcessBuilder(command).redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

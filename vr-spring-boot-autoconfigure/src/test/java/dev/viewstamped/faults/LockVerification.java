@@ -45,8 +45,9 @@ class LockVerification {
 	void locksHaveOneHolder() throws Exception {
 		System.out.printf("-Dlocks.seed=%d, a lease of %s%n", SEED, LEASE);
 		try (GuardedResource resource = new GuardedResource();
-				LocalGroup group = new LocalGroup("fight", PROCESSES, "--threads=" + THREADS, "--locks=" + LOCKS,
-						"--resource=" + resource.port(), "--vr.locks.lease=" + LEASE)) {
+				LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/fight", PROCESSES,
+						"--threads=" + THREADS, "--locks=" + LOCKS, "--resource=" + resource.port(),
+						"--vr.locks.lease=" + LEASE)) {
 			awaitAll(group, resource);
 			long begin = System.nanoTime();
 			long end = begin + TIME.toNanos();

@@ -40,7 +40,8 @@ class ScheduleVerification {
 	 */
 	@Test
 	void jobRunsOncePerTick() throws Exception {
-		try (LocalGroup group = new LocalGroup("job", LocalGroup.MEMBERS, "--job")) {
+		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/job", LocalGroup.MEMBERS,
+				"--job")) {
 			Path runs = group.folder().resolve("runs");
 			Awaitility.await("first run").atMost(PATIENCE).until(() -> Files.exists(runs));
 			// The first run waits for the group, and may keep the lock over the next tick
@@ -81,7 +82,8 @@ class ScheduleVerification {
 
 	@Test
 	void delayedCommandSurvivesStopOfAll() throws Exception {
-		try (LocalGroup group = new LocalGroup("delayed", LocalGroup.MEMBERS, "--vr.storage.mode=durable");
+		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/delayed", LocalGroup.MEMBERS,
+				"--vr.storage.mode=durable");
 				ConfigurableApplicationContext client = new SpringApplicationBuilder(ContendingApplication.class)
 					.web(WebApplicationType.NONE)
 					.run("--vr.mode=client", "--vr.members=" + LocalGroup.members(),

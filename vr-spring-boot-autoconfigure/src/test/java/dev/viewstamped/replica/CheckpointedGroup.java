@@ -21,6 +21,7 @@ import dev.viewstamped.message.Member;
 import dev.viewstamped.message.NewPages;
 import dev.viewstamped.message.Operation;
 import dev.viewstamped.message.PeerMessage;
+import dev.viewstamped.message.Refused;
 import dev.viewstamped.message.Reply;
 import dev.viewstamped.message.Request;
 import dev.viewstamped.replica.port.Background;
@@ -102,6 +103,8 @@ public final class CheckpointedGroup {
 
 	private @Nullable Reply lastReply;
 
+	private @Nullable Refused lastRefusal;
+
 	public CheckpointedGroup(int size, int maxPageBytes) {
 		this(size, maxPageBytes, 1 << 20, Long.MAX_VALUE);
 	}
@@ -182,6 +185,34 @@ public final class CheckpointedGroup {
 		String command = "k" + (i % keys) + "=" + "x".repeat(100) + this.requestNumber;
 		send(new Request(report(primary()).groupId(), CLIENT, this.session, this.requestNumber, this.requestNumber - 1,
 				1, Operation.COMMAND, command.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/**
+	 * Send a command of the given size to the primary, and wait for its response.
+	 * @return {@code false} if it was refused
+	 */
+	boolean tryWrite(int bytes) {
+		submit(bytes);
+		runUntil(() -> this.lastRefusal != null
+				|| (this.lastReply != null && this.lastReply.requestNumber() == this.requestNumber));
+		return this.lastRefusal == null;
+	}
+
+	/**
+	 * Send a command of the given size to the primary, without waiting.
+	 */
+	void submit(int bytes) {
+		this.lastRefusal = null;
+		this.requestNumber++;
+		send(new Request(report(primary()).groupId(), CLIENT, this.session, this.requestNumber, this.requestNumber - 1,
+				1, Operation.COMMAND, ("k=" + "x".repeat(bytes - 2)).getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/**
+	 * The refusal of the command that was submitted last, if any.
+	 */
+	@Nullable Refused lastRefusal() {
+		return this.lastRefusal;
 	}
 
 	private void ask(Request request) {
@@ -359,6 +390,9 @@ public final class CheckpointedGroup {
 		public void reply(long origin, ClientMessage message) {
 			if (message instanceof Reply reply) {
 				CheckpointedGroup.this.lastReply = reply;
+			}
+			else if (message instanceof Refused refused) {
+				CheckpointedGroup.this.lastRefusal = refused;
 			}
 		}
 

@@ -1,5 +1,10 @@
 package dev.viewstamped.state;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.state.Entries.bytes;
@@ -13,6 +18,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StateMapsTests {
 
 	private final StateMaps maps = Entries.maps(100);
+
+	@Test
+	void largeValuesAreReadReplacedAndRemovedLikeSmallOnes() {
+		Random random = new Random(1);
+		int[] sizes = { 10, ChunkedBytes.MIN_BYTES - 20, ChunkedBytes.MIN_BYTES, 532_481 };
+		StateMap map = new StateMaps().map("values");
+		Map<Byte, byte[]> expected = new HashMap<>();
+		for (int i = 0; i < 100; i++) {
+			byte[] key = { (byte) random.nextInt(6) };
+			byte[] value = new byte[sizes[random.nextInt(sizes.length)]];
+			random.nextBytes(value);
+			PageTree before = (i % 3 == 0) ? map.share() : null;
+			byte[] previous = (i % 5 == 0) ? expected.remove(key[0]) : expected.put(key[0], value);
+			if (i % 5 == 0) {
+				map.remove(key);
+			}
+			else {
+				map.put(key, value);
+			}
+			if (before != null) {
+				assertThat(Arrays.equals(before.get(key), previous)).isTrue();
+			}
+			expected.forEach(
+					(each, bytes) -> assertThat(Arrays.equals(map.entries().get(new byte[] { each }), bytes)).isTrue());
+			assertThat(map.sizeBytes())
+				.isEqualTo(expected.values().stream().mapToLong((bytes) -> StateSize.ofEntry(key, bytes)).sum());
+		}
+	}
 
 	@Test
 	void snapshotDoesNotShowLaterChanges() {

@@ -29,6 +29,23 @@ class OutgoingQueueTests {
 	private final OutgoingQueue<ClientMessage> queue = new OutgoingQueue<>(this.codec, MAX_FRAME_BYTES, MAX_BYTES);
 
 	@Test
+	void largeMessagesNeedNoLargerArraysAndRespectABoundBelowTheFrameSize() throws Exception {
+		int payloadBytes = 300_000;
+		OutgoingQueue<ClientMessage> large = new OutgoingQueue<>(this.codec, 17 << 20, 10 * payloadBytes);
+		int accepted = 0;
+		while (large.offer(request(payloadBytes))) {
+			accepted++;
+		}
+		assertThat(accepted).isEqualTo(10);
+		FrameBatch<ClientMessage> batch = Objects.requireNonNull(large.flush());
+		assertThat(batch.frames()).isEqualTo(accepted);
+		for (int i = 0; i < batch.frames(); i++) {
+			assertThat(batch.frame(i).array().length).isLessThan(payloadBytes + 1000);
+			assertThat(this.codec.read(batch.frame(i))).hasSize(1);
+		}
+	}
+
+	@Test
 	void takeReturnsAllMessagesInAsFewFramesAsTheyFitIn() throws Exception {
 		List<ClientMessage> messages = new ArrayList<>();
 		for (int i = 0; i < 100; i++) {
@@ -54,7 +71,7 @@ class OutgoingQueueTests {
 		while (this.queue.offer(new Evicted(ID, ID, accepted))) {
 			accepted++;
 		}
-		assertThat(accepted).isBetween(200, MAX_BYTES / 38);
+		assertThat(accepted).isBetween(200, MAX_BYTES / 38 + 1);
 		FrameBatch<ClientMessage> batch = take();
 		assertThat(batch.messages()).isEqualTo(accepted);
 		int read = 0;

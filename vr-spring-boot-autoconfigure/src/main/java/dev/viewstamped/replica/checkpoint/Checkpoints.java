@@ -37,6 +37,9 @@ public final class Checkpoints {
 	/** The memory of the log to that of pages that only one of two checkpoints has. */
 	private static final int LOG_PER_NEW_PAGES = 9;
 
+	/** A smaller log is always kept from the checkpoint before the latest. */
+	private static final long LARGE_LOG_BYTES = 8L << 20;
+
 	private final ReplicaState state;
 
 	private final StateMachine stateMachine;
@@ -98,8 +101,15 @@ public final class Checkpoints {
 	 * is under way is done, or, with much that nobody could execute yet, before that is.
 	 */
 	public boolean isLogFull() {
+		return isLogFull(1);
+	}
+
+	/**
+	 * Whether the log would be full if it had only a part of its memory.
+	 */
+	public boolean isLogFull(double part) {
 		boolean isExecuted = this.execution.executedNumber() == this.state.log().opNumber();
-		return this.underWay && hasLog(1) || !isExecuted && hasLog(4.0 / 3);
+		return this.underWay && hasLog(part) || !isExecuted && hasLog(part * 4 / 3);
 	}
 
 	private boolean hasLog(double part) {
@@ -221,12 +231,17 @@ public final class Checkpoints {
 			CheckpointOptions options = this.state.options().checkpoints();
 			long entries = options.keptEntries();
 			long bytes = options.keptBytes();
-			long needed = this.earlierOpNumber + 1 - this.fetching.neededOpNumber();
+			long through = this.earlierOpNumber;
+			if (this.latest != null && hasLog(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
+				// Two intervals between checkpoints would leave no room for the next one
+				through = this.latest.opNumber();
+			}
+			long needed = through + 1 - this.fetching.neededOpNumber();
 			if (needed > 0) {
 				entries = Math.max(entries, Math.min(needed, MOST_FOR_FETCHERS * entries));
 				bytes = Math.max(bytes, options.maxLogBytes() / FETCHERS_SHARE);
 			}
-			this.state.log().truncate(this.earlierOpNumber, entries, bytes);
+			this.state.log().truncate(through, entries, bytes);
 		}
 	}
 

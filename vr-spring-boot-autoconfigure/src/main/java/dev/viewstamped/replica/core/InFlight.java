@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.message.Entry;
+import dev.viewstamped.message.HeapSize;
 import dev.viewstamped.message.Operation;
 import dev.viewstamped.replica.log.Log;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class InFlight {
 	}
 
 	public void add(Entry entry) {
-		this.payloadBytes += entry.payload().length;
+		this.payloadBytes += HeapSize.ofArray(entry.payload().length);
 		if (entry.operation() == Operation.REGISTER) {
 			this.registering.add(entry.client());
 		}
@@ -102,7 +103,7 @@ public final class InFlight {
 	 * An entry was applied. From now on the client table knows the request.
 	 */
 	void applied(Entry entry) {
-		this.payloadBytes -= entry.payload().length;
+		this.payloadBytes -= HeapSize.ofArray(entry.payload().length);
 		if (entry.operation() == Operation.REGISTER) {
 			this.registering.remove(entry.client());
 		}

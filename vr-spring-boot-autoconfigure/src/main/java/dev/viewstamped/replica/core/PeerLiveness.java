@@ -26,6 +26,9 @@ public final class PeerLiveness {
 	 */
 	private static final int SILENT_TIMEOUTS = 2;
 
+	/** For how long a member that is recovering may be busy with another member. */
+	private static final int RECOVERY_TIMEOUTS = 60;
+
 	private final ReplicaState state;
 
 	private final Map<Integer, Peer> peers = new HashMap<>();
@@ -191,6 +194,14 @@ public final class PeerLiveness {
 	 */
 	public boolean isInContact(int memberId) {
 		return isRecent(peer(memberId).heardNanos, 1);
+	}
+
+	/**
+	 * Whether another member is presumably recovering. It sends nothing to this replica
+	 * while it fetches the state from another one.
+	 */
+	public boolean isRecovering(int memberId) {
+		return isRecent(peer(memberId).blankNanos, RECOVERY_TIMEOUTS);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 import dev.viewstamped.message.Entry;
+import dev.viewstamped.message.HeapSize;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class LogChunk {
 	}
 
 	private static long bytesWith(int payloadLength) {
-		return BYTES_PER_ENTRY + ((payloadLength + 7L) & ~7L);
+		return BYTES_PER_ENTRY + ((HeapSize.ofArray(payloadLength) + 7L) & ~7L);
 	}
 
 	Entry get(int slot, long opNumber) {

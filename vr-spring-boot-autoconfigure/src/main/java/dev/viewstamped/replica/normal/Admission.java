@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.message.Entry;
+import dev.viewstamped.message.Member;
 import dev.viewstamped.message.Operation;
 import dev.viewstamped.message.Request;
 import dev.viewstamped.replica.core.Execution;
@@ -53,6 +54,15 @@ public final class Admission {
 	 */
 	private static final int MIN_TICKS_PER_TIMEOUT = 20;
 
+	/** From this size on, a command is large. */
+	static final int LARGE_COMMAND_BYTES = 64 * 1024;
+
+	/** The part of the bounds in bytes that large commands may use. */
+	static final double LARGE_COMMANDS_PART = 0.8;
+
+	/** The period of the {@link CatchUpThrottle}, in view-change timeouts. */
+	private static final int THROTTLE_TIMEOUTS = 10;
+
 	private final ReplicaState state;
 
 	private final StateMachine stateMachine;
@@ -66,6 +76,8 @@ public final class Admission {
 	private final PeerLiveness liveness;
 
 	private final Background background;
+
+	private final CatchUpThrottle throttle;
 
 	/** What comes after the command that runs, in order. */
 	private final Map<Object, Waiting> waiting = new LinkedHashMap<>();
@@ -96,6 +108,8 @@ public final class Admission {
 		this.releases = releases;
 		this.liveness = liveness;
 		this.background = background;
+		this.throttle = new CatchUpThrottle(state.options().maxUncommittedBytes(),
+				THROTTLE_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
 	}
 
 	/**
@@ -148,6 +162,13 @@ public final class Admission {
 	}
 
 	/**
+	 * Whether an earlier transmission of a request waits for its turn.
+	 */
+	boolean isWaiting(Arrival arrival) {
+		return this.waiting.containsKey(arrival.key());
+	}
+
+	/**
 	 * Wait for a turn.
 	 * @param key what it is: sent again, it does not wait twice
 	 * @param bytes the memory that it takes
@@ -190,6 +211,33 @@ public final class Admission {
 	 */
 	public boolean canResume() {
 		return !this.waiting.isEmpty() && !isHeldUp();
+	}
+
+	/**
+	 * Whether a large command must be refused as busy. It gets only a part of each bound
+	 * in bytes, so that a flood of large commands leaves room for logins and lock
+	 * renewals.
+	 * @param logFull whether the log exceeds that part of its bound
+	 */
+	boolean refusesLarge(int bytes, boolean logFull) {
+		double maxBytes = LARGE_COMMANDS_PART * this.state.options().maxUncommittedBytes();
+		if (logFull || this.execution.inFlight().payloadBytes() > maxBytes) {
+			return true;
+		}
+		return mustWait() ? this.waitingBytes + bytes > maxBytes
+				: !this.throttle.admits(bytes, isMemberCatchingUp(), this.state.nowNanos());
+	}
+
+	private boolean isMemberCatchingUp() {
+		long loggedEntries = this.state.log().opNumber() - this.state.log().base().opNumber();
+		for (Member member : this.state.configuration().members()) {
+			int id = member.memberId();
+			if (id != this.state.self() && this.normalCase.lag(id) > loggedEntries
+					&& (this.liveness.isInContact(id) || this.liveness.isRecovering(id))) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import dev.viewstamped.message.ClientMessage;
 import dev.viewstamped.message.Evicted;
 import dev.viewstamped.message.Forward;
+import dev.viewstamped.message.HeapSize;
 import dev.viewstamped.message.Operation;
 import dev.viewstamped.message.Refused;
 import dev.viewstamped.message.Refused.Reason;
@@ -229,8 +230,13 @@ public final class Requests {
 				|| this.execution.inFlight().payloadBytes() > this.state.options().maxUncommittedBytes()) {
 			return Reason.BUSY;
 		}
+		int bytes = Math.toIntExact(HeapSize.ofArray(arrival.request().payload().length));
+		if (bytes >= Admission.LARGE_COMMAND_BYTES && !this.admission.isWaiting(arrival)
+				&& this.admission.refusesLarge(bytes, this.checkpoints.isLogFull(Admission.LARGE_COMMANDS_PART))) {
+			return Reason.BUSY;
+		}
 		if (this.admission.mustWait()) {
-			boolean waits = this.admission.await(arrival.key(), arrival.request().payload().length, () -> on(arrival));
+			boolean waits = this.admission.await(arrival.key(), bytes, () -> on(arrival));
 			return waits ? null : Reason.BUSY;
 		}
 		this.admission.append(arrival);

@@ -50,7 +50,7 @@ class FullLogTests {
 
 	@Test
 	void waitingWithoutACheckpointIsCaught() {
-		NaiveRule.replace("this.underWay && hasLog(1)", "hasLog(1)")
+		NaiveRule.replace("this.underWay && hasLog(part)", "hasLog(part)")
 			.isCaughtBy(getClass(), "commandsWaitForACheckpointOnly", "should be [OK]");
 	}
 

@@ -1,0 +1,42 @@
+package dev.viewstamped.faults;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+
+import org.springframework.boot.SpringApplication;
+
+/**
+ * What a {@link LocalProcess} runs.
+ *
+ * @param application the configuration class of a Spring Boot application
+ * @param jvmOptions options of its JVM
+ */
+record Program(Class<?> application, List<String> jvmOptions) {
+
+	/**
+	 * Run an application until the parent process ends.
+	 * @param args the name of its class, followed by its arguments
+	 */
+	public static void main(String[] args) throws ClassNotFoundException {
+		Thread parent = new Thread(Program::endWithParent, "parent");
+		parent.setDaemon(true);
+		parent.start();
+		SpringApplication.run(Class.forName(args[0]), Arrays.copyOfRange(args, 1, args.length));
+	}
+
+	private static void endWithParent() {
+		try {
+			System.in.transferTo(OutputStream.nullOutputStream());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		finally {
+			Runtime.getRuntime().halt(0);
+		}
+	}
+
+}

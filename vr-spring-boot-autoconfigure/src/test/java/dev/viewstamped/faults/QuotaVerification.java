@@ -1,0 +1,310 @@
+package dev.viewstamped.faults;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.ValueWriter.Shape;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.unit.DataSize;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Floods three replicas that have small heaps and the default quota with new visitors,
+ * and then with large commands as well. See {@code CONTRIBUTING.md}.
+ */
+class QuotaVerification {
+
+	private static final Duration TIME = Duration.ofSeconds(Long.getLong("quota.seconds", 180));
+
+	private static final String STORAGE = System.getProperty("quota.storage", "memory");
+
+	private static final String COLLECTOR = System.getProperty("quota.collector", "G1");
+
+	private static final int VISITORS = Integer.getInteger("quota.visitors", 8);
+
+	private static final int SESSION_BYTES = bytes("quota.session-size", "8KB");
+
+	private static final int WRITERS = Integer.getInteger("quota.writers", 32);
+
+	private static final Shape SHAPE = new Shape(bytes("quota.min-value-size", "64KB"),
+			bytes("quota.max-value-size", "1000KB"), Integer.getInteger("quota.entries-per-command", 1),
+			Boolean.getBoolean("quota.echo"));
+
+	private static final boolean LISTENER = Boolean.getBoolean("quota.listener");
+
+	private static final int HEAP_MEGABYTES = 256;
+
+	private static final long MIN_APPLICATION_BYTES = DataSize.ofMegabytes(32).toBytes();
+
+	private static final int USERS = 5;
+
+	private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+	/** Leaves a replica that restarts some processor time. */
+	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
+
+	private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(3);
+
+	private static final Pattern FULL_COLLECTION = Pattern.compile("Pause Full .*->(\\d+)M");
+
+	private final ExecutorService threads = Executors.newCachedThreadPool();
+
+	private final List<Future<?>> loops = new ArrayList<>();
+
+	/** The number of responses by kind of request and status. */
+	private final Map<String, Long> responses = new ConcurrentSkipListMap<>();
+
+	private final List<Browser> users = new ArrayList<>();
+
+	private final ValueWriter earlyData = new ValueWriter("early", new Shape(100, 1000, 1, false), new Random(0));
+
+	private final List<ValueWriter> writers = IntStream.range(0, WRITERS)
+		.mapToObj((i) -> new ValueWriter("w" + i, SHAPE, new Random(i)))
+		.toList();
+
+	private volatile boolean flooding = true;
+
+	private static int bytes(String property, String defaultSize) {
+		return Math.toIntExact(DataSize.parse(System.getProperty(property, defaultSize)).toBytes());
+	}
+
+	@Test
+	void groupSurvivesFloods() throws Exception {
+		System.out.printf("%d s, %s, %s, %d visitors with %d bytes, %d writers of %s%n", TIME.toSeconds(), STORAGE,
+				COLLECTOR, VISITORS, SESSION_BYTES, WRITERS, SHAPE);
+		List<String> jvmOptions = List.of("-Xmx" + HEAP_MEGABYTES + "m", "-XX:+Use" + COLLECTOR + "GC",
+				"-XX:+ExitOnOutOfMemoryError", "-XX:+HeapDumpOnOutOfMemoryError", "-XX:HeapDumpPath=target/quota",
+				"-Xlog:gc:file=target/quota/gc-%p.log");
+		try (LocalGroup group = new LocalGroup(new Program(FloodedApplication.class, jvmOptions), "quota",
+				LocalGroup.MEMBERS, "--vr.storage.mode=" + STORAGE, "--listener=" + LISTENER,
+				"--management.endpoints.web.exposure.include=vr")) {
+			try {
+				prepare(group);
+				flood(group);
+				verifyAfterFlood(group);
+				group.processes().forEach(LocalProcess::checkAlive);
+			}
+			finally {
+				this.flooding = false;
+				this.threads.shutdownNow();
+				report(group.folder());
+			}
+		}
+	}
+
+	private void prepare(LocalGroup group) throws Exception {
+		await(group, "the group has formed",
+				() -> IntStream.range(0, LocalGroup.MEMBERS).allMatch(QuotaVerification::isNormal));
+		for (int i = 0; i < USERS; i++) {
+			this.users.add(logIn(group, "user" + i));
+			assertThat(retry(() -> this.earlyData.add(anyReplica())).status()).isEqualTo(200);
+		}
+	}
+
+	private void flood(LocalGroup group) throws Exception {
+		long start = System.nanoTime();
+		repeat(Duration.ofMillis(500), () -> verifyUsersAndEarlyData(anyReplica()));
+		repeat(COLLECTION_INTERVAL.dividedBy(LocalGroup.MEMBERS), () -> new Browser().get(anyReplica(), "/collect"));
+		for (int i = 0; i < VISITORS; i++) {
+			repeat(Duration.ZERO, () -> count("visit", (id) -> new Browser().get(id, "/visit?bytes=" + SESSION_BYTES)));
+		}
+		awaitSixths(group, start, 2);
+		logIn(group, "during-visitors");
+		print("after the visitors");
+		for (ValueWriter writer : this.writers) {
+			repeat(Duration.ZERO, () -> {
+				count("add", writer::add);
+				for (int i = 0; i < 3; i++) {
+					count("overwrite", writer::overwrite);
+				}
+			});
+		}
+		await(group, "the quota refuses a command", () -> this.responses.containsKey("add " + ValueWriter.STATE_FULL));
+		awaitSixths(group, start, 3);
+		print("at the quota");
+		killAndRecover(group, "backup", (primary(group) + 1) % LocalGroup.MEMBERS);
+		awaitSixths(group, start, 4);
+		killAndRecover(group, "primary", primary(group));
+		logIn(group, "during-commands");
+		awaitSixths(group, start, 6);
+		this.flooding = false;
+		for (Future<?> loop : this.loops) {
+			loop.get();
+		}
+		System.out.printf("The flood took %d s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
+	}
+
+	private void verifyAfterFlood(LocalGroup group) throws Exception {
+		print("after the flood");
+		assertThat(describe(primary(group)).at("/state/areas/application/sizeBytes").asLong())
+			.as("bytes of application data")
+			.isGreaterThanOrEqualTo(MIN_APPLICATION_BYTES);
+		for (int id = 0; id < LocalGroup.MEMBERS; id++) {
+			verifyUsersAndEarlyData(id);
+			for (ValueWriter writer : this.writers) {
+				writer.verify(id);
+			}
+		}
+		ValueWriter late = new ValueWriter("late",
+				new Shape(SHAPE.maxBytes(), SHAPE.maxBytes(), SHAPE.entries(), false), new Random(0));
+		await(group, "the state is full", () -> late.add(anyReplica()).status() == ValueWriter.STATE_FULL);
+		this.writers.forEach((writer) -> writer.removeAll(anyReplica()));
+		assertThat(retry(() -> late.add(anyReplica())).status()).as("status of a write after removals").isEqualTo(200);
+		late.verify(anyReplica());
+		print("after removals");
+	}
+
+	private void verifyUsersAndEarlyData(int replica) {
+		for (int i = 0; i < USERS; i++) {
+			Browser user = this.users.get(i);
+			assertThat(retry(() -> user.get(replica, "/me"))).isEqualTo(new Response(200, "user" + i));
+		}
+		this.earlyData.verify(replica);
+	}
+
+	private Browser logIn(LocalGroup group, String user) throws Exception {
+		Browser browser = new Browser();
+		await(group, user + " has logged in", () -> {
+			boolean loggedIn = browser.logIn(anyReplica(), user);
+			this.responses.merge(loggedIn ? "login succeeded" : "login failed", 1L, Long::sum);
+			return loggedIn;
+		});
+		return browser;
+	}
+
+	private void killAndRecover(LocalGroup group, String role, int id) throws Exception {
+		group.process(id).checkAlive();
+		group.process(id).kill();
+		long start = System.nanoTime();
+		group.restart(id);
+		await(group, "replica " + id + " has recovered", () -> isNormal(id));
+		print("%s %d restarted and recovered in %d s".formatted(role, id,
+				TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)));
+	}
+
+	private void repeat(Duration pause, Runnable action) {
+		this.loops.add(this.threads.submit(() -> {
+			while (this.flooding) {
+				action.run();
+				Thread.sleep(pause.toMillis());
+			}
+			return null;
+		}));
+	}
+
+	private void count(String kind, IntFunction<Response> request) {
+		Response response = request.apply(anyReplica());
+		this.responses.merge(kind + " " + response.status(), 1L, Long::sum);
+		if (response.isTransientFailure()) {
+			LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
+		}
+	}
+
+	private void awaitSixths(LocalGroup group, long startNanos, int sixths) throws Exception {
+		while (System.nanoTime() - startNanos < TIME.toNanos() / 6 * sixths) {
+			checkAndPause(group);
+		}
+	}
+
+	private void await(LocalGroup group, String what, Callable<Boolean> condition) throws Exception {
+		long start = System.nanoTime();
+		while (!condition.call()) {
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("time until " + what).isLessThan(PATIENCE);
+			checkAndPause(group);
+		}
+	}
+
+	/**
+	 * Fail as soon as a replica has died or a background check has failed.
+	 */
+	private void checkAndPause(LocalGroup group) throws Exception {
+		group.processes().forEach(LocalProcess::checkAlive);
+		for (Future<?> loop : this.loops) {
+			if (loop.isDone()) {
+				loop.get();
+			}
+		}
+		Thread.sleep(200);
+	}
+
+	/**
+	 * Repeat a request until it has a definite response.
+	 */
+	static Response retry(Supplier<Response> request) {
+		return Awaitility.await()
+			.atMost(PATIENCE)
+			.pollInSameThread()
+			.pollDelay(Duration.ZERO)
+			.until(request::get, (response) -> !response.isTransientFailure());
+	}
+
+	private static int anyReplica() {
+		return ThreadLocalRandom.current().nextInt(LocalGroup.MEMBERS);
+	}
+
+	private int primary(LocalGroup group) throws Exception {
+		int[] primary = new int[1];
+		await(group, "there is a primary", () -> {
+			primary[0] = anyReplica();
+			return describe(primary[0]).path("role").asString("").equals("primary");
+		});
+		return primary[0];
+	}
+
+	private static boolean isNormal(int id) {
+		return describe(id).path("status").asString("").equals("normal");
+	}
+
+	private static JsonNode describe(int id) {
+		Response response = new Browser().get(id, "/actuator/vr");
+		return (response.status() == 200) ? JsonMapper.shared().readTree(response.body()) : MissingNode.getInstance();
+	}
+
+	private static void print(String when) {
+		JsonNode replica = describe(anyReplica());
+		System.out.printf("%s: view %s, quota %s, application %s, sessions %s, log %s%n", when, replica.path("view"),
+				replica.at("/state/quotaBytes"), replica.at("/state/areas/application/sizeBytes"),
+				replica.at("/state/areas/sessions/sizeBytes"), replica.at("/log/bytes"));
+	}
+
+	private void report(Path folder) throws IOException {
+		System.out.println("Responses (0 is none): " + this.responses);
+		for (String name : Objects.requireNonNull(folder.toFile().list((parent, file) -> file.startsWith("gc-")))) {
+			IntSummaryStatistics used = FULL_COLLECTION.matcher(Files.readString(folder.resolve(name)))
+				.results()
+				.mapToInt((collection) -> Integer.parseInt(collection.group(1)))
+				.summaryStatistics();
+			if (used.getCount() > 0) {
+				System.out.printf("%s: at most %d of %d MB in use after %d full collections%n", name, used.getMax(),
+						HEAP_MEGABYTES, used.getCount());
+			}
+		}
+	}
+
+}
