@@ -82,7 +82,7 @@ class MutationTests {
 			Mutation.of("answers queries and takes checkpoints from the head",
 					NaiveRule.replace("present = new StateMaps(); present.restore(this.applied.snapshot());",
 							"present = this.applied;"),
-					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD"),
+					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD", "STATE-SIZE"),
 			Mutation.of("takes a request that is in the log again",
 					NaiveRule.replace(
 							"if (this.execution.inFlight().isKnown(request.session(), request.requestNumber())) {",
@@ -119,7 +119,7 @@ class MutationTests {
 			Mutation
 				.of("goes on to newer versions without a silent member",
 						NaiveRule.replace("builds.silent() == null &&", ""), "ALL-CAN")
-				.from(33),
+				.from(48),
 			Mutation
 				.of("goes on to newer versions without asking standbys",
 						NaiveRule.replace("liveness.silentNanos(standby.memberId()) <= goneNanos", "false"), "ALL-CAN")
@@ -157,7 +157,7 @@ class MutationTests {
 					NaiveRule.replace("this.used.totalBytes(), size.totalBytes(), this.quotaBytes",
 							"0, size.totalBytes(), this.quotaBytes"),
 					"S20-QUOTA")
-				.from(7),
+				.from(22),
 			Mutation.of("does not count the bytes of a replaced value",
 					NaiveRule.replace("changed.length() - length",
 							"(changed.width() > width) ? changed.length() - length : 0"),
