@@ -47,7 +47,8 @@ class SimulatorTests {
 	/** Of which nothing is like it among the first ones. */
 	@ParameterizedTest
 	@Tag("slow")
-	@ValueSource(longs = { 2833, 3964, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442, 774430, 15010921, 15018055 })
+	@ValueSource(
+			longs = { 2833, 3964, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442, 774430, 15010921, 15018055 })
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void runThatOnceFailedIsSafeAndConverges(long seed) {
 		assertThat(run(seed).runs()).isEqualTo(1);
