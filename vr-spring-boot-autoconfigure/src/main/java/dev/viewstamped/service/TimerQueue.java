@@ -2,7 +2,9 @@ package dev.viewstamped.service;
 
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -12,6 +14,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.state.CompletedCallWriter;
 import dev.viewstamped.state.Cursor;
 import dev.viewstamped.state.Invocation;
+import dev.viewstamped.state.PageTree;
 import dev.viewstamped.state.StateGrowth;
 import dev.viewstamped.state.StateMaps;
 import dev.viewstamped.state.StateQuota;
@@ -44,7 +47,7 @@ public final class TimerQueue {
 
 	private static final long AGAIN_NANOS = NANOS_PER_SECOND;
 
-	/** Refused timers are retried this often even if the first of them would not fit. */
+	/** Refused timers are retried this often even if they seem not to fit. */
 	private static final long REFUSED_RETRY_NANOS = 30 * NANOS_PER_SECOND;
 
 	/** The loop has other work too. */
@@ -75,11 +78,11 @@ public final class TimerQueue {
 	/** What was due by then may be why an earlier primary is gone. */
 	private long beganNanos = Long.MAX_VALUE;
 
-	/** The effect of the first timer that the quota refused since the last retry. */
-	private @Nullable StateGrowth firstRefused;
+	/** The pending timers that the quota has refused in this view. */
+	private final Map<UUID, Refusal> refusals = new HashMap<>();
 
-	/** When the quota last refused a timer. */
-	private long refusedNanos;
+	/** When {@link #start} was last reset. */
+	private long rewoundNanos;
 
 	/** The time of the latest call of {@link #next}. */
 	private long lastNanos;
@@ -165,14 +168,19 @@ public final class TimerQueue {
 		long nowNanos = invocation.timestampNanos();
 		this.lastNanos = nowNanos;
 		this.beganNanos = Math.min(this.beganNanos, nowNanos);
-		if (nowNanos >= this.againNanos) {
-			retryPassed(quota, nowNanos);
+		PageTree queue = head.map(this.timers.name()).entries();
+		if (nowNanos >= this.againNanos && isPassComplete(queue)) {
+			lookAgain();
 		}
-		Cursor cursor = head.map(this.timers.name()).entries().cursor(this.start, null);
+		Cursor cursor = queue.cursor(this.start, null);
 		for (int passed = 0; passed < MOST_PASSED && cursor.next(); passed++) {
 			UUID id = this.timers.keys().decode(cursor.key());
 			if (dueNanos(id) > nowNanos) {
 				return null;
+			}
+			if (isStillRefused(id, quota)) {
+				passRefused(cursor.key());
+				continue;
 			}
 			byte[] command = this.timers.values().decode(cursor.value()).command();
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
@@ -189,18 +197,22 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Go back to the timers that were passed, unless the quota would refuse them again.
+	 * Whether all timers that were due at the last rewind have been looked at. Rewinding
+	 * earlier could starve them.
 	 */
-	private void retryPassed(StateQuota quota, long nowNanos) {
-		StateGrowth refused = this.firstRefused;
-		if (refused == null || quota.check(refused, false) == null
-				|| nowNanos - this.refusedNanos >= REFUSED_RETRY_NANOS) {
-			lookAgain();
-		}
-		else {
-			this.againNanos = nowNanos + AGAIN_NANOS;
-			this.whenNextChanged.run();
-		}
+	private boolean isPassComplete(PageTree queue) {
+		Cursor cursor = queue.cursor(this.start, null);
+		return !cursor.next() || dueNanos(this.timers.keys().decode(cursor.key())) > this.rewoundNanos;
+	}
+
+	/**
+	 * Whether the quota would refuse a timer again. Its handler may decide differently by
+	 * now, so a refusal is trusted for a limited time only.
+	 */
+	private boolean isStillRefused(UUID timer, StateQuota quota) {
+		Refusal refusal = this.refusals.get(timer);
+		return refusal != null && this.lastNanos - refusal.atNanos() < REFUSED_RETRY_NANOS
+				&& quota.check(refusal.growth(), false) != null;
 	}
 
 	/**
@@ -211,15 +223,17 @@ public final class TimerQueue {
 		if (timer == null) {
 			return;
 		}
-		if (this.firstRefused == null) {
-			this.firstRefused = refusal.growth();
+		if (this.refusals.isEmpty()) {
 			logger.warn("Timer %s is due, and waits until its changes fit. %s".formatted(timer.id(),
 					refusal.message(timer.handler().name())));
 		}
-		byte[] key = this.timers.keys().encode(timer.id());
+		this.refusals.put(timer.id(), new Refusal(refusal.growth(), this.lastNanos));
+		passRefused(this.timers.keys().encode(timer.id()));
+	}
+
+	private void passRefused(byte[] key) {
 		this.start = Arrays.copyOf(key, key.length + 1);
-		this.refusedNanos = this.lastNanos;
-		this.againNanos = this.lastNanos + AGAIN_NANOS;
+		this.againNanos = Math.min(this.againNanos, this.lastNanos + AGAIN_NANOS);
 		this.whenNextChanged.run();
 	}
 
@@ -237,13 +251,14 @@ public final class TimerQueue {
 	 * Look at all timers again, since a view begins.
 	 */
 	void beginAnew() {
+		this.refusals.clear();
 		this.beganNanos = Long.MAX_VALUE;
 		lookAgain();
 	}
 
 	private void lookAgain() {
 		this.start = null;
-		this.firstRefused = null;
+		this.rewoundNanos = this.lastNanos;
 		this.againNanos = Long.MAX_VALUE;
 		this.whenNextChanged.run();
 	}
@@ -262,6 +277,9 @@ public final class TimerQueue {
 
 			@Override
 			public void changed(Change<UUID, ScheduledCommand> change) {
+				if (!TimerQueue.this.refusals.isEmpty()) {
+					TimerQueue.this.refusals.remove(change.key());
+				}
 				if (dueNanos(change.key()) <= TimerQueue.this.nextNanos) {
 					TimerQueue.this.whenNextChanged.run();
 				}
@@ -273,6 +291,13 @@ public final class TimerQueue {
 			}
 
 		});
+	}
+
+	/**
+	 * The effect that a timer's command would have had, and when the quota refused it.
+	 */
+	private record Refusal(StateGrowth growth, long atNanos) {
+
 	}
 
 }

@@ -20,7 +20,7 @@ import dev.viewstamped.ReplicatedState;
 final class AnonymousSessions {
 
 	/** Bounds the cost of looking for sessions that the index lacks. */
-	private static final int MAX_SCANNED = 2000;
+	private static final int MAX_SCANNED = 500;
 
 	private static final int BATCH = 16;
 
@@ -48,7 +48,7 @@ final class AnonymousSessions {
 	 * @return the keys of the sessions; empty if there are none
 	 */
 	List<UUID> oldest(UUID except, long loggedIn) {
-		List<UUID> unindexed = (this.sessions.size() > loggedIn + this.index.size()) ? unindexed(except) : List.of();
+		List<UUID> unindexed = unindexed(except, loggedIn);
 		if (!unindexed.isEmpty()) {
 			return unindexed;
 		}
@@ -61,7 +61,7 @@ final class AnonymousSessions {
 				.toList();
 		}
 		while (removeObsolete(batch));
-		return batch.isEmpty() ? unindexed(except) : batch.stream().map(Key::session).toList();
+		return batch.isEmpty() ? unindexed(except, loggedIn) : batch.stream().map(Key::session).toList();
 	}
 
 	private boolean removeObsolete(List<Key> keys) {
@@ -80,7 +80,10 @@ final class AnonymousSessions {
 	 * Sample the sessions for anonymous ones that the index lacks. Keys are random, so
 	 * each caller starts at a different position.
 	 */
-	private List<UUID> unindexed(UUID except) {
+	private List<UUID> unindexed(UUID except, long loggedIn) {
+		if (this.sessions.size() <= loggedIn + this.index.size()) {
+			return List.of();
+		}
 		UUID least = new UUID(0, 0);
 		return Stream.concat(this.sessions.entriesFrom(except), this.sessions.entries(least, except))
 			.limit(MAX_SCANNED)

@@ -136,7 +136,9 @@ public final class SessionStore {
 		while (excessBytes > 0) {
 			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(key, this.users.size()).iterator();
 			if (!oldest.hasNext()) {
-				return context.quotaExcessBytes() == 0;
+				boolean fits = evicted > 0 && context.quotaExcessBytes() == 0;
+				this.evictions.addAndGet(fits ? evicted : 0);
+				return fits;
 			}
 			UUID victim = oldest.next();
 			StoredSession session = Objects.requireNonNull(this.sessions.get(victim));

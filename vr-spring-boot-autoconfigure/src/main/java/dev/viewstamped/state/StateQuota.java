@@ -92,14 +92,33 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 			if (size.bytes(area) > 0 && !(area == StateArea.TIMERS && ownTimers)) {
 				withinReserve &= hasOwnReserve(area, reserved)
 						&& this.used.bytes(area) + size.bytes(area) <= reserveBytes();
-				if (limitBytes(area) < this.quotaBytes) {
+				if (limitBytes(area) < this.quotaBytes && !shrinksOversizedState(growth, area)) {
 					worst = worse(worst, area,
 							excessBytes(this.used.bytes(area), size.bytes(area), limitBytes(area), extraBytes));
 				}
 			}
 		}
 		return withinReserve ? worst : worse(worst, null,
-				excessBytes(this.used.totalBytes(), size.totalBytes(), this.quotaBytes, extraBytes));
+				excessBytes(countedBytes(reserved), size.totalBytes(), this.quotaBytes, extraBytes));
+	}
+
+	/**
+	 * An area gets beyond its share and the reserve only if the quota is lowered. That
+	 * must not keep the application from freeing space.
+	 */
+	private boolean shrinksOversizedState(StateGrowth growth, StateArea area) {
+		return growth.removesEntries() && growth.size().totalBytes() < 0
+				&& this.used.bytes(area) - reserveBytes() > limitBytes(area);
+	}
+
+	/**
+	 * Sessions and locks have reserves of their own, and must not use up that of
+	 * removals.
+	 */
+	private long countedBytes(boolean reserved) {
+		long ownReserveBytes = Math.min(this.used.bytes(StateArea.SESSIONS), reserveBytes())
+				+ Math.min(this.used.bytes(StateArea.LOCKS), reserveBytes());
+		return this.used.totalBytes() - (reserved ? ownReserveBytes : 0);
 	}
 
 	private static boolean hasOwnReserve(StateArea area, boolean reserved) {

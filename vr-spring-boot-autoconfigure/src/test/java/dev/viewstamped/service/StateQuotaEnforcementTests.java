@@ -149,6 +149,42 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
+	void refusedTimerRunsOnceItFitsWhileOthersKeepBeingRefused() {
+		run(Edit.put("a", 1).scheduling(Edit.put("large", 200 * KB)));
+		run(Edit.put("a", 1).scheduling(Edit.put("small", 8 * KB)));
+		fill();
+		runTimer();
+		runTimer();
+		for (int i = 0; i < 6; i++) {
+			run(Edit.remove("f" + i).scheduling(Edit.put("large" + i, 900 * KB)));
+			this.replica.clockOffsetNanos += TimeUnit.MILLISECONDS.toNanos(500);
+			runTimer();
+			runTimer();
+		}
+		assertThat(this.replica.query(new Names())).contains("small", "large");
+	}
+
+	@Test
+	void roomForOneTimerDoesNotRunAllThatWait() {
+		IntStream.range(0, 20).forEach((i) -> run(Edit.put("a", 1).scheduling(Edit.put("waiting" + i, 50 * KB))));
+		fill();
+		IntStream.range(0, 20).forEach((i) -> runTimer());
+		long refusals = this.replica.service().quotaRefusals();
+		run(Edit.remove("f0"));
+		this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(1);
+		IntStream.range(0, 20).forEach((i) -> runTimer());
+		assertThat(this.replica.query(new Names())).contains("waiting0").doesNotContain("waiting1");
+		assertThat(this.replica.service().quotaRefusals()).isEqualTo(refusals);
+	}
+
+	@Test
+	void stateCanShrinkWhileAShareIsFarAboveItsLimit() {
+		run(Edit.put("a", 64 * KB).announcing(700 * KB));
+		this.replica.quotaBytes = QUOTA_BYTES / 8;
+		run(Edit.remove("a").announcing(KB));
+	}
+
+	@Test
 	void sizeIsTheSameAfterAStateTransfer() throws IOException {
 		fill();
 		run(Edit.remove("f3").announcing(KB).scheduling(Edit.put("later", 1)));

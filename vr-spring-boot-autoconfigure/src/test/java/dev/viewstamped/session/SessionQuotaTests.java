@@ -95,6 +95,14 @@ class SessionQuotaTests {
 	}
 
 	@Test
+	void visitorsDoNotUseUpTheReserveForRemovals() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> IntStream.range(0, 1000).forEach((key) -> run(new Store(key))));
+		createMany(1000, "", 10);
+		run(new Archive(0));
+	}
+
+	@Test
 	void stateAboveTheQuotaLosesOnlyWhatANewSessionNeeds() {
 		List<UUID> visitors = createMany(40, "", 8 * KB);
 		this.replica.quotaBytes = QUOTA_BYTES / 10;
@@ -139,6 +147,10 @@ class SessionQuotaTests {
 		this.replica.run(++this.opNumber, command);
 	}
 
+	record Archive(int key) implements Command<Void> {
+
+	}
+
 	record Store(int key) implements Command<Void> {
 
 	}
@@ -149,6 +161,12 @@ class SessionQuotaTests {
 
 		Data(ReplicatedState state) {
 			this.values = state.map("values", Integer.class, String.class);
+		}
+
+		@ReplicatedCommand
+		void archive(Archive command) {
+			this.values.remove(command.key());
+			this.values.put(-1 - command.key(), "x".repeat(5 * KB));
 		}
 
 		@ReplicatedCommand

@@ -154,7 +154,7 @@ class MutationTests {
 						NaiveRule.replace("return nanos + nanos / DRIFT_PART;", "return nanos / 10;"), "ONE-HOLDER")
 				.from(102),
 			Mutation.of("checks a command against the quota without the state",
-					NaiveRule.replace("this.used.totalBytes(), size.totalBytes(), this.quotaBytes",
+					NaiveRule.replace("countedBytes(reserved), size.totalBytes(), this.quotaBytes",
 							"0, size.totalBytes(), this.quotaBytes"),
 					"S20-QUOTA")
 				.from(22),
