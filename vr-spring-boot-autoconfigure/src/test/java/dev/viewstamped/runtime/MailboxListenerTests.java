@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import dev.viewstamped.message.CrashVector;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.client.ClientSession;
 import dev.viewstamped.message.ClientMessage;
 import dev.viewstamped.message.Entry;
 import dev.viewstamped.message.Forward;
@@ -21,7 +22,9 @@ import dev.viewstamped.message.QueryReply;
 import dev.viewstamped.message.QueryRequest;
 import dev.viewstamped.message.Reply;
 import dev.viewstamped.message.Request;
+import dev.viewstamped.replica.Replica;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,6 +57,35 @@ class MailboxListenerTests {
 		assertThat(this.listener.onClientMessage(1, request(2 * LINK_BYTES))).isTrue();
 		assertThat(this.listener.onClientMessage(1, request(1))).isFalse();
 		assertThat(this.listener.onPeerMessage(new Forward(HEADER, request(2 * LINK_BYTES)))).isTrue();
+	}
+
+	@Test
+	void smallCallsAreTakenWhenLargeMessagesHaveFilledTheMailbox() {
+		MailboxListener large = new MailboxListener(this.mailbox, 1 << 20, this.standIns::incrementAndGet);
+		assertThat(large.onPeerMessage(new Forward(HEADER, request((4 << 20) - 100)))).isTrue();
+		assertThat(large.onCall(call(64 * 1024))).isFalse();
+		assertThat(large.onCall(call(1000))).isTrue();
+	}
+
+	private static Event.Call call(long bytes) {
+		return new Event.Call() {
+
+			@Override
+			public long bytes() {
+				return bytes;
+			}
+
+			@Override
+			public void begin(ClientSession session, @Nullable Replica replica) {
+				throw new AssertionError("Nothing takes events from this mailbox");
+			}
+
+			@Override
+			public void refuse(String why) {
+				throw new AssertionError(why);
+			}
+
+		};
 	}
 
 	@Test

@@ -109,6 +109,25 @@ class CheckpointsTests {
 		assertThat(full.checkpoints.isLogFull()).isFalse();
 	}
 
+	@Test
+	void logWithHalfOfItsBoundIsTruncatedAtTheLatestCheckpoint() {
+		// The 11 MB of payloads take 19 regions of 1 MB
+		assertThat(firstOpNumberAfterLargeCommands(40 << 20)).isEqualTo(11);
+		assertThat(firstOpNumberAfterLargeCommands(32 << 20)).isEqualTo(21);
+	}
+
+	private static long firstOpNumberAfterLargeCommands(long maxLogBytes) {
+		CheckpointedReplica large = new CheckpointedReplica(1, 3,
+				new CheckpointOptions(10, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16));
+		large.runTo(1);
+		for (int op = 2; op <= 20; op++) {
+			large.state.log()
+				.append(Entries.command(op, CheckpointedReplica.CLIENT, 1, op, op - 2, "x".repeat(600_000)));
+			large.runTo(op);
+		}
+		return large.state.log().firstOpNumber();
+	}
+
 	private static CheckpointOptions optionsWithLog(long maxLogBytes) {
 		return new CheckpointOptions(10, Long.MAX_VALUE, 1, 0, Long.MAX_VALUE, maxLogBytes, 1 << 16);
 	}
