@@ -158,10 +158,11 @@ class MutationTests {
 							"0, size.totalBytes(), this.quotaBytes"),
 					"S20-QUOTA")
 				.from(22),
-			Mutation.of("does not count the bytes of a replaced value",
-					NaiveRule.replace("changed.length() - length",
-							"(changed.width() > width) ? changed.length() - length : 0"),
-					"S20-STATE-SIZE")
+			Mutation
+				.of("does not count the bytes of a replaced value",
+						NaiveRule.replace("draft.length() - length",
+								"(draft.width() > width) ? draft.length() - length : 0"),
+						"S20-STATE-SIZE")
 				.from(7),
 			Mutation.of("forgets who waits for a lock",
 					NaiveRule.replace("if (next != null) { grant(next,", "if (false) { grant(next,"), "LIVENESS-LOCKS")
