@@ -271,7 +271,7 @@
 				<maven.test.skip>true</maven.test.skip>
 			</properties>
 			<modules>
-				<module>vr-spring-boot-autoconfigure/src/benchmark</module>
+				<module>benchmark</module>
 			</modules>
 		</profile>
 		<profile>
