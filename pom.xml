@@ -117,7 +117,7 @@
 				<spring-javaformat.skip>true</spring-javaformat.skip>
 				<excludedGroups>slow</excludedGroups>
 				<!-- What needs an application or another framework, and the searches, is not even compiled. -->
-				<excluded.tests>%regex[(com/example|dev/viewstamped/(actuate|autoconfigure|embedded|faults|integration|kubernetes|manifests|sample|session|shedlock|simulator/search))/.*]</excluded.tests>
+				<excluded.tests>%regex[(com/example|dev/viewstamped/(autoconfigure|embedded|faults|integration|internal/spring|internal/feature/(kubernetes|session)|manifests|sample|session|shedlock|simulator/search))/.*]</excluded.tests>
 			</properties>
 			<build>
 				<plugins>

@@ -26,7 +26,7 @@ public interface HeldLock extends AutoCloseable {
 	 * also across a new group, unless a majority of its clocks is behind the previous
 	 * token
 	 */
-	long fencingNumber();
+	long fencingToken();
 
 	/**
 	 * Whether the lock is held, by this process's clock. Costs no message.

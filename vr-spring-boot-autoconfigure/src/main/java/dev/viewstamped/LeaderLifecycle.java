@@ -9,7 +9,7 @@ package dev.viewstamped;
  * lease is left. A bean that stops within that time never works beside that of the next
  * leader, as long as the clocks of the copies <em>run</em> at nearly the same rate. For
  * what must hold in any case, even if the process was paused, send the fencing number
- * along, as with {@link HeldLock#fencingNumber() any lock}.
+ * along, as with {@link HeldLock#fencingToken() any lock}.
  */
 public interface LeaderLifecycle {
 
@@ -28,10 +28,10 @@ public interface LeaderLifecycle {
 	 * in here, too. The next bean of the role is started when this method returns, or
 	 * after one second. If this throws, all beans of the role are stopped, and the copies
 	 * that wait have their turn.
-	 * @param fencingNumber higher than that of each leader before
+	 * @param fencingToken higher than that of each leader before
 	 * @throws Exception if the bean cannot work on this copy
 	 */
-	void start(long fencingNumber) throws Exception;
+	void start(long fencingToken) throws Exception;
 
 	/**
 	 * This instance no longer leads, or {@link #start} has failed. Always called, even

@@ -42,7 +42,7 @@ public @interface ReplicatedEventListener {
 	 * Which copies of the application are told of an event.
 	 * @return each copy, unless set
 	 */
-	Delivery delivery() default Delivery.EACH_COPY;
+	Delivery delivery() default Delivery.EVERY_INSTANCE;
 
 	/**
 	 * Name under which events are kept for this method if only one copy is told, the same
@@ -61,7 +61,7 @@ public @interface ReplicatedEventListener {
 		 * Each copy, for caches, gauges and browsers that wait for news. Applications
 		 * that are only clients of the group are told as well.
 		 */
-		EACH_COPY,
+		EVERY_INSTANCE,
 
 		/**
 		 * One copy, at least once, for mails, messages and calls of other systems (a
@@ -71,7 +71,7 @@ public @interface ReplicatedEventListener {
 		 * perhaps with an event that was handled already: {@link EventContext#id()} is
 		 * the same then.
 		 */
-		ONE_COPY
+		ONE_INSTANCE
 
 	}
 

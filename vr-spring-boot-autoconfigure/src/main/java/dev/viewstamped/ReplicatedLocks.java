@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * own clock, before anybody else can have the lock, as long as clocks <em>run</em> at
  * nearly the same rate; what they show does not matter. A process that is paused cannot
  * find out in time, so whatever must never be written by two holders has to check
- * {@link HeldLock#fencingNumber()}.
+ * {@link HeldLock#fencingToken()}.
  * <p>
  * Processes that wait for a lock get it in the order in which they asked, and so do the
  * threads of each. A process may keep a lock that was closed until another one asks for

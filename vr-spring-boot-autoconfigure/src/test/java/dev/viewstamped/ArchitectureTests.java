@@ -32,37 +32,43 @@ class ArchitectureTests {
 
 	private static final String ROOT = "dev.viewstamped";
 
+	private static final String PROTOCOL = ROOT + ".internal.protocol";
+
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
 		.importPackages(ROOT);
 
 	@Test
-	void eachFloorImportsOnlyFloorsBelow() {
-		checkOrder(Floors.ALL);
+	void eachLayerImportsOnlyLayersBelow() {
+		checkOrder(Layers.ALL);
 	}
 
 	@Test
 	void eachSubProtocolKnowsOnlyThoseBelow() {
-		checkOrder(Floors.PROTOCOL);
+		checkOrder(Layers.REPLICA);
 		noClasses().that()
-			.resideInAPackage(ROOT + ".replica.*..")
+			.resideInAPackage(PROTOCOL + ".replica.*..")
 			.should()
 			.dependOnClassesThat()
-			.resideInAPackage(ROOT + ".replica")
+			.resideInAPackage(PROTOCOL + ".replica")
 			.check(CLASSES);
 	}
 
 	@Test
 	void eachPackageHasItsPlace() {
-		checkPlaces(ROOT + ".*..", Floors.ALL);
-		checkPlaces(ROOT + ".replica.*..", Floors.PROTOCOL);
+		checkPlaces(ROOT + ".*..", Layers.ALL);
+		checkPlaces(PROTOCOL + ".replica.*..", Layers.REPLICA);
 	}
 
-	private static void checkPlaces(String packages, List<List<String>> floors) {
+	private static void checkPlaces(String packages, List<List<String>> layers) {
 		classes().that()
 			.resideInAPackage(packages)
+			.and()
+			.resideOutsideOfPackage(ROOT + ".session")
+			.and()
+			.doNotHaveSimpleName("package-info")
 			.should()
-			.resideInAnyPackage(floors.stream()
+			.resideInAnyPackage(layers.stream()
 				.flatMap(List::stream)
 				.map((name) -> ROOT + "." + name + "..")
 				.toArray(String[]::new))
@@ -72,17 +78,17 @@ class ArchitectureTests {
 	@Test
 	void onlyTheProtocolKnowsItsInside() {
 		noClasses().that()
-			.resideOutsideOfPackage(ROOT + ".replica..")
+			.resideOutsideOfPackage(PROTOCOL + ".replica..")
 			.should()
 			.dependOnClassesThat(
-					resideInAPackage(ROOT + ".replica.*..").and(resideOutsideOfPackage(ROOT + ".replica.port")))
+					resideInAPackage(PROTOCOL + ".replica.*..").and(resideOutsideOfPackage(PROTOCOL + ".replica.port")))
 			.check(CLASSES);
 	}
 
-	private static void checkOrder(List<List<String>> floors) {
-		for (int floor = 0; floor < floors.size(); floor++) {
-			for (String name : floors.get(floor)) {
-				String[] forbidden = floors.subList(floor, floors.size())
+	private static void checkOrder(List<List<String>> layers) {
+		for (int layer = 0; layer < layers.size(); layer++) {
+			for (String name : layers.get(layer)) {
+				String[] forbidden = layers.subList(layer, layers.size())
 					.stream()
 					.flatMap(List::stream)
 					.filter((other) -> !other.equals(name))
@@ -114,18 +120,17 @@ class ArchitectureTests {
 	@Test
 	void protocolAndClientImportOnlyTheJdk() {
 		classes().that()
-			.resideInAnyPackage(ROOT, ROOT + ".message..", ROOT + ".state..", ROOT + ".replica..", ROOT + ".client..")
+			.resideInAnyPackage(ROOT, PROTOCOL + "..")
 			.should()
 			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "org.jspecify..", ROOT, ROOT + ".message..", ROOT + ".state..",
-					ROOT + ".replica..", ROOT + ".client..")
+			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..")
 			.check(CLASSES);
 	}
 
 	@Test
 	void protocolReadsNoClockAndStartsNoThread() {
 		noClasses().that()
-			.resideInAnyPackage(ROOT + ".message..", ROOT + ".state..", ROOT + ".replica..", ROOT + ".client..")
+			.resideInAnyPackage(PROTOCOL + "..")
 			.should()
 			.callMethod(System.class, "nanoTime")
 			.orShould()
@@ -153,14 +158,14 @@ class ArchitectureTests {
 	@Test
 	void protocolKnowsNoThread() {
 		noClasses().that()
-			.resideInAPackage(ROOT + ".replica..")
+			.resideInAPackage(PROTOCOL + ".replica..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("java.util.concurrent..")
 			.check(CLASSES);
 		noFields().that()
 			.areDeclaredInClassesThat()
-			.resideInAPackage(ROOT + ".replica..")
+			.resideInAPackage(PROTOCOL + ".replica..")
 			.should()
 			.haveModifier(JavaModifier.VOLATILE)
 			.check(CLASSES);
@@ -169,7 +174,7 @@ class ArchitectureTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "replica", "client" })
 	void protocolAndClientNameNoPropertyAndNoUrl(String name) throws IOException {
-		try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/viewstamped", name))) {
+		try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/viewstamped/internal/protocol", name))) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				assertThat(Files.readAllLines(file)).as("%s: leave it to Advice", file)
 					.noneMatch(Pattern.compile("\".*(\\bvr\\.[a-z]|/actuator)").asPredicate());

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import dev.viewstamped.transport.MemberAddresses;
+import dev.viewstamped.internal.io.transport.MemberAddresses;
 
 /**
  * Resolves the members' WebSocket addresses from {@link VrConnectionDetails}.

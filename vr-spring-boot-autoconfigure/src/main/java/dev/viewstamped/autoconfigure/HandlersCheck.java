@@ -2,7 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
-import dev.viewstamped.service.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

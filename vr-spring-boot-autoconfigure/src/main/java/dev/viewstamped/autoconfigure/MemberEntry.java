@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.viewstamped.service.StartupException;
+import dev.viewstamped.internal.service.common.StartupException;
 
 /**
  * A member's host and port, parsed from an entry of {@code vr.members} or

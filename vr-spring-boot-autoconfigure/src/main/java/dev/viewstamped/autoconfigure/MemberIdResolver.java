@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import dev.viewstamped.service.StartupException;
-import dev.viewstamped.kubernetes.PodName;
+import dev.viewstamped.internal.feature.kubernetes.PodName;
+import dev.viewstamped.internal.service.common.StartupException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 

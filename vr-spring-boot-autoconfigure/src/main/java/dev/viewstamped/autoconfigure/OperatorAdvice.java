@@ -2,10 +2,10 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.stream.Collectors;
 
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.port.Advice;
-import dev.viewstamped.replica.port.Remedy;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Advice;
+import dev.viewstamped.internal.protocol.replica.port.Remedy;
 
 /**
  * Instructions for operators that name the properties and Actuator endpoints by which a

@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import dev.viewstamped.kubernetes.PodAddresses;
+import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

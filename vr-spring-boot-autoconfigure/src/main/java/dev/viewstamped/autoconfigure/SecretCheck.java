@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
-import dev.viewstamped.service.StartupException;
+import dev.viewstamped.internal.service.common.StartupException;
 
 /**
  * Fails startup if a member is on another machine and neither a shared secret nor a

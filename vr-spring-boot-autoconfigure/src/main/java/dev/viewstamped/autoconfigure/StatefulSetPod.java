@@ -2,8 +2,8 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
-import dev.viewstamped.kubernetes.PodAddresses;
-import dev.viewstamped.kubernetes.PodName;
+import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
+import dev.viewstamped.internal.feature.kubernetes.PodName;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;

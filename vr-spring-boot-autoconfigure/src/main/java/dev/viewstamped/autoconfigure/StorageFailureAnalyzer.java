@@ -1,6 +1,6 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.storage.StorageException;
+import dev.viewstamped.internal.io.storage.StorageException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;

@@ -1,11 +1,11 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.service.HandlerRegistry;
-import dev.viewstamped.service.PayloadMapper;
-import dev.viewstamped.service.ReplicatedMaps;
-import dev.viewstamped.service.ServiceStateMachine;
-import dev.viewstamped.state.StateMachine;
-import dev.viewstamped.state.StateShares;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -4,12 +4,12 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;
 
-import dev.viewstamped.client.VrClient;
-import dev.viewstamped.runtime.ClientRuntime;
-import dev.viewstamped.runtime.HeapBudget;
-import dev.viewstamped.runtime.SystemTime;
-import dev.viewstamped.service.StartupException;
-import dev.viewstamped.transport.TransportSettings;
+import dev.viewstamped.internal.io.runtime.ClientRuntime;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.SystemTime;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.service.common.StartupException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ObjectProvider;

@@ -3,10 +3,10 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.actuate.JsonListAdvice;
-import dev.viewstamped.actuate.VrEndpoint;
-import dev.viewstamped.runtime.GroupControllers;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.GroupControllers;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.spring.actuate.JsonListAdvice;
+import dev.viewstamped.internal.spring.actuate.VrEndpoint;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -5,22 +5,22 @@ import java.time.Duration;
 
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.event.EventListeners;
-import dev.viewstamped.event.Outbox;
-import dev.viewstamped.event.RecentChanges;
-import dev.viewstamped.event.RemoteSubscriptions;
-import dev.viewstamped.lock.LeasedLocks;
-import dev.viewstamped.lock.LocalClaims;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.runtime.HeapBudget;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.runtime.SystemTime;
-import dev.viewstamped.runtime.VrNode;
-import dev.viewstamped.service.ReplicatedMaps;
-import dev.viewstamped.service.ServiceStateMachine;
+import dev.viewstamped.internal.feature.event.EventListeners;
+import dev.viewstamped.internal.feature.event.Outbox;
+import dev.viewstamped.internal.feature.event.RecentChanges;
+import dev.viewstamped.internal.feature.event.RemoteSubscriptions;
+import dev.viewstamped.internal.feature.lock.LeasedLocks;
+import dev.viewstamped.internal.feature.lock.LocalLockRequests;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.SystemTime;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -65,7 +65,7 @@ public final class VrEventAutoConfiguration {
 	@Bean
 	EventListeners vrEventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps,
 			ServiceStateMachine service, RecentChanges recent, ObjectProvider<Outbox> outbox, VrOperations operations,
-			VrNode node, LocalClaims claims) {
+			VrNode node, LocalLockRequests claims) {
 		// Not the ReplicatedLocks bean, which the application may replace
 		LeasedLocks locks = new LeasedLocks(claims, operations, new SystemTime(Clock.systemUTC()));
 		return new EventListeners(beanFactory, maps, service, recent, outbox.getIfAvailable(), operations, locks,

@@ -1,9 +1,9 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.actuate.ReadinessGroupMember;
-import dev.viewstamped.actuate.VrHealthIndicator;
-import dev.viewstamped.runtime.FormationGuard;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.BootstrapGuard;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.spring.actuate.ReadinessGroupMember;
+import dev.viewstamped.internal.spring.actuate.VrHealthIndicator;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -40,7 +40,7 @@ public final class VrHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "vrHealthIndicator")
-	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<FormationGuard> guards) {
+	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards) {
 		return new VrHealthIndicator(node, guards.orderedStream().toList());
 	}
 

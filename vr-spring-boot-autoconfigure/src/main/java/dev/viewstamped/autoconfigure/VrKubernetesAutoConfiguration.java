@@ -3,15 +3,15 @@ package dev.viewstamped.autoconfigure;
 import java.time.Duration;
 import java.util.Objects;
 
-import dev.viewstamped.kubernetes.BootstrapMarker;
-import dev.viewstamped.kubernetes.ClusterReconciliation;
-import dev.viewstamped.kubernetes.KubernetesCluster;
-import dev.viewstamped.kubernetes.PodAddresses;
-import dev.viewstamped.kubernetes.PodDeparture;
-import dev.viewstamped.kubernetes.Tolerance;
-import dev.viewstamped.runtime.Departure;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
+import dev.viewstamped.internal.feature.kubernetes.ClusterReconciliation;
+import dev.viewstamped.internal.feature.kubernetes.HealthThresholds;
+import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
+import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
+import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
+import dev.viewstamped.internal.io.runtime.Departure;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -80,7 +80,7 @@ public final class VrKubernetesAutoConfiguration {
 	@Bean
 	ClusterReconciliation vrClusterReconciliation(VrNode node, KubernetesCluster cluster, BootstrapMarker marker,
 			VrProperties properties, Environment environment) {
-		Tolerance tolerance = new Tolerance(properties.timing().viewChangeTimeout().toNanos(),
+		HealthThresholds tolerance = new HealthThresholds(properties.timing().viewChangeTimeout().toNanos(),
 				properties.pipeline().maxRequests(), PATIENCE.toNanos());
 		return new ClusterReconciliation(node, cluster, marker, addresses(environment), tolerance, System::nanoTime);
 	}

@@ -2,7 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
-import dev.viewstamped.leader.LeaderElection;
+import dev.viewstamped.internal.feature.leader.LeaderElection;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.lock.LeaseWatch;
-import dev.viewstamped.lock.LeasedLocks;
-import dev.viewstamped.lock.LocalClaims;
-import dev.viewstamped.lock.LockTable;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Time;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.runtime.SystemTime;
-import dev.viewstamped.service.ServiceStateMachine;
+import dev.viewstamped.internal.feature.lock.LeaseWatch;
+import dev.viewstamped.internal.feature.lock.LeasedLocks;
+import dev.viewstamped.internal.feature.lock.LocalLockRequests;
+import dev.viewstamped.internal.feature.lock.LockTable;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.SystemTime;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -49,10 +49,10 @@ public final class VrLocksAutoConfiguration {
 	}
 
 	@Bean
-	LocalClaims vrLocalClaims(VrOperations operations, VrProperties properties, Environment environment,
+	LocalLockRequests vrLocalClaims(VrOperations operations, VrProperties properties, Environment environment,
 			ServiceStateMachine stateMachine, LockTable table, ObjectProvider<ReplicaRuntime> replica) {
 		String host = LocalHosts.hostName();
-		LocalClaims claims = new LocalClaims(operations, properties.locks().lease(),
+		LocalLockRequests claims = new LocalLockRequests(operations, properties.locks().lease(),
 				() -> host + ":" + PropertiesVrConnectionDetails.serverPort(environment), this.time, UUID::randomUUID,
 				thread("vr-locks"));
 		if (replica.getIfAvailable() != null) {
@@ -63,7 +63,7 @@ public final class VrLocksAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(ReplicatedLocks.class)
-	LeasedLocks vrLocks(LocalClaims claims, VrOperations operations) {
+	LeasedLocks vrLocks(LocalLockRequests claims, VrOperations operations) {
 		return new LeasedLocks(claims, operations, this.time);
 	}
 
@@ -87,7 +87,7 @@ public final class VrLocksAutoConfiguration {
 	 * this waits for those that have locks.
 	 */
 	@Bean
-	NodeLifecycle vrLocksLifecycle(LocalClaims claims, VrProperties properties, Environment environment) {
+	NodeLifecycle vrLocksLifecycle(LocalLockRequests claims, VrProperties properties, Environment environment) {
 		Duration timeout = ShutdownTimeout.of(environment, properties.locks().lease());
 		return new NodeLifecycle(NodeLifecycle.PHASE + 1, () -> {
 		}, () -> claims.stop(timeout), claims::isRunning);

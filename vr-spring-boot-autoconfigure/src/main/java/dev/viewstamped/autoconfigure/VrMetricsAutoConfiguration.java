@@ -2,14 +2,14 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
-import dev.viewstamped.actuate.CommandTimers;
-import dev.viewstamped.actuate.VrMeterBinder;
-import dev.viewstamped.event.EventListeners;
-import dev.viewstamped.runtime.GroupControllers;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.runtime.VrNode;
-import dev.viewstamped.service.ServiceStateMachine;
-import dev.viewstamped.session.SessionStore;
+import dev.viewstamped.internal.feature.event.EventListeners;
+import dev.viewstamped.internal.feature.session.SessionStore;
+import dev.viewstamped.internal.io.runtime.GroupControllers;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.spring.actuate.CommandTimers;
+import dev.viewstamped.internal.spring.actuate.VrMeterBinder;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -9,8 +9,8 @@ import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
-import dev.viewstamped.replica.port.UpgradeOptions;
-import dev.viewstamped.service.StartupException;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.service.common.StartupException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-import dev.viewstamped.client.VrClient;
-import dev.viewstamped.replica.port.ReplicaOptions;
-import dev.viewstamped.runtime.Departure;
-import dev.viewstamped.runtime.FormationGuard;
-import dev.viewstamped.runtime.HeapBudget;
-import dev.viewstamped.runtime.JoinSettings;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.runtime.SystemTime;
-import dev.viewstamped.service.HandlerRegistry;
-import dev.viewstamped.service.ServiceStateMachine;
-import dev.viewstamped.service.StartupException;
-import dev.viewstamped.state.StateMachine;
-import dev.viewstamped.timer.TimerDispatcher;
-import dev.viewstamped.transport.TransportSettings;
+import dev.viewstamped.internal.feature.timer.TimerDispatcher;
+import dev.viewstamped.internal.io.runtime.BootstrapGuard;
+import dev.viewstamped.internal.io.runtime.Departure;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.JoinSettings;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.SystemTime;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +64,8 @@ public final class VrReplicaAutoConfiguration {
 	@ConditionalOnMissingBean(VrClient.class)
 	ReplicaRuntime vrReplicaRuntime(VrProperties properties, VrConnectionDetails connectionDetails,
 			StateMachine stateMachine, ObjectProvider<SslBundles> sslBundles,
-			ObjectProvider<BuildProperties> buildProperties, ObjectProvider<FormationGuard> guards,
-			ObjectProvider<HeapBudget> heap, WornOutProcess process, ApplicationContext context) {
+			ObjectProvider<BuildProperties> buildProperties, ObjectProvider<BootstrapGuard> guards,
+			ObjectProvider<HeapBudget> heap, LivenessReporter process, ApplicationContext context) {
 		NodeSettings settings = new NodeSettings(properties, connectionDetails, context.getEnvironment(),
 				sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)));
@@ -83,12 +83,12 @@ public final class VrReplicaAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(ReplicaRuntime.class)
-	WornOutProcess vrWornOutProcess(ApplicationContext context) {
-		return new WornOutProcess(context);
+	LivenessReporter vrWornOutProcess(ApplicationContext context) {
+		return new LivenessReporter(context);
 	}
 
 	private static ReplicaRuntime firstMember(VrProperties properties, NodeSettings settings, StateMachine stateMachine,
-			ObjectProvider<FormationGuard> guards, ApplicationContext context) {
+			ObjectProvider<BootstrapGuard> guards, ApplicationContext context) {
 		List<MemberEntry> members = settings.members();
 		Set<String> localHosts = LocalHosts.find();
 		int memberId = settings.memberId(members, localHosts);
@@ -195,11 +195,11 @@ public final class VrReplicaAutoConfiguration {
 	}
 
 	/** Those who may know of a group dial this replica, if it has a web server. */
-	private static ReplicaOptions guarded(ReplicaOptions options, ObjectProvider<FormationGuard> guards,
+	private static ReplicaOptions guarded(ReplicaOptions options, ObjectProvider<BootstrapGuard> guards,
 			ApplicationContext context) {
-		boolean refused = options.mayForm() && !guards.stream().allMatch(FormationGuard::mayForm);
+		boolean refused = options.mayForm() && !guards.stream().allMatch(BootstrapGuard::mayForm);
 		boolean listens = context instanceof WebServerApplicationContext
-				&& guards.stream().noneMatch(FormationGuard::knowsAll);
+				&& guards.stream().noneMatch(BootstrapGuard::knowsAll);
 		ReplicaOptions guarded = refused ? options.ofNextIncarnation(options.boot()) : options;
 		return guarded.withFormationDelay(listens ? FORMATION_DELAY.toNanos() : 0);
 	}

@@ -4,11 +4,11 @@ import java.time.Clock;
 
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.SessionEventPublisher;
+import dev.viewstamped.internal.feature.session.SessionRequestFilter;
+import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
-import dev.viewstamped.session.SessionEventPublisher;
-import dev.viewstamped.session.SessionRequestFilter;
-import dev.viewstamped.session.SessionStore;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import org.jspecify.annotations.Nullable;

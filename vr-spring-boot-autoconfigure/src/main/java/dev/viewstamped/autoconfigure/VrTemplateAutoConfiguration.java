@@ -5,15 +5,15 @@ import java.util.List;
 
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.client.VrClient;
-import dev.viewstamped.runtime.NodeReport;
-import dev.viewstamped.runtime.VrNode;
-import dev.viewstamped.service.CommandObserver;
-import dev.viewstamped.service.HandlerRegistry;
-import dev.viewstamped.service.LocalService;
-import dev.viewstamped.service.PayloadMapper;
-import dev.viewstamped.service.ServiceStateMachine;
-import dev.viewstamped.service.VrTemplate;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.service.execution.LocalService;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.template.CommandObserver;
+import dev.viewstamped.internal.service.template.VrTemplate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

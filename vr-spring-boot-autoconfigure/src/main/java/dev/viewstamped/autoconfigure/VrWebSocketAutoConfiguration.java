@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.transport.LinkUpgradeStrategy;
-import dev.viewstamped.transport.ReservedThreadsProtocol;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.transport.ReservedThreadsProtocol;
+import dev.viewstamped.internal.io.transport.TomcatUpgradeStrategy;
 import org.apache.catalina.connector.Connector;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -68,8 +68,8 @@ public final class VrWebSocketAutoConfiguration {
 							: "every process on this machine")
 					+ " can read and change everything that this group keeps, and take the place of its members");
 		}
-		List<HandshakeInterceptor> interceptors = transport.isLocal() ? List.of(new LocalLinks()) : List.of();
-		HandshakeHandler handshakes = new DefaultHandshakeHandler(new LinkUpgradeStrategy());
+		List<HandshakeInterceptor> interceptors = transport.isLocal() ? List.of(new LocalConnections()) : List.of();
+		HandshakeHandler handshakes = new DefaultHandshakeHandler(new TomcatUpgradeStrategy());
 		Map<String, Object> handlers = Map.of(transport.path() + "/peer",
 				endpoint(runtime.transport().peerHandler(), handshakes, interceptors), transport.path() + "/client",
 				endpoint(runtime.transport().clientHandler(), handshakes, interceptors));

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
-import dev.viewstamped.runtime.FormationGuard;
-import dev.viewstamped.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.BootstrapGuard;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -54,7 +54,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
 
 	/** Whoever knows of the group is in this JVM. */
-	private static final FormationGuard NOBODY_ELSE = new FormationGuard() {
+	private static final BootstrapGuard NOBODY_ELSE = new BootstrapGuard() {
 
 		@Override
 		public boolean mayForm() {

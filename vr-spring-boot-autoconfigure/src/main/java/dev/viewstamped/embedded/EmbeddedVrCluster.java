@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import dev.viewstamped.leader.LeaderElection;
-import dev.viewstamped.lock.LocalClaims;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.runtime.ReplicaRuntime;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.feature.leader.LeaderElection;
+import dev.viewstamped.internal.feature.lock.LocalLockRequests;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -158,7 +158,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 				runtime.close();
 			});
 			context.getBeanProvider(LeaderElection.class).ifAvailable(LeaderElection::stop);
-			context.getBeanProvider(LocalClaims.class).ifAvailable((claims) -> claims.stop(Duration.ZERO));
+			context.getBeanProvider(LocalLockRequests.class).ifAvailable((claims) -> claims.stop(Duration.ZERO));
 			this.contexts.close(memberId);
 		}
 	}

@@ -3,10 +3,10 @@ package dev.viewstamped.embedded;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.runtime.NodeReport;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 

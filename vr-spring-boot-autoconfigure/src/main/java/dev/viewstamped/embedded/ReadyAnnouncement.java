@@ -5,8 +5,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.DisposableBean;

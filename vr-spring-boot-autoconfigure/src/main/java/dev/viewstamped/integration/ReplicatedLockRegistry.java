@@ -93,8 +93,8 @@ public final class ReplicatedLockRegistry
 	 * @return the number, higher than that of every holder in another process before
 	 * @throws IllegalMonitorStateException if the current thread does not hold the lock
 	 */
-	public long fencingNumber(Object lockKey) {
-		return lock(lockKey).hold().lock().fencingNumber();
+	public long fencingToken(Object lockKey) {
+		return lock(lockKey).hold().lock().fencingToken();
 	}
 
 	@Override

@@ -13,6 +13,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.feature.session.FoundSession;
+import dev.viewstamped.internal.feature.session.SaveSession;
+import dev.viewstamped.internal.feature.session.SessionAttribute;
+import dev.viewstamped.internal.feature.session.StoredSession;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.session.FindByIndexNameSessionRepository;
@@ -74,7 +78,7 @@ public final class ReplicatedSession implements Session {
 	/**
 	 * Create a session of what the group has.
 	 */
-	ReplicatedSession(ReplicatedSessionRepository repository, String id, FoundSession found) {
+	public ReplicatedSession(ReplicatedSessionRepository repository, String id, FoundSession found) {
 		this.repository = repository;
 		this.key = found.session();
 		this.createdAt = found.createdAt();
@@ -87,7 +91,7 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/** What stays the same when its id changes. */
-	UUID key() {
+	public UUID key() {
 		return this.key;
 	}
 

@@ -10,6 +10,15 @@ import java.util.Objects;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.AttributeSerializer;
+import dev.viewstamped.internal.feature.session.DeleteSession;
+import dev.viewstamped.internal.feature.session.ExpireSession;
+import dev.viewstamped.internal.feature.session.FindSession;
+import dev.viewstamped.internal.feature.session.FindSessionsOfUser;
+import dev.viewstamped.internal.feature.session.FoundSession;
+import dev.viewstamped.internal.feature.session.SessionAttribute;
+import dev.viewstamped.internal.feature.session.SessionRequest;
+import dev.viewstamped.internal.feature.session.SessionStore;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.convert.ConversionService;

@@ -1,6 +1,5 @@
 /**
- * HTTP sessions in replicated maps: a repository for Spring Session, and the handlers of
- * its commands.
+ * Spring Session repository that stores HTTP sessions in the replicated state.
  */
 @NullMarked
 package dev.viewstamped.session;

@@ -18,7 +18,7 @@ class StockTable {
 			.sql("UPDATE stock SET amount = :amount, fence = :fence WHERE item = :item AND fence <= :fence")
 			.param("item", item)
 			.param("amount", amount)
-			.param("fence", lock.fencingNumber())
+			.param("fence", lock.fencingToken())
 			.update();
 		if (rows == 0) {
 			throw new IllegalStateException("Lock '" + lock.name() + "' was lost, and others have written since");

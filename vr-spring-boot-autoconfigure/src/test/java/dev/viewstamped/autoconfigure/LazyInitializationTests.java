@@ -2,7 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.service.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.ObjectProvider;

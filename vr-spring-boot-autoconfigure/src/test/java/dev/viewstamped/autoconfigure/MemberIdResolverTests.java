@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 import java.util.Set;
 
-import dev.viewstamped.service.StartupException;
+import dev.viewstamped.internal.service.common.StartupException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 
-import dev.viewstamped.message.Build;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.port.UpgradeOptions;
-import dev.viewstamped.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

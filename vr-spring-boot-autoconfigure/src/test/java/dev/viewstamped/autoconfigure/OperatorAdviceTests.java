@@ -2,9 +2,9 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.port.Remedy;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
-import dev.viewstamped.service.StartupException;
+import dev.viewstamped.internal.service.common.StartupException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,15 +8,15 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.viewstamped.actuate.CommandTimers;
-import dev.viewstamped.actuate.ReadinessGroupMember;
-import dev.viewstamped.actuate.Reports;
-import dev.viewstamped.actuate.VrEndpoint;
-import dev.viewstamped.actuate.VrHealthIndicator;
-import dev.viewstamped.actuate.VrMeterBinder;
-import dev.viewstamped.runtime.NodeReport;
-import dev.viewstamped.runtime.RepairAnswer;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.RepairResult;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.spring.actuate.CommandTimers;
+import dev.viewstamped.internal.spring.actuate.ReadinessGroupMember;
+import dev.viewstamped.internal.spring.actuate.Reports;
+import dev.viewstamped.internal.spring.actuate.VrEndpoint;
+import dev.viewstamped.internal.spring.actuate.VrHealthIndicator;
+import dev.viewstamped.internal.spring.actuate.VrMeterBinder;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -258,9 +258,9 @@ class VrActuatorAutoConfigurationTests {
 		}
 
 		@Override
-		public RepairAnswer repair() {
+		public RepairResult repair() {
 			int number = this.repairs.incrementAndGet();
-			return new RepairAnswer(number == 1, "repair " + number);
+			return new RepairResult(number == 1, "repair " + number);
 		}
 
 	}

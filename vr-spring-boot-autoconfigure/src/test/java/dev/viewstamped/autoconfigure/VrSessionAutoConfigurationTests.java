@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.service.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import org.junit.jupiter.api.Test;
 

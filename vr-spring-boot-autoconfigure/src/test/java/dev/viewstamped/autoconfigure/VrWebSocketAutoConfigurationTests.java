@@ -1,7 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.autoconfigure.VrWebSocketAutoConfiguration.TomcatConfiguration;
-import dev.viewstamped.transport.ReservedThreadsProtocol;
+import dev.viewstamped.internal.io.transport.ReservedThreadsProtocol;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;

@@ -1,6 +1,6 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.service.StartupException;
+import dev.viewstamped.internal.service.common.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
-import dev.viewstamped.transport.KeyStores;
-import dev.viewstamped.transport.LinkReport;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
+import dev.viewstamped.internal.io.transport.KeyStores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +46,7 @@ class CertificateChangeTests {
 			cluster.kill(backup);
 			cluster.restart(backup);
 			cluster.awaitReady();
-			assertThat(cluster.node(backup).report().links()).allMatch(LinkReport::connected);
+			assertThat(cluster.node(backup).report().links()).allMatch(ConnectionReport::connected);
 		}
 	}
 

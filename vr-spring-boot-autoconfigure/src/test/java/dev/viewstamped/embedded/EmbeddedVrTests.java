@@ -7,7 +7,7 @@ import java.util.Objects;
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

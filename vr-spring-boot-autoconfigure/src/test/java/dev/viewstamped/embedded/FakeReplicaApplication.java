@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.port.QuorumReport;
-import dev.viewstamped.replica.port.ReplicaFigures;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.runtime.NodeReport;
-import dev.viewstamped.runtime.VrNode;
-import dev.viewstamped.transport.TransportCounters;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -44,7 +44,7 @@ class FakeReplicaApplication {
 			ReplicaReport replica = new ReplicaReport(GROUP_ID, memberId, role, Status.NORMAL, 0, 0, 0, 0, 0,
 					new Configuration(0, members),
 					new QuorumReport(members.size() / 2 + 1, complete ? members.size() : 1), null, List.of(),
-					ReplicaFigures.NONE, true);
+					ReplicaStatistics.NONE, true);
 			return new NodeReport("config", replica, 0, null, List.of(), new TransportCounters(0, 0, 0, 0), null);
 		};
 	}

@@ -20,7 +20,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.actuate.VrHealthIndicator;
+import dev.viewstamped.internal.spring.actuate.VrHealthIndicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,7 +95,7 @@ class FullStateTests {
 
 	private static long nextToken(EmbeddedVrCluster cluster) throws InterruptedException {
 		try (HeldLock lock = cluster.replica(0).getBean(ReplicatedLocks.class).lock("archive")) {
-			return lock.fencingNumber();
+			return lock.fencingToken();
 		}
 	}
 
@@ -142,7 +142,7 @@ class FullStateTests {
 			return this.documents.size();
 		}
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_COPY)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
 		void announce(Removed event) {
 			this.announced.add(event.key());
 		}

@@ -18,18 +18,18 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.service.HandlerRegistry;
-import dev.viewstamped.service.PayloadMapper;
-import dev.viewstamped.service.ReplicatedMaps;
-import dev.viewstamped.service.ServiceStateMachine;
-import dev.viewstamped.state.Answer;
-import dev.viewstamped.state.Invocation;
-import dev.viewstamped.state.Snapshot;
-import dev.viewstamped.state.StateMachine;
-import dev.viewstamped.state.StateShares;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -160,7 +160,7 @@ class RepairTests {
 		}
 
 		@Override
-		public Answer execute(Invocation invocation, byte[] command) {
+		public HandlerResult execute(Invocation invocation, byte[] command) {
 			return this.service.execute(invocation, command);
 		}
 

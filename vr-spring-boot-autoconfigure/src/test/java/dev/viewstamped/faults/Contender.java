@@ -62,13 +62,13 @@ record Contender(ReplicatedLocks locks, int number, int port, int process, int t
 		if (!lock.isHeld()) {
 			return;
 		}
-		out.printf("read %s %d %d %d %d %d%n", lock.name(), lock.fencingNumber(), this.process, this.thread, asked,
+		out.printf("read %s %d %d %d %d %d%n", lock.name(), lock.fencingToken(), this.process, this.thread, asked,
 				from);
 		String counter = in.readLine();
 		LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(LONGEST_USE_NANOS));
 		long until = System.nanoTime();
 		if (lock.isHeld() && !counter.equals(GuardedResource.REFUSED)) {
-			out.printf("write %s %d %d %d%n", lock.name(), lock.fencingNumber(), Long.parseLong(counter) + 1, until);
+			out.printf("write %s %d %d %d%n", lock.name(), lock.fencingToken(), Long.parseLong(counter) + 1, until);
 			in.readLine();
 		}
 	}

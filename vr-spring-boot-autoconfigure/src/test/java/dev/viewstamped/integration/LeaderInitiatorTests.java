@@ -4,7 +4,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.leader.MemoryLocks;
+import dev.viewstamped.internal.feature.leader.MemoryLocks;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class LeaderInitiatorTests {
 			new DefaultCandidate("copy", "imports") {
 				@Override
 				public void onGranted(Context context) {
-					LeaderInitiatorTests.this.events.add(LeaderInitiatorTests.this.registry.fencingNumber(getRole()));
+					LeaderInitiatorTests.this.events.add(LeaderInitiatorTests.this.registry.fencingToken(getRole()));
 				}
 			});
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.ReplicatedLocks;
-import dev.viewstamped.lock.TwoProcesses;
+import dev.viewstamped.internal.feature.lock.TwoProcesses;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -76,15 +76,14 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 	@Test
 	void holderKnowsItsFencingNumber() {
 		this.lock.lock();
-		long first = this.registry.fencingNumber(KEY);
+		long first = this.registry.fencingToken(KEY);
 		this.lock.unlock();
 		this.remoteLock.lock();
 		this.remoteLock.unlock();
 		this.lock.lock();
-		assertThat(this.registry.fencingNumber(KEY)).isGreaterThan(first);
+		assertThat(this.registry.fencingToken(KEY)).isGreaterThan(first);
 		this.lock.unlock();
-		assertThatExceptionOfType(IllegalMonitorStateException.class)
-			.isThrownBy(() -> this.registry.fencingNumber(KEY));
+		assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(() -> this.registry.fencingToken(KEY));
 	}
 
 	@Test

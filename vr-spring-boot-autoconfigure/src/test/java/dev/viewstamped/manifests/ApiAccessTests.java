@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.viewstamped.kubernetes.KubernetesCluster;
-import dev.viewstamped.kubernetes.Marker;
-import dev.viewstamped.kubernetes.ObservedSet;
+import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
+import dev.viewstamped.internal.feature.kubernetes.Marker;
+import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -63,7 +63,7 @@ class ApiAccessTests {
 		this.rights.clear();
 		KubernetesCluster cluster = new KubernetesCluster(this.client, NAMESPACE, "vr", ApiAccess.MARKER);
 		cluster.writeMarker(new Marker(Marker.State.FORMED, "1", cluster.readMarker().version()));
-		ObservedSet set = cluster.read();
+		ObservedStatefulSet set = cluster.read();
 		cluster.evict(set.pods().get(0));
 		cluster.scale(set, 3);
 		takeRequests();
@@ -73,7 +73,7 @@ class ApiAccessTests {
 	@Test
 	void coversAllThatTalkToTheApiServer() {
 		Set<String> callers = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-			.importPackages("dev.viewstamped.kubernetes")
+			.importPackages("dev.viewstamped.internal.feature.kubernetes")
 			.stream()
 			.filter((type) -> type.getDirectDependenciesFromSelf()
 				.stream()

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.viewstamped.kubernetes.ObservedSet;
+import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +40,8 @@ class RunbookTests {
 	@Test
 	void annotationsAndLabelsAreThoseOfCodeAndManifests() {
 		Set<String> names = find(OWN_NAME, this.runbook);
-		assertThat(names).contains(ObservedSet.TARGET_ANNOTATION).isEqualTo(find(OWN_NAME, text(MANIFESTS, ".yaml")));
+		assertThat(names).contains(ObservedStatefulSet.TARGET_ANNOTATION)
+			.isEqualTo(find(OWN_NAME, text(MANIFESTS, ".yaml")));
 		assertThat(names).containsAll(find(OWN_NAME, read(ROOT.resolve("docs/operations.md"))));
 	}
 
@@ -50,7 +51,8 @@ class RunbookTests {
 	 */
 	@Test
 	void reasonsAreThoseOfTheCode() {
-		String code = text(SOURCES.resolve("kubernetes"), ".java") + text(SOURCES.resolve("replica"), ".java");
+		String code = text(SOURCES.resolve("internal/feature/kubernetes"), ".java")
+				+ text(SOURCES.resolve("internal/protocol/replica"), ".java");
 		String manifests = text(MANIFESTS, ".yaml");
 		assertThat(find(REASON, this.runbook)).contains("member-not-normal", "state-lost")
 			.allMatch((name) -> code.contains('"' + name + '"') || manifests.contains(name));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.embedded.EmbeddedVr;
-import dev.viewstamped.service.CommandObserver;
+import dev.viewstamped.internal.service.template.CommandObserver;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package dev.viewstamped.shedlock;
 
 import dev.viewstamped.ReplicatedLocks;
-import dev.viewstamped.lock.TwoProcesses;
+import dev.viewstamped.internal.feature.lock.TwoProcesses;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-import dev.viewstamped.message.Configuration;
+import dev.viewstamped.internal.protocol.model.Configuration;
 
 /**
  * Sets of members that each have to go on with a quorum: those of the latest epoch, those

@@ -3,9 +3,9 @@ package dev.viewstamped.simulator;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
-import dev.viewstamped.message.OperatorReply;
-import dev.viewstamped.message.OperatorReply.Outcome;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,12 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-import dev.viewstamped.Digest;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.CheckpointId;
-import dev.viewstamped.message.CheckpointTaken;
-import dev.viewstamped.message.NewCheckpoint;
-import dev.viewstamped.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Digest;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
 

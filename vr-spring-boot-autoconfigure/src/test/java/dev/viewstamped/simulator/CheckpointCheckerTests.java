@@ -2,11 +2,11 @@ package dev.viewstamped.simulator;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.Digest;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.CheckpointId;
-import dev.viewstamped.message.CheckpointTaken;
-import dev.viewstamped.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Request;
-import dev.viewstamped.replica.Replica;
-import dev.viewstamped.replica.port.Network;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
  * The connections of clients to replicas. A message travels on one connection, at most

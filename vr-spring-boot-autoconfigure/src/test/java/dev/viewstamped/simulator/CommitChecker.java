@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.History;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.simulator.ViewLog.View;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.viewstamped.simulator;
 
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package dev.viewstamped.simulator;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.Reply;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.simulator.Convergence.Excuse;
 import dev.viewstamped.simulator.Convergence.Shortfall;
 import dev.viewstamped.simulator.Invocation.Outcome;

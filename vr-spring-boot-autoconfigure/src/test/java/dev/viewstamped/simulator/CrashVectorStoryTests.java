@@ -2,7 +2,7 @@ package dev.viewstamped.simulator;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.Recovery;
+import dev.viewstamped.internal.protocol.message.Recovery;
 
 /**
  * Stories of members that restart several times. Members 0 to 4 are A to E of the

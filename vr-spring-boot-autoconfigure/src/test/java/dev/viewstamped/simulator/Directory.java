@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
  * Tells processes outside the group where it is when none of the replicas that they know

@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.CheckpointId;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
-import dev.viewstamped.replica.port.Storage;
-import dev.viewstamped.replica.port.StoredState;
-import dev.viewstamped.state.Checkpoint;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 import org.jspecify.annotations.Nullable;
 
@@ -199,7 +199,7 @@ final class DiskModel {
 	 * How what was read differs from what is expected.
 	 */
 	private @Nullable String difference(StoredState state) {
-		Promises promises = this.kept.promises();
+		PersistentState promises = this.kept.promises();
 		if (promises == null || !promises.withCommitNumber(0).equals(state.promises().withCommitNumber(0))) {
 			return "promises are " + promises;
 		}
@@ -288,13 +288,13 @@ final class DiskModel {
 		}
 
 		@Override
-		public void promise(Promises promises) {
+		public void promise(PersistentState promises) {
 			add((disk) -> disk.promise(promises));
 			this.storage.promise(promises);
 		}
 
 		@Override
-		public void replace(long keep, List<Entry> suffix, Promises promises) {
+		public void replace(long keep, List<Entry> suffix, PersistentState promises) {
 			List<Entry> copy = List.copyOf(suffix);
 			written(copy);
 			add((disk) -> disk.replace(keep, copy, promises));
@@ -302,7 +302,7 @@ final class DiskModel {
 		}
 
 		@Override
-		public void install(Checkpoint checkpoint, List<Entry> suffix, Promises promises) {
+		public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
 			List<Entry> copy = List.copyOf(suffix);
 			written(copy);
 			DiskModel.this.versions = DiskModel.this.versions.union(Inside.versions(checkpoint));

@@ -3,16 +3,16 @@ package dev.viewstamped.simulator;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.message.CrashVector;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
-import dev.viewstamped.replica.port.Storage;
-import dev.viewstamped.replica.port.StoredState;
-import dev.viewstamped.state.Checkpoint;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -138,9 +138,9 @@ class DiskModelTests {
 		return FabricatedReplica.entry(1, op, "x");
 	}
 
-	private static Promises promises(long view) {
-		return new Promises(FabricatedReplica.GROUP, FabricatedReplica.MEMBERS, view, view, 1, CrashVector.of(0, 1, 0),
-				0, Versions.OLDEST_PROTOCOL);
+	private static PersistentState promises(long view) {
+		return new PersistentState(FabricatedReplica.GROUP, FabricatedReplica.MEMBERS, view, view, 1,
+				CrashVector.of(0, 1, 0), 0, Versions.OLDEST_PROTOCOL);
 	}
 
 	private static StoredState state(long view, int entries) {
@@ -178,17 +178,17 @@ class DiskModelTests {
 		}
 
 		@Override
-		public void promise(Promises promises) {
+		public void promise(PersistentState promises) {
 			this.calls++;
 		}
 
 		@Override
-		public void replace(long keep, List<Entry> suffix, Promises promises) {
+		public void replace(long keep, List<Entry> suffix, PersistentState promises) {
 			this.calls++;
 		}
 
 		@Override
-		public void install(Checkpoint checkpoint, List<Entry> suffix, Promises promises) {
+		public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
 			this.calls++;
 		}
 

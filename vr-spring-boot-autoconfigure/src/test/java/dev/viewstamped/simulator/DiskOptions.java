@@ -2,7 +2,7 @@ package dev.viewstamped.simulator;
 
 import java.util.SplittableRandom;
 
-import dev.viewstamped.storage.DurableOptions;
+import dev.viewstamped.internal.io.storage.DurableOptions;
 
 /**
  * Disks of a run in durable mode. Intervals are means; 0 means never.

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.RecoveryResponse;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.message.StartViewChange;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.simulator.ViewLog.View;
 
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ final class DurabilityChecker {
 	 */
 	boolean tellsOf(int memberId, View view) {
 		DiskModel disk = this.disks.get(memberId);
-		Promises promises = (disk != null) ? disk.kept().promises() : null;
+		PersistentState promises = (disk != null) ? disk.kept().promises() : null;
 		return disk == null || (promises != null && !View.ofLog(promises).isBefore(view));
 	}
 
@@ -101,7 +101,7 @@ final class DurabilityChecker {
 	}
 
 	private static void acknowledged(@Nullable Inside inside, PrepareOk ok, Kept kept) {
-		Promises promises = checkPromises(ok, kept, View::ofLog);
+		PersistentState promises = checkPromises(ok, kept, View::ofLog);
 		if (View.of(ok.header()).isBefore(View.ofLog(promises))) {
 			return;
 		}
@@ -115,7 +115,7 @@ final class DurabilityChecker {
 	}
 
 	private static void promised(DoViewChange promise, Kept kept) {
-		Promises promises = checkPromises(promise, kept, View::of);
+		PersistentState promises = checkPromises(promise, kept, View::of);
 		Header header = promise.header();
 		if (!View.ofLog(promises).equals(new View(header.groupId(), header.epoch(), promise.lastNormalView()))) {
 			return;
@@ -128,9 +128,9 @@ final class DurabilityChecker {
 				"%s; the disk has %s", promise, durable);
 	}
 
-	private static Promises checkPromises(PeerMessage message, Kept kept, ViewOf viewOf) {
+	private static PersistentState checkPromises(PeerMessage message, Kept kept, ViewOf viewOf) {
 		Header header = message.header();
-		Promises promises = kept.promises();
+		PersistentState promises = kept.promises();
 		if (promises == null || !promises.groupId().equals(header.groupId())) {
 			throw new InvariantViolation("S6-PROMISED-IS-DURABLE", message + "; the disk has " + promises);
 		}
@@ -141,7 +141,7 @@ final class DurabilityChecker {
 
 	private interface ViewOf {
 
-		View view(Promises promises);
+		View view(PersistentState promises);
 
 	}
 

@@ -5,24 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.GroupChange;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.History;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.CheckpointReport;
-import dev.viewstamped.replica.port.MembershipReport;
-import dev.viewstamped.replica.port.QuorumReport;
-import dev.viewstamped.replica.port.ReplicaFigures;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.replica.port.UpgradeReport;
-import dev.viewstamped.state.StateQuota;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.state.StateQuota;
 
 /**
  * A replica of a group of three that is as the test of a checker says.
@@ -163,7 +163,7 @@ final class FabricatedReplica implements Inside {
 		return new ReplicaReport(GROUP, this.life.memberId(), role, status, view, this.configuration.primary(view),
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
-				new ReplicaFigures(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
+				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
 						StateQuota.NONE),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
@@ -260,7 +260,7 @@ final class FabricatedReplica implements Inside {
 			long executed) {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, executed,
 				MEMBERS, new QuorumReport(2, 3), null, List.of(),
-				new ReplicaFigures(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
+				new ReplicaStatistics(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
 				false);
 	}
 

@@ -5,14 +5,14 @@ import java.util.UUID;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Ping;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.Propose;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.Invocation.Outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.Standby;
-import dev.viewstamped.message.StartEpoch;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.Inside.NextEpoch;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.Inside.NextEpoch;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 
 import org.jspecify.annotations.Nullable;

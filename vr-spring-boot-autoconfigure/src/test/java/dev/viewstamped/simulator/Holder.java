@@ -3,11 +3,11 @@ package dev.viewstamped.simulator;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 import dev.viewstamped.simulator.ViewLog.View;
 
@@ -87,7 +87,7 @@ final class Holder {
 	 * @param had what was on it
 	 */
 	void diskLost(Kept had) {
-		Promises promises = had.promises();
+		PersistentState promises = had.promises();
 		if (promises != null) {
 			this.lost = new Lost(promises.groupId(), had);
 		}
@@ -167,7 +167,7 @@ final class Holder {
 	}
 
 	private static long agreedOnDisk(Kept kept, UUID groupId, List<Committed> canon) {
-		Promises promises = kept.promises();
+		PersistentState promises = kept.promises();
 		return (promises != null && promises.groupId().equals(groupId)) ? kept.agreed(canon) : 0;
 	}
 

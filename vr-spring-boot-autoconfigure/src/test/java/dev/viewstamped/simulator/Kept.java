@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 import dev.viewstamped.simulator.ViewLog.View;
-import dev.viewstamped.state.Checkpoint;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class Kept {
 	/** From op-number 1 on; {@code null} where a checkpoint stands for the entry. */
 	private final List<@Nullable Viewstamp> log = new ArrayList<>();
 
-	private @Nullable Promises promises;
+	private @Nullable PersistentState promises;
 
 	private long baseOpNumber;
 
@@ -38,7 +38,7 @@ final class Kept {
 		this.memberId = memberId;
 	}
 
-	@Nullable Promises promises() {
+	@Nullable PersistentState promises() {
 		return this.promises;
 	}
 
@@ -95,8 +95,8 @@ final class Kept {
 				"member %d stores what is of %s after %s", this.memberId, versions, this.promises);
 	}
 
-	void promise(Promises next) {
-		Promises before = this.promises;
+	void promise(PersistentState next) {
+		PersistentState before = this.promises;
 		if (before != null && before.groupId().equals(next.groupId())) {
 			check(!View.of(next).isBefore(View.of(before)) && !View.ofLog(next).isBefore(View.ofLog(before))
 					&& next.incarnation() >= before.incarnation(), "S4-MONOTONE-ON-DISK",
@@ -106,7 +106,7 @@ final class Kept {
 		this.promises = next;
 	}
 
-	void replace(long keep, List<Entry> suffix, Promises next) {
+	void replace(long keep, List<Entry> suffix, PersistentState next) {
 		check(keep <= opNumber(), "S8-NO-GAP-ON-DISK", "member %d keeps op %d of a log up to %d", this.memberId, keep,
 				opNumber());
 		cut(keep);
@@ -114,7 +114,7 @@ final class Kept {
 		suffix.forEach(this::append);
 	}
 
-	void install(Checkpoint checkpoint, List<Entry> suffix, Promises next) {
+	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState next) {
 		cut(0);
 		promise(next);
 		checkPromised(Inside.versions(checkpoint));

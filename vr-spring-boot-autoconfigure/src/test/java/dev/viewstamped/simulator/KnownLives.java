@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
 

@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.ConfirmViewOk;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.GetReadIndex;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.History;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.RecoveryResponse;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.GetReadIndex;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 import dev.viewstamped.simulator.ViewLog.View;
 
@@ -137,7 +137,7 @@ final class LogChecker {
 	 */
 	private boolean isSettled(ReplicaReport report) {
 		DiskModel disk = this.disks.disk(report.memberId());
-		Promises durable = (disk != null) ? disk.kept().promises() : null;
+		PersistentState durable = (disk != null) ? disk.kept().promises() : null;
 		return disk == null || (durable != null && durable.groupId().equals(report.groupId())
 				&& !View.ofLog(durable).isBefore(View.of(report)));
 	}

@@ -3,18 +3,18 @@ package dev.viewstamped.simulator;
 import java.util.List;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.CrashVector;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.History;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.Request;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.viewstamped.simulator;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.message.History;
+import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.viewstamped.simulator;
 
-import dev.viewstamped.message.GroupLocation;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +102,7 @@ final class Memory {
 	 * Whether its disk says that it is a member of the group.
 	 */
 	boolean isMemberOnDisk() {
-		Promises promises = promises();
+		PersistentState promises = promises();
 		return promises != null && promises.configuration().contains(this.replica.memberId());
 	}
 
@@ -111,11 +111,11 @@ final class Memory {
 	 * @param found where the group is
 	 */
 	boolean isOfIncarnationIn(GroupLocation found) {
-		Promises promises = promises();
+		PersistentState promises = promises();
 		return promises != null && promises.isOfIncarnationIn(found, this.replica.memberId());
 	}
 
-	private @Nullable Promises promises() {
+	private @Nullable PersistentState promises() {
 		return (this.machine != null && this.machine.hasState()) ? this.machine.kept().promises() : null;
 	}
 

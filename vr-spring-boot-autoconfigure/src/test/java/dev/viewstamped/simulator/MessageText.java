@@ -3,48 +3,48 @@ package dev.viewstamped.simulator;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import dev.viewstamped.message.CheckpointId;
-import dev.viewstamped.message.CheckpointTaken;
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.EpochStarted;
-import dev.viewstamped.message.Forward;
-import dev.viewstamped.message.GetPages;
-import dev.viewstamped.message.GetReadIndex;
-import dev.viewstamped.message.GetState;
-import dev.viewstamped.message.GetView;
-import dev.viewstamped.message.GroupFound;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.HelloResponse;
-import dev.viewstamped.message.History;
-import dev.viewstamped.message.IncarnationResponse;
-import dev.viewstamped.message.Join;
-import dev.viewstamped.message.Membership;
-import dev.viewstamped.message.Message;
-import dev.viewstamped.message.NewCheckpoint;
-import dev.viewstamped.message.NewPages;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.OperatorReply;
-import dev.viewstamped.message.OperatorRequest;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Ping;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.PrimaryLocation;
-import dev.viewstamped.message.QueryRefused;
-import dev.viewstamped.message.QueryReply;
-import dev.viewstamped.message.QueryRequest;
-import dev.viewstamped.message.QueryUnderWay;
-import dev.viewstamped.message.ReadIndex;
-import dev.viewstamped.message.Recovery;
-import dev.viewstamped.message.RecoveryResponse;
-import dev.viewstamped.message.Refused;
-import dev.viewstamped.message.Reply;
-import dev.viewstamped.message.Request;
-import dev.viewstamped.message.StartEpoch;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.EpochStarted;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.GetPages;
+import dev.viewstamped.internal.protocol.message.GetReadIndex;
+import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.GetView;
+import dev.viewstamped.internal.protocol.message.GroupFound;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.PrimaryLocation;
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRefused;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.ReadIndex;
+import dev.viewstamped.internal.protocol.message.Recovery;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.Refused;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Membership;
 
 /**
  * Messages as a reader of an event log wants them: short.
@@ -209,7 +209,7 @@ final class MessageText {
 		if (message instanceof QueryRefused refused) {
 			return "[q" + refused.queryNumber() + " " + refused.reason() + "]";
 		}
-		if (message instanceof QueryUnderWay query) {
+		if (message instanceof QueryInProgress query) {
 			return "[q" + query.queryNumber() + "]";
 		}
 		if (message instanceof PrimaryLocation location) {

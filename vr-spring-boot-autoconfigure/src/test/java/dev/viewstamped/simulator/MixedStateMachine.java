@@ -5,14 +5,14 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.state.Answer;
-import dev.viewstamped.state.CompletedCall;
-import dev.viewstamped.state.Invocation;
-import dev.viewstamped.state.Snapshot;
-import dev.viewstamped.state.SnapshotParts;
-import dev.viewstamped.state.StateMachine;
-import dev.viewstamped.state.StateReader;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.SnapshotParts;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateReader;
+import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	private static boolean isRecorded(byte[] payload) {
-		return CompletedCall.decode(payload).command().contains(" ");
+		return WriteSet.decode(payload).command().contains(" ");
 	}
 
 	/**
@@ -81,7 +81,7 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	@Override
-	public Answer execute(Invocation invocation, byte[] command) {
+	public HandlerResult execute(Invocation invocation, byte[] command) {
 		this.running = of(command);
 		return this.running.execute(invocation, command);
 	}
@@ -106,7 +106,7 @@ final class MixedStateMachine implements StateMachine {
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		byte[] reply = ofEntry(payload).apply(viewstamp, timestampNanos, payload);
 		if (!isRecorded(payload)) {
-			this.process.applied(viewstamp.opNumber(), CompletedCall.decode(payload));
+			this.process.applied(viewstamp.opNumber(), WriteSet.decode(payload));
 		}
 		return reply;
 	}
@@ -117,7 +117,7 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	@Override
-	public Answer answer(byte[] query) {
+	public HandlerResult answer(byte[] query) {
 		return of(query).answer(query);
 	}
 

@@ -8,11 +8,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
 
-import dev.viewstamped.client.ClientNetwork;
-import dev.viewstamped.client.Joiner;
-import dev.viewstamped.client.Joiner.Joined;
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Member;
+import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.client.Joiner;
+import dev.viewstamped.internal.protocol.client.Joiner.Joined;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.simulator.ClientLinks.LinkEnd;
 
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.viewstamped.simulator;
 
-import dev.viewstamped.message.GroupLocation;
-import dev.viewstamped.replica.Glance;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.replica.Glance;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import org.jspecify.annotations.Nullable;
 

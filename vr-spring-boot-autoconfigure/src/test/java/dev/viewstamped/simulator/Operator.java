@@ -6,13 +6,13 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
 
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.OperatorCommand;
-import dev.viewstamped.message.OperatorReply;
-import dev.viewstamped.message.OperatorReply.Outcome;
-import dev.viewstamped.message.OperatorRequest;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.ClientLinks.LinkEnd;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.viewstamped.simulator;
 
 import java.util.function.Consumer;
 
-import dev.viewstamped.message.Message;
+import dev.viewstamped.internal.protocol.message.Message;
 
 /**
  * A message on its way.

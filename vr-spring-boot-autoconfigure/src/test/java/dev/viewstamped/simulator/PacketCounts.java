@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Forward;
-import dev.viewstamped.message.Message;
-import dev.viewstamped.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
 
 /**
  * Counts what the network does to packets, for each type of message.

@@ -7,7 +7,7 @@ import java.util.UUID;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.LocatePrimary;
+import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.simulator.PacketSimulator.Direction;
 import dev.viewstamped.simulator.PacketSimulator.Verdict;
 

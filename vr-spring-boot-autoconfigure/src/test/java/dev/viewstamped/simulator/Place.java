@@ -2,10 +2,10 @@ package dev.viewstamped.simulator;
 
 import java.util.UUID;
 
-import dev.viewstamped.message.GroupLocation;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.Membership;
-import dev.viewstamped.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,8 +3,8 @@ package dev.viewstamped.simulator;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.replica.port.Background;
-import dev.viewstamped.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ final class ProcessThreads {
 		this.life = process.life();
 	}
 
-	Background background() {
+	BackgroundExecutor background() {
 		return new SimulatedBackground(this.cluster.events(), this.random, this.cluster.options().backgroundNanos(),
 				(result) -> ifAlive(() -> this.process.loop().result(result)));
 	}

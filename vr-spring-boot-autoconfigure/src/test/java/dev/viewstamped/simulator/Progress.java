@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.replica.port.TransferReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 
 import org.jspecify.annotations.Nullable;
 

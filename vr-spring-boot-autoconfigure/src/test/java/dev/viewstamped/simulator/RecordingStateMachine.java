@@ -14,21 +14,21 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.state.Answer;
-import dev.viewstamped.state.CompletedCall;
-import dev.viewstamped.state.Cursor;
-import dev.viewstamped.state.Head;
-import dev.viewstamped.state.Invocation;
-import dev.viewstamped.state.PageTree;
-import dev.viewstamped.state.Snapshot;
-import dev.viewstamped.state.StateMachine;
-import dev.viewstamped.state.StateMaps;
-import dev.viewstamped.state.StateQuota;
-import dev.viewstamped.state.StateReader;
-import dev.viewstamped.state.StateShares;
-import dev.viewstamped.state.StateSize;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.SpeculativeState;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateReader;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ public final class RecordingStateMachine implements StateMachine {
 
 	private final StateMaps maps = new StateMaps();
 
-	private final Head head = new Head(this.maps);
+	private final SpeculativeState head = new SpeculativeState(this.maps);
 
 	private final Ballast writes;
 
@@ -208,7 +208,7 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	@Override
-	public Answer execute(Invocation invocation, byte[] command) {
+	public HandlerResult execute(Invocation invocation, byte[] command) {
 		checkHead();
 		this.levels.accept(invocation.level());
 		Snapshot state = this.head.maps().snapshot();
@@ -216,11 +216,11 @@ public final class RecordingStateMachine implements StateMachine {
 				this.head.maps().size());
 		String text = text(command);
 		if (!this.detachesCommands || this.detachable++ % BESIDE_THE_LOOP != 0) {
-			return Answer.of(handler.execute(text));
+			return HandlerResult.of(handler.execute(text));
 		}
 		this.counter.accept(Progress.Kind.COMMAND_BESIDE_THE_LOOP);
 		this.running = new Running(handler, text);
-		return Answer.by(() -> handler.execute(text));
+		return HandlerResult.by(() -> handler.execute(text));
 	}
 
 	@Override
@@ -247,7 +247,7 @@ public final class RecordingStateMachine implements StateMachine {
 	private void checkHead() {
 		StateMaps expected = new StateMaps();
 		expected.restore(this.maps.snapshot());
-		this.unapplied.get().forEach((entry) -> CompletedCall.decode(entry.payload()).applyTo(expected));
+		this.unapplied.get().forEach((entry) -> WriteSet.decode(entry.payload()).applyTo(expected));
 		for (String map : List.of(SimulatedHandler.VALUES, SimulatedHandler.HISTORY)) {
 			Cursor actual = this.head.maps().map(map).entries().cursor(null, null);
 			Cursor wanted = expected.map(map).entries().cursor(null, null);
@@ -267,14 +267,14 @@ public final class RecordingStateMachine implements StateMachine {
 		if (this.broken) {
 			throw new IllegalStateException("broken");
 		}
-		String key = CompletedCall.decode(payload).command().split(" ")[1];
+		String key = WriteSet.decode(payload).command().split(" ")[1];
 		Value before = value(key);
 		List<String> heavy = new ArrayList<>();
 		this.writes.write(viewstamp.opNumber(), timestampNanos, (ballast, text) -> heavy.add(ballast));
 		List<String> ballast = heavy.stream().distinct().toList();
 		List<@Nullable String> ballastBefore = ballast.stream().map(this::ballast).toList();
 		long bytesBefore = this.countedBytes;
-		CompletedCall call = this.head.apply(viewstamp.opNumber(), payload);
+		WriteSet call = this.head.apply(viewstamp.opNumber(), payload);
 		changed(key, before, value(key));
 		for (int i = 0; i < ballast.size(); i++) {
 			changed(ballast.get(i), ballastBefore.get(i), ballast(ballast.get(i)));
@@ -328,10 +328,10 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	@Override
-	public Answer answer(byte[] query) {
+	public HandlerResult answer(byte[] query) {
 		Snapshot state = snapshot();
-		return (!this.detachesQueries || this.detachable++ % 2 == 0) ? Answer.of(query(query, state))
-				: Answer.by(() -> query(query, state));
+		return (!this.detachesQueries || this.detachable++ % 2 == 0) ? HandlerResult.of(query(query, state))
+				: HandlerResult.by(() -> query(query, state));
 	}
 
 	@Override

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator;
 
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import org.junit.jupiter.api.Test;
 

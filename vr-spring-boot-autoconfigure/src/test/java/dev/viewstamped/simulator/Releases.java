@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-import dev.viewstamped.message.Build;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Ping;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.ReplicaOptions;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.UpgradeOptions;
-import dev.viewstamped.transport.OlderLink;
+import dev.viewstamped.internal.io.transport.OlderLink;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 
 import org.jspecify.annotations.Nullable;
 

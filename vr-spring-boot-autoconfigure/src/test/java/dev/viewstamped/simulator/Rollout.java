@@ -3,7 +3,7 @@ package dev.viewstamped.simulator;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import dev.viewstamped.message.Versions;
+import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
  * An operator who replaces processes of members by those of another release, one after

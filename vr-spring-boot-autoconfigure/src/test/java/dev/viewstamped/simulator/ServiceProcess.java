@@ -13,25 +13,25 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.client.Completion;
-import dev.viewstamped.client.Question;
-import dev.viewstamped.client.VrClient;
-import dev.viewstamped.lock.LeaseWatch;
-import dev.viewstamped.lock.LockTable;
-import dev.viewstamped.lock.LockUser;
-import dev.viewstamped.message.QueryReply;
-import dev.viewstamped.message.Reply;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.service.ChangeListener;
-import dev.viewstamped.service.ServiceCopy;
-import dev.viewstamped.service.ServiceStateMachine;
+import dev.viewstamped.internal.feature.lock.LeaseWatch;
+import dev.viewstamped.internal.feature.lock.LockTable;
+import dev.viewstamped.internal.feature.lock.LockUser;
+import dev.viewstamped.internal.feature.timer.TimerDispatcher;
+import dev.viewstamped.internal.protocol.client.Completion;
+import dev.viewstamped.internal.protocol.client.QueryCall;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.state.WriteSet;
+import dev.viewstamped.internal.service.execution.ChangeListener;
+import dev.viewstamped.internal.service.execution.ServiceReplica;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.simulator.AlarmChecker.Heard;
 import dev.viewstamped.simulator.Alarms.Alarm;
 import dev.viewstamped.simulator.Alarms.CancelAlarm;
 import dev.viewstamped.simulator.Alarms.GoOff;
 import dev.viewstamped.simulator.Alarms.SetAlarm;
-import dev.viewstamped.state.CompletedCall;
-import dev.viewstamped.timer.TimerDispatcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 
 	private final RandomGenerator random;
 
-	private final ServiceCopy service;
+	private final ServiceReplica service;
 
 	private final VrOperations operations;
 
@@ -74,7 +74,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 		this.cluster = cluster;
 		this.life = process.life();
 		this.random = new SplittableRandom(cluster.options().seed() * 53 + process.memberId() * 1000L + this.life);
-		this.service = ServiceCopy.of(this::beans);
+		this.service = ServiceReplica.of(this::beans);
 		Duration timeout = Duration.ofNanos(cluster.options().requestTimeoutNanos());
 		this.operations = this.service.template(this, timeout);
 		this.dispatcher = new TimerDispatcher(this, timeout, this::isPrimary,
@@ -154,7 +154,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	/**
 	 * An entry was applied.
 	 */
-	void applied(long opNumber, CompletedCall call) {
+	void applied(long opNumber, WriteSet call) {
 		if (call.command().equals(GoOff.class.getSimpleName()) && call.reply()[0] != 0) {
 			hears(new Heard(opNumber, 0, null));
 		}
@@ -182,7 +182,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	}
 
 	@Override
-	public <A> CompletableFuture<A> query(Question<A> question, Consistency consistency, long afterOpNumber,
+	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
 		Outcome<QueryReply> outcome = new Outcome<>();
 		Objects.requireNonNull(this.process.localClient())

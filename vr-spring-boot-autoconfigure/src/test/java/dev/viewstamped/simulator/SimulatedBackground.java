@@ -4,13 +4,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.replica.port.Background;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 
 /**
  * The background of one process. Work takes a random time, one piece after the other, and
  * is done when its result is due. Work and results are gone with the process.
  */
-final class SimulatedBackground implements Background {
+final class SimulatedBackground implements BackgroundExecutor {
 
 	private final EventQueue events;
 
@@ -67,7 +67,7 @@ final class SimulatedBackground implements Background {
 	}
 
 	@Override
-	public Background forQueries() {
+	public BackgroundExecutor forQueries() {
 		return new SimulatedBackground(this.events, this.random, this.meanNanos, this.loop, false);
 	}
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-import dev.viewstamped.storage.StorageDirectory;
+import dev.viewstamped.internal.io.storage.StorageDirectory;
 
 /**
  * A process's use of a disk. It ends with the process, in the midst of anything.

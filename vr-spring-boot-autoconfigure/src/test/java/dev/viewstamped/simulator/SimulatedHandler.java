@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-import dev.viewstamped.state.CompletedCallWriter;
-import dev.viewstamped.state.Invocation;
-import dev.viewstamped.state.Snapshot;
-import dev.viewstamped.state.StateQuota;
-import dev.viewstamped.state.StateShares;
-import dev.viewstamped.state.StateSize;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 		byte[] written = this.state.map(VALUES).get(key);
 		Value before = (written != null) ? Value.decode(written) : null;
 		Value after = Value.after(before, command);
-		Consumer<CompletedCallWriter> changes = (record) -> {
+		Consumer<WriteSetWriter> changes = (record) -> {
 			if (after != null) {
 				record.put(VALUES, key, after.encode(), written);
 			}
@@ -65,7 +65,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 			heavy.forEach((name, text) -> record.put(BALLAST, bytes(name), bytes(text),
 					this.state.map(BALLAST).get(bytes(name))));
 		};
-		CompletedCallWriter trial = new CompletedCallWriter(command, key);
+		WriteSetWriter trial = new WriteSetWriter(command, key);
 		changes.accept(trial);
 		StateQuota quota = new StateQuota(this.invocation.stateQuotaBytes(), StateShares.DEFAULT, this.used);
 		return (quota.check(trial.growth(), false) == null) ? completed(command, Value.result(before, after), changes)
@@ -93,9 +93,9 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 		return result.equals(GIVEN_UP) || result.equals(STATE_FULL);
 	}
 
-	private byte[] completed(String command, String result, Consumer<CompletedCallWriter> changes) {
+	private byte[] completed(String command, String result, Consumer<WriteSetWriter> changes) {
 		String reply = result + TOKEN + this.token;
-		CompletedCallWriter record = new CompletedCallWriter(command, bytes(reply));
+		WriteSetWriter record = new WriteSetWriter(command, bytes(reply));
 		changes.accept(record);
 		StateDigest digest = new StateDigest();
 		byte[] known = this.state.map(HISTORY).get(DIGEST);

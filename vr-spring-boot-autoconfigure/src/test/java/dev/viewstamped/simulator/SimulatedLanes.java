@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.io.storage.StorageLanes;
 import dev.viewstamped.simulator.SimulatedDirectory.ProcessDied;
-import dev.viewstamped.storage.StorageLanes;
 
 /**
  * The threads of one process's storage. A task is done at one instant, when it would have

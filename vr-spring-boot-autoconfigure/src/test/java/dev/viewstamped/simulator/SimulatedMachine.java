@@ -5,12 +5,12 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.port.Storage;
-import dev.viewstamped.storage.DurableOptions;
-import dev.viewstamped.storage.DurableStorage;
-import dev.viewstamped.storage.StorageIdentity;
-import dev.viewstamped.storage.StorageListener;
+import dev.viewstamped.internal.io.storage.DurableOptions;
+import dev.viewstamped.internal.io.storage.DurableStorage;
+import dev.viewstamped.internal.io.storage.StorageIdentity;
+import dev.viewstamped.internal.io.storage.StorageListener;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.replica.port.Network;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
  * The network as one life of a replica sees it.

@@ -1,9 +1,9 @@
 package dev.viewstamped.simulator;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.replica.port.OpenState;
-import dev.viewstamped.replica.port.Readers;
-import dev.viewstamped.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.port.ReadableState;
+import dev.viewstamped.internal.protocol.replica.port.Readers;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ final class SimulatedReaders implements Readers {
 
 	private final Time time;
 
-	private @Nullable OpenState open;
+	private @Nullable ReadableState open;
 
 	private boolean waiting;
 
@@ -28,8 +28,8 @@ final class SimulatedReaders implements Readers {
 	 * @param afterOpNumber op-number that must have been executed, 0 for none
 	 * @return the state; {@code null} if the replica has to be asked
 	 */
-	@Nullable OpenState find(Consistency consistency, long afterOpNumber) {
-		OpenState found = this.open;
+	@Nullable ReadableState find(Consistency consistency, long afterOpNumber) {
+		ReadableState found = this.open;
 		this.waiting |= found == null;
 		return (found != null && found.serves(consistency, afterOpNumber, this.time)) ? found : null;
 	}
@@ -40,7 +40,7 @@ final class SimulatedReaders implements Readers {
 	}
 
 	@Override
-	public void open(OpenState state) {
+	public void open(ReadableState state) {
 		this.open = state;
 		this.waiting = false;
 	}

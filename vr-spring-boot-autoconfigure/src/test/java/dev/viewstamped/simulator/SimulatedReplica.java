@@ -6,16 +6,16 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.GroupLocation;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.Replica;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.ReplicaOptions;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import org.jspecify.annotations.Nullable;
 

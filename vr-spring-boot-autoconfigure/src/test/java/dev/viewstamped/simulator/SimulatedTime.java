@@ -1,6 +1,6 @@
 package dev.viewstamped.simulator;
 
-import dev.viewstamped.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
  * The true time of a run, which no replica sees, and the clocks that they do see.

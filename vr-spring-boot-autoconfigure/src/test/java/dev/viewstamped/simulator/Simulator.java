@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Convergence.Excuse;
 import dev.viewstamped.simulator.Convergence.Shortfall;
 import dev.viewstamped.simulator.Invocation.Outcome;

@@ -6,14 +6,14 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.IntFunction;
 
-import dev.viewstamped.client.ClientOptions;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.Checkpointing;
-import dev.viewstamped.replica.port.CheckpointOptions;
-import dev.viewstamped.replica.port.ReplicaLimits;
-import dev.viewstamped.replica.port.ReplicaOptions;
-import dev.viewstamped.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Checkpointing;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 
 import org.jspecify.annotations.Nullable;
 

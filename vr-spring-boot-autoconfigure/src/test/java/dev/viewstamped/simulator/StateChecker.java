@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-import dev.viewstamped.message.HelloResponse;
-import dev.viewstamped.message.IncarnationResponse;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.ViewLog.View;
 
 import org.jspecify.annotations.Nullable;

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.CrashVector;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.History;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.replica.port.QuorumReport;
-import dev.viewstamped.replica.port.ReplicaFigures;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import org.junit.jupiter.api.Test;
 
@@ -183,8 +183,11 @@ class StateCheckerTests {
 	void quorumThatIsNoMajorityIsFound() {
 		ReplicaReport report = normal(0, 0, 0);
 		assertFails("S2-QUORUM",
-				() -> this.checker.observe(0, 1, new ReplicaReport(GROUP, 0, report.role(), report.status(), 0, 0, 0, 0,
-						0, MEMBERS, new QuorumReport(1, 3), null, List.of(), ReplicaFigures.NONE, false), List.of()));
+				() -> this.checker
+					.observe(0, 1,
+							new ReplicaReport(GROUP, 0, report.role(), report.status(), 0, 0, 0, 0, 0, MEMBERS,
+									new QuorumReport(1, 3), null, List.of(), ReplicaStatistics.NONE, false),
+							List.of()));
 	}
 
 	@Test
@@ -313,7 +316,7 @@ class StateCheckerTests {
 	private static ReplicaReport withGroup(ReplicaReport report, UUID groupId) {
 		return new ReplicaReport(groupId, report.memberId(), report.role(), report.status(), report.view(),
 				report.primary(), report.opNumber(), report.commitNumber(), report.executedNumber(), MEMBERS,
-				new QuorumReport(2, 3), null, List.of(), ReplicaFigures.NONE, false);
+				new QuorumReport(2, 3), null, List.of(), ReplicaStatistics.NONE, false);
 	}
 
 }

@@ -4,15 +4,15 @@ import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.message.GetState;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Invocation.Outcome;
 
 import org.junit.jupiter.api.Test;

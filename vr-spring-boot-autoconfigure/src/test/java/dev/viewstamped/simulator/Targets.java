@@ -3,8 +3,8 @@ package dev.viewstamped.simulator;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Member;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.simulator.ClientLinks.LinkEnd;
 
 /**

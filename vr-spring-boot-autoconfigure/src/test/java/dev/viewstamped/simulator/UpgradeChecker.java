@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Entry;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.Ping;
-import dev.viewstamped.message.Standby;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.ViewLog.View;
 
 import org.jspecify.annotations.Nullable;

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.History;
-import dev.viewstamped.replica.Inside;
-import dev.viewstamped.replica.port.Promises;
-import dev.viewstamped.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +119,7 @@ final class ViewLog {
 		 * @param promises what is on the disk
 		 * @return the view
 		 */
-		static View ofLog(Promises promises) {
+		static View ofLog(PersistentState promises) {
 			return new View(promises.groupId(), promises.configuration().epoch(), promises.lastNormalView());
 		}
 
@@ -128,7 +128,7 @@ final class ViewLog {
 		 * @param promises what is on the disk
 		 * @return the view
 		 */
-		static View of(Promises promises) {
+		static View of(PersistentState promises) {
 			return new View(promises.groupId(), promises.configuration().epoch(), promises.view());
 		}
 

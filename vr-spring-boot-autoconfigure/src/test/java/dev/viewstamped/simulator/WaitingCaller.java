@@ -2,9 +2,9 @@ package dev.viewstamped.simulator;
 
 import java.util.function.Consumer;
 
-import dev.viewstamped.message.QueryReply;
-import dev.viewstamped.replica.port.OpenState;
-import dev.viewstamped.replica.port.StateRead;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.replica.port.ReadableState;
+import dev.viewstamped.internal.protocol.replica.port.StateRead;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ record WaitingCaller(SimulatedReplica process, int life, Cluster cluster, boolea
 	private static final long LOOK_NANOS = 50_000;
 
 	@Override
-	public void look(OpenState open) {
+	public void look(ReadableState open) {
 		later(() -> this.answered.accept(open.answer(this.query)));
 	}
 

@@ -12,8 +12,8 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

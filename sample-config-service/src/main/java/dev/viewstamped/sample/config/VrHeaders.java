@@ -7,10 +7,10 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.QueryResult;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.runtime.VrNode;
-import dev.viewstamped.service.ReadToken;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.service.common.ReadToken;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

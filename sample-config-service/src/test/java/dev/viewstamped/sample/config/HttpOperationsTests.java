@@ -7,16 +7,16 @@ import java.util.UUID;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.port.QuorumReport;
-import dev.viewstamped.replica.port.ReplicaFigures;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.runtime.NodeReport;
-import dev.viewstamped.runtime.VrNode;
-import dev.viewstamped.transport.TransportCounters;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -70,7 +70,7 @@ class HttpOperationsTests {
 	private static NodeReport report(int quorumNeeded) {
 		Configuration configuration = new Configuration(3, List.of(new Member(1, "localhost:8080")));
 		ReplicaReport replica = new ReplicaReport(new UUID(1, 2), 1, Role.PRIMARY, Status.NORMAL, 7, 1, 0, 0, 0,
-				configuration, new QuorumReport(quorumNeeded, 1), null, List.of(), ReplicaFigures.NONE, true);
+				configuration, new QuorumReport(quorumNeeded, 1), null, List.of(), ReplicaStatistics.NONE, true);
 		return new NodeReport("config", replica, 1, null, List.of(), new TransportCounters(0, 0, 0, 0), null);
 	}
 

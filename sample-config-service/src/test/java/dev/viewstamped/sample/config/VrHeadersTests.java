@@ -6,17 +6,17 @@ import java.util.UUID;
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.replica.port.QuorumReport;
-import dev.viewstamped.replica.port.ReplicaFigures;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.runtime.NodeReport;
-import dev.viewstamped.service.ReadToken;
-import dev.viewstamped.transport.TransportCounters;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.service.common.ReadToken;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -96,7 +96,7 @@ class VrHeadersTests {
 	private static VrHeaders headers(UUID groupId) {
 		Configuration configuration = new Configuration(3, List.of(new Member(1, "localhost:8080")));
 		ReplicaReport replica = new ReplicaReport(groupId, 1, Role.PRIMARY, Status.NORMAL, 7, 1, 0, 0, 0, configuration,
-				new QuorumReport(1, 1), null, List.of(), ReplicaFigures.NONE, true);
+				new QuorumReport(1, 1), null, List.of(), ReplicaStatistics.NONE, true);
 		NodeReport report = new NodeReport("config", replica, 1, null, List.of(), new TransportCounters(0, 0, 0, 0),
 				null);
 		return new VrHeaders(() -> report);

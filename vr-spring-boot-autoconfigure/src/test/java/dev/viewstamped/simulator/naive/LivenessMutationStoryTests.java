@@ -1,13 +1,13 @@
 package dev.viewstamped.simulator.naive;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.ConfirmView;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.ConfirmView;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Story;
 

@@ -2,14 +2,14 @@ package dev.viewstamped.simulator.naive;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.Consent;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.Ping;
-import dev.viewstamped.message.Pong;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.Propose;
-import dev.viewstamped.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.Consent;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 
@@ -82,7 +82,8 @@ class LivesMutationStoryTests {
 		NaiveRule
 			.replace("return this.state.formation().hasListened() && this.state.formation().isAllowed() && of.values()",
 					"return of.values()")
-			.and("answer.standing() != Standing.FORMED && answer.mayForm()", "answer.standing() != Standing.FORMED")
+			.and("answer.standing() != BootstrapStatus.FORMED && answer.mayForm()",
+					"answer.standing() != BootstrapStatus.FORMED")
 			.isCaughtBy(getClass(), "groupIsNotFormedAgainstTheWillOfAMember", "STORY", "LIVENESS");
 	}
 

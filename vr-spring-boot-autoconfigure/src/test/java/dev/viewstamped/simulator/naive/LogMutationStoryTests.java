@@ -5,14 +5,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.message.StartViewChange;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
@@ -63,9 +63,8 @@ class LogMutationStoryTests {
 
 	@Test
 	void acknowledgingTheOldLogInTheNextViewIsCaught() {
-		NaiveRule
-			.replace("this.acknowledgementDue && this.state.isBackup()",
-					"this.acknowledgementDue && this.state.status() != dev.viewstamped.replica.port.Status.RECOVERING")
+		NaiveRule.replace("this.acknowledgementDue && this.state.isBackup()",
+				"this.acknowledgementDue && this.state.status() != dev.viewstamped.internal.protocol.replica.port.Status.RECOVERING")
 			.isCaughtBy(getClass(), "whatWasNotAcknowledgedIsNotAcknowledgedInTheNextView", "S6-ACKNOWLEDGED-IS-HELD");
 	}
 

@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.viewstamped.Floors;
+import dev.viewstamped.Layers;
+
 import org.springframework.util.ClassUtils;
 
 /**
@@ -32,9 +33,8 @@ final class NaiveClassLoader extends ClassLoader {
 		super(NaiveClassLoader.class.getClassLoader());
 		this.changed = changed;
 		Set<String> packages = changed.keySet().stream().map(ClassUtils::getPackageName).collect(Collectors.toSet());
-		Stream<String> floors = Stream.concat(Floors.ALL.get(0).stream(),
-				Floors.PROTOCOL.stream().flatMap(List::stream));
-		this.shared = Stream.concat(Stream.of(ROOT), floors.map((name) -> ROOT + "." + name))
+		Stream<String> layers = Stream.of(Layers.DATA, Layers.REPLICA).flatMap(List::stream).flatMap(List::stream);
+		this.shared = Stream.concat(Stream.of(ROOT), layers.map((name) -> ROOT + "." + name))
 			.takeWhile((name) -> !packages.contains(name))
 			.collect(Collectors.toSet());
 	}

@@ -50,7 +50,7 @@ class NaiveRuleTests {
 	void codeThatIsInTwoPlacesIsRefused() {
 		NaiveRule rule = NaiveRule.replace("import java.util.List;", "");
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> rule.failureOfSeeds(1, 1))
-			.withMessageContaining("dev.viewstamped.replica.");
+			.withMessageContaining("dev.viewstamped.internal.protocol.replica.");
 	}
 
 	@Test

@@ -2,8 +2,8 @@ package dev.viewstamped.simulator.scenario;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.Reply;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

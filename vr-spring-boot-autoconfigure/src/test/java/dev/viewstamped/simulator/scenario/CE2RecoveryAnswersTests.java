@@ -1,6 +1,6 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Recovery;
+import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

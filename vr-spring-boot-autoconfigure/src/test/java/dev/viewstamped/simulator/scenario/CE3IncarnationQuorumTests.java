@@ -1,8 +1,8 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.IncarnationRequest;
-import dev.viewstamped.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.IncarnationRequest;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.HelloResponse;
-import dev.viewstamped.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Forward;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.RecoveryResponse;
-import dev.viewstamped.message.StartViewChange;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

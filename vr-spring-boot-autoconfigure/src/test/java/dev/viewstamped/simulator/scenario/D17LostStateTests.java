@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Disks;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.SimulatedReplica;

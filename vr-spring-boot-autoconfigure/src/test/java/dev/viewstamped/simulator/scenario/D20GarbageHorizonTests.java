@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.GetPages;
-import dev.viewstamped.message.NewPages;
+import dev.viewstamped.internal.protocol.message.GetPages;
+import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.Request;
+import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

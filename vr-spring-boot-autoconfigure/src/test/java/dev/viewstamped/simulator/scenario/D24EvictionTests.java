@@ -2,9 +2,9 @@ package dev.viewstamped.simulator.scenario;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.Evicted;
-import dev.viewstamped.message.Reply;
-import dev.viewstamped.message.Request;
+import dev.viewstamped.internal.protocol.message.Evicted;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
@@ -89,7 +89,7 @@ class D24EvictionTests {
 
 	@Test
 	void sessionsOfEachMembersOwnAreCaught() {
-		NaiveRule.replace("SessionTerms.decode(entry.payload())", "SessionTerms.of(this.options)")
+		NaiveRule.replace("SessionLimits.decode(entry.payload())", "SessionLimits.of(this.options)")
 			.isCaughtBy(getClass(), "boundsOfASessionAreThoseOfItsPrimaryEverywhere", "S9-SAME-CLIENT-TABLE");
 	}
 
@@ -118,14 +118,17 @@ class D24EvictionTests {
 
 	@Test
 	void openingASessionForWhoeverHasNoneIsCaught() {
-		NaiveRule.replace("return (found != null && found.session() == session) ? found : null;", """
-				if (found == null) {
-					found = new Session(new Entry(0, 0, session, 0, dev.viewstamped.message.Operation.REGISTER,
-							client, 0, 0, 0, NOTHING), SessionTerms.of(this.options).maxResultBytes());
-					this.sessions.put(client, found);
-				}
-				return found;
-				""").isCaughtBy(getClass(), "requestOfAnEvictedSessionIsNotExecuted", "BOUNDED");
+		NaiveRule
+			.replace("return (found != null && found.session() == session) ? found : null;",
+					"""
+							if (found == null) {
+								found = new Session(new Entry(0, 0, session, 0, dev.viewstamped.internal.protocol.model.Operation.REGISTER,
+										client, 0, 0, 0, NOTHING), SessionLimits.of(this.options).maxResultBytes());
+								this.sessions.put(client, found);
+							}
+							return found;
+							""")
+			.isCaughtBy(getClass(), "requestOfAnEvictedSessionIsNotExecuted", "BOUNDED");
 	}
 
 	/**
@@ -190,8 +193,8 @@ class D24EvictionTests {
 	void evictingByWhatEachReplicaSawLastIsCaught() {
 		NaiveRule.replace("private long replyBytes; public ClientTable(",
 				"private long replyBytes; private long clock; private final Map<UUID, Long> seen = new HashMap<>(); public ClientTable(")
-			.and("Session found = this.sessions.get(client); return (found",
-					"Session found = this.sessions.get(client); this.seen.put(client, ++this.clock); return (found")
+			.and("ClientTableEntry found = this.sessions.get(client); return (found",
+					"ClientTableEntry found = this.sessions.get(client); this.seen.put(client, ++this.clock); return (found")
 			.and("session.lastOpNumber() < oldest.lastOpNumber()",
 					"this.seen.getOrDefault(session.client(), 0L) < this.seen.getOrDefault(oldest.client(), 0L)")
 			.isCaughtBy(getClass(), "allReplicasEvictTheSameSession", "SAME-CLIENT-TABLE");

@@ -2,8 +2,8 @@ package dev.viewstamped.simulator.scenario;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.Reply;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
@@ -129,7 +129,7 @@ class D25ReplyTests {
 
 	@Test
 	void backupsThatHandNothingOnAreCaught() {
-		NaiveRule.replace("return knowsPrimary && !Routes.isMember(origin);", "return false;")
+		NaiveRule.replace("return knowsPrimary && !ReplyRoutes.isMember(origin);", "return false;")
 			.isCaughtBy(getClass(), "clientThatDoesNotReachThePrimaryIsServed", "should be [OK]");
 	}
 

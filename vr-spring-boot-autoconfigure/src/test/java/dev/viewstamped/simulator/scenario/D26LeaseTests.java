@@ -1,9 +1,9 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.message.ConfirmView;
-import dev.viewstamped.message.ConfirmViewOk;
-import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.internal.protocol.message.ConfirmView;
+import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;

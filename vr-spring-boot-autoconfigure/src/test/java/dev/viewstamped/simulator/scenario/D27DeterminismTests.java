@@ -1,9 +1,9 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.replica.port.Condition;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;

@@ -1,8 +1,8 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.message.ConfirmViewOk;
-import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Disks;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;

@@ -1,9 +1,9 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.StartView;
-import dev.viewstamped.message.StartViewChange;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

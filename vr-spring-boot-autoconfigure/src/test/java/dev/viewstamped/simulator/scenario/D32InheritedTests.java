@@ -2,10 +2,10 @@ package dev.viewstamped.simulator.scenario;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.PrepareOk;
-import dev.viewstamped.message.StartView;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

@@ -1,10 +1,10 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.EpochStarted;
-import dev.viewstamped.message.GroupChange.Phase;
-import dev.viewstamped.message.OperatorReply.Outcome;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.internal.protocol.message.EpochStarted;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

@@ -2,9 +2,9 @@ package dev.viewstamped.simulator.scenario;
 
 import org.junit.jupiter.api.Test;
 
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.OperatorReply.Outcome;
-import dev.viewstamped.message.Prepare;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.OperatorReply.Outcome;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 

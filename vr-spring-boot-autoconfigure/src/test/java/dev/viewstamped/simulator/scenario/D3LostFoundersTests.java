@@ -3,11 +3,11 @@ package dev.viewstamped.simulator.scenario;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-import dev.viewstamped.message.Consent;
-import dev.viewstamped.message.OperatorReply.Outcome;
-import dev.viewstamped.message.Propose;
-import dev.viewstamped.message.StartEpoch;
-import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.internal.protocol.message.Consent;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.SimulatedReplica;
 import dev.viewstamped.simulator.Story;

@@ -1,10 +1,10 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
@@ -47,7 +47,7 @@ class D4DurableViewTests {
 
 	@Test
 	void viewThatIsForgottenIsCaught() {
-		NaiveRule.replace("Promises promises = stored.promises();",
+		NaiveRule.replace("PersistentState promises = stored.promises();",
 				"""
 						Promises all = stored.promises();
 						Promises promises = new Promises(all.groupId(), all.configuration(), all.lastNormalView(),

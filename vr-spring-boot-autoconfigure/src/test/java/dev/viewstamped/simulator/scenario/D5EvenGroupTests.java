@@ -2,8 +2,8 @@ package dev.viewstamped.simulator.scenario;
 
 import java.util.stream.Stream;
 
-import dev.viewstamped.message.RecoveryResponse;
-import dev.viewstamped.replica.port.Condition;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.StartView;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

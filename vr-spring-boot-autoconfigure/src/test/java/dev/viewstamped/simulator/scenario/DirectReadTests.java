@@ -3,9 +3,9 @@ package dev.viewstamped.simulator.scenario;
 import org.junit.jupiter.api.Test;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;

@@ -2,10 +2,10 @@ package dev.viewstamped.simulator.scenario;
 
 import java.util.function.Predicate;
 
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.SimulatedReplica;
 import dev.viewstamped.simulator.Story;

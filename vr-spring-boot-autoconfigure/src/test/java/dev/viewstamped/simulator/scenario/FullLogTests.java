@@ -35,7 +35,7 @@ class FullLogTests {
 	 */
 	@Test
 	void leavingOutCheckpointsWithALargeLogIsCaught() {
-		NaiveRule.replace("rank != CheckpointClock.NOT_DUE && hasLog(2.0 / 3)", "false")
+		NaiveRule.replace("rank != CheckpointSchedule.NOT_DUE && hasLog(2.0 / 3)", "false")
 			.and("state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES", "Long.MAX_VALUE")
 			.isCaughtBy(getClass(), "logStaysSmallAlthoughCheckpointsTakeLong", "to be less than or equal to");
 	}

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Versions;
-import dev.viewstamped.replica.port.Role;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Commit;
-import dev.viewstamped.message.DoViewChange;
-import dev.viewstamped.message.NewState;
-import dev.viewstamped.message.Prepare;
-import dev.viewstamped.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.Story;
 
 import static dev.viewstamped.simulator.scenario.Members.A;

@@ -1,6 +1,6 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Prepare;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 

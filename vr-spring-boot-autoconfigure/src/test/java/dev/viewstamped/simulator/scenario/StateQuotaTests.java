@@ -1,6 +1,6 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.message.Versions;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;

@@ -16,16 +16,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.replica.Replica;
-import dev.viewstamped.replica.port.Network;
-import dev.viewstamped.replica.port.ReplicaLimits;
-import dev.viewstamped.replica.port.ReplicaOptions;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.ReplicaTiming;
-import dev.viewstamped.replica.port.Status;
-import dev.viewstamped.replica.port.Time;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,17 +50,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fingerprint {
 
-	private static final Set<String> UNSEEN = Set.of("PeerLiveness.lastPingNanos", "Peer.blankNanos", "Peer.aliveNanos",
-			"ReplicaState.viewChanges", "ReplicaState.header", "ReplicaContext.nowNanos", "ReplicaState.clocks",
-			"Conditions.startedNanos", "FormationConsent.tickedNanos", "FormationConsent.leftNanos",
-			"NormalCase.primaryOpNumber");
+	private static final Set<String> UNSEEN = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
+			"Peer.aliveNanos", "ReplicaState.viewChanges", "ReplicaState.header", "ReplicaContext.nowNanos",
+			"ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
+			"BootstrapConsent.leftNanos", "NormalCase.primaryOpNumber");
 
 	/**
 	 * What is about changes of the group or of releases, and callers in its processes.
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("DirectReads", "Participants", "PeerUpdates",
-			"Epochs", "EpochAnnouncements", "EpochGate", "Following", "HandOver", "Operators", "Reconfiguration",
-			"Joining", "ReconfigurationProgress", "Upgrade", "Succession");
+			"Epochs", "EpochAnnouncements", "EpochGate", "Following", "LeadershipTransfer", "Operators",
+			"Reconfiguration", "Joining", "ReconfigurationProgress", "Upgrade", "Succession");
 
 	/** What a replica that has state never looks at again. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Genesis", "CrashRecovery");

@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-import dev.viewstamped.message.Consent;
-import dev.viewstamped.message.Hello;
-import dev.viewstamped.message.HelloResponse;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Propose;
-import dev.viewstamped.message.Withdraw;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Consent;
+import dev.viewstamped.internal.protocol.message.Hello;
+import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.Withdraw;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.search.Step.Kind;
 
 /**

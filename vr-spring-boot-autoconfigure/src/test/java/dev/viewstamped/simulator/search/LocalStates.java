@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-import dev.viewstamped.message.Operation;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Request;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.simulator.search.ReplicaRun.Sent;
 import dev.viewstamped.simulator.search.Step.Kind;
 

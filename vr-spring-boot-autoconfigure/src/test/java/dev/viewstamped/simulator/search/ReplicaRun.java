@@ -8,27 +8,27 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.message.ClientMessage;
-import dev.viewstamped.message.Configuration;
-import dev.viewstamped.message.Member;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Ping;
-import dev.viewstamped.message.Pong;
-import dev.viewstamped.message.Reply;
-import dev.viewstamped.message.Request;
-import dev.viewstamped.replica.Checkpointing;
-import dev.viewstamped.replica.EchoService;
-import dev.viewstamped.replica.NoReaders;
-import dev.viewstamped.replica.Replica;
-import dev.viewstamped.replica.port.Network;
-import dev.viewstamped.replica.port.ReplicaLimits;
-import dev.viewstamped.replica.port.ReplicaOptions;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.ReplicaTiming;
-import dev.viewstamped.replica.port.Storage;
-import dev.viewstamped.replica.port.Time;
-import dev.viewstamped.state.Answer;
-import dev.viewstamped.state.Invocation;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Checkpointing;
+import dev.viewstamped.internal.protocol.replica.EchoService;
+import dev.viewstamped.internal.protocol.replica.NoReaders;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
 
 /**
  * One life of a replica of production, and the ports that make it a function of its
@@ -236,9 +236,9 @@ final class ReplicaRun {
 		private int appended;
 
 		@Override
-		public Answer execute(Invocation invocation, byte[] command) {
+		public HandlerResult execute(Invocation invocation, byte[] command) {
 			int before = this.applied.size() + this.appended;
-			return Answer
+			return HandlerResult
 				.of((new String(command, StandardCharsets.UTF_8) + AFTER + before).getBytes(StandardCharsets.UTF_8));
 		}
 

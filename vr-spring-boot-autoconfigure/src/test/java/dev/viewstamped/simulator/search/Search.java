@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.search.Step.Kind;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.viewstamped.simulator.search;
 
 import java.util.List;
 
-import dev.viewstamped.message.Reply;
+import dev.viewstamped.internal.protocol.message.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**

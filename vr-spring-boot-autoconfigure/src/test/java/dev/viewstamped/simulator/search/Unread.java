@@ -2,17 +2,17 @@ package dev.viewstamped.simulator.search;
 
 import java.util.UUID;
 
-import dev.viewstamped.message.GetState;
-import dev.viewstamped.message.Header;
-import dev.viewstamped.message.Hello;
-import dev.viewstamped.message.HelloResponse;
-import dev.viewstamped.message.IncarnationRequest;
-import dev.viewstamped.message.IncarnationResponse;
-import dev.viewstamped.message.PeerMessage;
-import dev.viewstamped.message.Propose;
-import dev.viewstamped.message.Recovery;
-import dev.viewstamped.message.RecoveryResponse;
-import dev.viewstamped.message.Standing;
+import dev.viewstamped.internal.protocol.message.BootstrapStatus;
+import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Hello;
+import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.IncarnationRequest;
+import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.Recovery;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 
 /**
  * Makes blank what no receiver reads, so that messages that come to the same are the
@@ -56,11 +56,11 @@ final class Unread {
 	 * that have no state. Nobody tells a blank member from one that has consented.
 	 */
 	private static HelloResponse blank(int to, HelloResponse response) {
-		boolean formed = response.standing() == Standing.FORMED;
+		boolean formed = response.standing() == BootstrapStatus.FORMED;
 		boolean read = to == COORDINATOR && !formed;
 		return new HelloResponse(outsideGroup(response.header()), response.nonce(),
 				read ? response.boot() : Header.NO_GROUP, read ? response.token() : Header.NO_GROUP,
-				formed ? Standing.FORMED : Standing.BLANK, response.mayForm(), response.newest());
+				formed ? BootstrapStatus.FORMED : BootstrapStatus.BLANK, response.mayForm(), response.newest());
 	}
 
 	/**

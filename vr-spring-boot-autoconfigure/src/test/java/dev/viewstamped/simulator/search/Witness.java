@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-import dev.viewstamped.message.Reply;
-import dev.viewstamped.replica.port.ReplicaReport;
-import dev.viewstamped.replica.port.Role;
-import dev.viewstamped.replica.port.Status;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
  * What has happened on the way to a world and must never be taken back.

@@ -1,7 +1,7 @@
 package dev.viewstamped.benchmark.ours;
 
 import dev.viewstamped.benchmark.Settings;
-import dev.viewstamped.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.VrNode;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;

@@ -1,6 +1,6 @@
 package dev.viewstamped.benchmark.ours;
 
-import dev.viewstamped.transport.EchoServlet;
+import dev.viewstamped.internal.io.transport.EchoServlet;
 
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 import dev.viewstamped.benchmark.Settings;
-import dev.viewstamped.transport.EchoSocket;
+import dev.viewstamped.internal.io.transport.EchoSocket;
 
 /**
  * Round trips of key and value over one WebSocket connection, one message in each frame.

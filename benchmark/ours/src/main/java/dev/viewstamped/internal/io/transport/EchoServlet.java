@@ -1,0 +1,44 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.io.IOException;
+
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * A WebSocket endpoint that sends back what it gets, on a connection that is taken over
+ * from Tomcat as those of the group's links are.
+ */
+public final class EchoServlet extends HttpServlet {
+
+	private static final long serialVersionUID = 1L;
+
+	private final int maxMessageBytes;
+
+	/**
+	 * Create an endpoint.
+	 * @param maxMessageBytes size of the largest message
+	 */
+	public EchoServlet(int maxMessageBytes) {
+		this.maxMessageBytes = maxMessageBytes;
+	}
+
+	@Override
+	protected void doGet(HttpServletRequest request, HttpServletResponse response)
+			throws ServletException, IOException {
+		response.setHeader("Upgrade", "websocket");
+		response.setHeader("Connection", "upgrade");
+		response.setHeader("Sec-WebSocket-Accept", WebSocketUpgrade.accept(request.getHeader("Sec-WebSocket-Key")));
+		request.upgrade(TomcatUpgrade.class)
+			.to((socket) -> EchoSocket.echo(socket, this.maxMessageBytes), EchoServlet::failed);
+	}
+
+	private static void failed(Throwable reason) {
+		if (!(reason instanceof IOException)) {
+			throw new IllegalStateException("This Tomcat's connections are none that can be taken over", reason);
+		}
+	}
+
+}

@@ -1,7 +1,0 @@
-/**
- * Events after commit: tells beans what committed commands have changed and published.
- */
-@NullMarked
-package dev.viewstamped.event;
-
-import org.jspecify.annotations.NullMarked;

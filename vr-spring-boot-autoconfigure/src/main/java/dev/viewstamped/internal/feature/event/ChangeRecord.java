@@ -1,0 +1,88 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.EventContext;
+import dev.viewstamped.internal.service.common.Publication;
+import dev.viewstamped.internal.service.execution.ChangeListener.Change;
+import dev.viewstamped.internal.service.execution.EventPublisher;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Entry in the listeners' in-memory ring buffer: either one committed map change, or all
+ * events that one command published. Events are stored as a change of an internal map;
+ * they are deserialized when the first listener wants them, and all get the same objects.
+ */
+final class ChangeRecord {
+
+	private final Change<?, ?> change;
+
+	private volatile @Nullable List<Published> events;
+
+	ChangeRecord(Change<?, ?> change) {
+		this.change = change;
+	}
+
+	Change<?, ?> change() {
+		return this.change;
+	}
+
+	/**
+	 * The events that a command has published, if this is a change of
+	 * {@link EventPublisher#MAP}.
+	 */
+	List<Published> events() {
+		List<Published> known = this.events;
+		if (known == null) {
+			known = new ArrayList<>();
+			if (this.change.after() instanceof Publication all) {
+				for (int i = 0; i < all.events().size(); i++) {
+					known.add(new Published(all.events().get(i), EventPublisher.context(all, i)));
+				}
+			}
+			this.events = known;
+		}
+		return known;
+	}
+
+	/**
+	 * A published event.
+	 */
+	static final class Published {
+
+		private final Publication.Event event;
+
+		private final EventContext context;
+
+		private volatile @Nullable Object value;
+
+		private Published(Publication.Event event, EventContext context) {
+			this.event = event;
+			this.context = context;
+		}
+
+		@Nullable Class<?> type(EventPublisher publisher) {
+			return publisher.classOf(this.event);
+		}
+
+		EventContext context() {
+			return this.context;
+		}
+
+		/**
+		 * The event as an object.
+		 * @param type the parameter type of the listener
+		 */
+		Object value(EventPublisher publisher, Class<?> type) {
+			Object known = this.value;
+			if (known == null) {
+				known = publisher.read(type, this.event);
+				this.value = known;
+			}
+			return known;
+		}
+
+	}
+
+}

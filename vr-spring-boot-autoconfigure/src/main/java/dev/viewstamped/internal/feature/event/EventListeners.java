@@ -1,0 +1,316 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+
+import dev.viewstamped.EventsMissed;
+import dev.viewstamped.GroupReadyEvent;
+import dev.viewstamped.MapChange;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.Outbox.FindListeners;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.ChangeListener;
+import dev.viewstamped.internal.service.execution.EventPublisher;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.BeanMethod;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.Order;
+
+/**
+ * Registry of {@link ReplicatedEventListener} methods, and the threads that call them.
+ * The methods are found and checked once all singletons exist, and before the replica
+ * starts, so that they miss nothing. Without any there are no threads.
+ */
+public final class EventListeners implements SmartInitializingSingleton {
+
+	private static final Log logger = LogFactory.getLog(EventListeners.class);
+
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+	private final ConfigurableListableBeanFactory beanFactory;
+
+	private final ReplicatedMaps maps;
+
+	private final ServiceStateMachine service;
+
+	private final RecentChanges recent;
+
+	private final @Nullable Outbox outbox;
+
+	private final VrOperations operations;
+
+	private final ReplicatedLocks locks;
+
+	private final BooleanSupplier primary;
+
+	private final LongAdder missed = new LongAdder();
+
+	private final Map<String, Subscriber> subscribers = new LinkedHashMap<>();
+
+	private final Map<String, OutboxDelivery> deliveries = new LinkedHashMap<>();
+
+	private final List<Thread> threads = new ArrayList<>();
+
+	private @Nullable ListenerThreads listenerThreads;
+
+	private @Nullable Thread remote;
+
+	private volatile boolean running;
+
+	private boolean detached;
+
+	/**
+	 * Create a registry that is empty until the singletons of the bean factory exist.
+	 * @param beanFactory the beans
+	 * @param maps the replicated maps
+	 * @param service publishes events
+	 * @param recent has what listeners are told of
+	 * @param outbox keeps events for one copy; {@code null} if there is no replica in
+	 * this process
+	 * @param operations sends commands and queries
+	 * @param locks keeps two replicas from delivering to the same outbox listener
+	 * @param primary whether the replica of this process is the primary
+	 */
+	public EventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps, ServiceStateMachine service,
+			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks,
+			BooleanSupplier primary) {
+		this.beanFactory = beanFactory;
+		this.maps = maps;
+		this.service = service;
+		this.recent = recent;
+		this.outbox = outbox;
+		this.operations = operations;
+		this.locks = locks;
+		this.primary = primary;
+	}
+
+	/**
+	 * Find and check all listeners.
+	 * @throws StartupException if a marked method cannot be a listener
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		BeanMethod.find(this.beanFactory, ReplicatedEventListener.class, "an event listener")
+			.stream()
+			.map(ListenerMethod::new)
+			.forEach(this::add);
+		if (this.outbox != null && !this.deliveries.isEmpty()) {
+			keepEvents(this.outbox);
+		}
+	}
+
+	private void add(ListenerMethod method) {
+		if (!method.map().isEmpty()) {
+			observe(method, method.map(), method.type());
+		}
+		else if (method.eventClass() != EventsMissed.class) {
+			checkEvent(method);
+		}
+		if (method.isForOneCopy()) {
+			addDelivery(method);
+			return;
+		}
+		if (method.map().isEmpty()) {
+			observe(method, EventPublisher.MAP, ResolvableType.forClass(MapChange.class));
+		}
+		this.subscribers
+			.computeIfAbsent(method.beanName(),
+					(beanName) -> new Subscriber(beanName, this.recent.ring(), this.service.events(), this.missed,
+							System::nanoTime))
+			.add(method);
+	}
+
+	private void observe(ListenerMethod method, String map, ResolvableType change) {
+		try {
+			this.recent.observe(this.maps.listenedTo(map, change, this.outbox == null));
+		}
+		catch (StartupException ex) {
+			throw new StartupException(
+					"Method %s cannot be an event listener: %s".formatted(method, ex.getDescription()), ex.getAction(),
+					ex);
+		}
+	}
+
+	private void checkEvent(ListenerMethod method) {
+		try {
+			this.service.events().register(method.eventClass());
+		}
+		catch (IllegalArgumentException ex) {
+			throw method.invalid("its event cannot be read: " + ex.getMessage(),
+					"Take a record that a command can publish, with a unique name");
+		}
+	}
+
+	private void addDelivery(ListenerMethod method) {
+		if (this.outbox == null) {
+			throw method.invalid("this application has no replica, and only replicas deliver events to one copy",
+					"Move it to the application that runs the replicas, or remove 'delivery = ONE_INSTANCE'");
+		}
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.locks,
+				this.primary, System::nanoTime);
+		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
+			throw method.invalid("there is another one of the id '%s'".formatted(method.id()),
+					"Give one of them an id of its own in its annotation");
+		}
+	}
+
+	/**
+	 * Have commands keep events for the listeners here. All copies run the same ones, but
+	 * for the time of a deployment.
+	 */
+	private void keepEvents(Outbox kept) {
+		EventPublisher publisher = this.service.events();
+		publisher.observe((publication, index) -> {
+			Class<?> type = publisher.classOf(publication.events().get(index));
+			this.deliveries.forEach((id, delivery) -> {
+				if (delivery.accepts(type)) {
+					kept.keep(id, publication, index);
+				}
+			});
+		});
+		this.service.changes().listen(kept.events(), new ChangeListener<>() {
+
+			@Override
+			public void changed(Change<Outbox.Key, Outbox.Kept> change) {
+				if (!change.isRemoval()) {
+					restored();
+				}
+			}
+
+			@Override
+			public void restored() {
+				EventListeners.this.deliveries.values().forEach(OutboxDelivery::wake);
+			}
+
+		});
+	}
+
+	/**
+	 * Warn of events that are kept for a listener that an earlier release had.
+	 */
+	@EventListener
+	@Order
+	void checkOutbox(GroupReadyEvent event) {
+		if (this.outbox == null) {
+			return;
+		}
+		try {
+			List<String> unknown = new ArrayList<>(this.operations.query(new FindListeners(), ReadOptions.stale()));
+			unknown.removeAll(this.deliveries.keySet());
+			if (!unknown.isEmpty()) {
+				logger.warn(("The replicated state keeps events for @ReplicatedEventListener methods that this release"
+						+ " does not have: %s. Give the methods that shall handle them these names, by 'id' in the"
+						+ " annotation")
+					.formatted(unknown));
+			}
+		}
+		catch (VrException ex) {
+			logger.debug("Nobody knows now whether there are events without a listener", ex);
+		}
+	}
+
+	/**
+	 * How many changes beans were too slow for.
+	 * @return the number since the start, each counted for each bean
+	 */
+	public long missed() {
+		return this.missed.sum();
+	}
+
+	/**
+	 * Begin to call listeners.
+	 */
+	public void start() {
+		this.running = true;
+		if (!this.subscribers.isEmpty()) {
+			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring());
+			this.listenerThreads.start();
+			if (this.outbox == null) {
+				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations, System::nanoTime),
+						"vr-event-poll");
+			}
+		}
+		this.deliveries.forEach((id, delivery) -> start(delivery, "vr-outbox-" + id));
+	}
+
+	private Thread start(Runnable task, String name) {
+		Thread thread = new Thread(task, name);
+		thread.setDaemon(true);
+		this.threads.add(thread);
+		thread.start();
+		return thread;
+	}
+
+	/**
+	 * Report whether the local replica has stopped following the group, because it was
+	 * removed or has failed. Listeners are then notified by {@link EventsMissed}. To be
+	 * called periodically by a single thread.
+	 * @param detachedNow whether the replica no longer applies the group's commands
+	 * @return {@code false} if there is no listener to notify
+	 */
+	public boolean replicaDetached(boolean detachedNow) {
+		if (detachedNow && !this.detached && !this.subscribers.isEmpty()) {
+			logger.warn("The local replica no longer follows its group, so the @ReplicatedEventListener methods of "
+					+ this.subscribers.keySet() + " receive no further events");
+			this.subscribers.values().forEach(Subscriber::detach);
+		}
+		this.detached = detachedNow;
+		return !this.subscribers.isEmpty();
+	}
+
+	/**
+	 * Let listeners finish their current events, and stop calling them. Listeners that
+	 * run on every instance are interrupted after a few seconds.
+	 * @param outboxTimeout how long to wait before outbox listeners are interrupted
+	 */
+	public void stop(Duration outboxTimeout) {
+		this.deliveries.values().forEach(OutboxDelivery::stop);
+		if (this.remote != null) {
+			this.remote.interrupt();
+		}
+		if (this.listenerThreads != null) {
+			this.listenerThreads.stop(STOP_TIMEOUT);
+		}
+		long beginNanos = System.nanoTime();
+		for (Thread thread : this.threads) {
+			join(thread, outboxTimeout.minusNanos(System.nanoTime() - beginNanos));
+		}
+		this.running = false;
+	}
+
+	private static void join(Thread thread, Duration timeout) {
+		try {
+			thread.join(Math.max(1, timeout.toMillis()));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		thread.interrupt();
+	}
+
+	/**
+	 * Whether listeners are called.
+	 * @return {@code true} between start and stop
+	 */
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

@@ -1,0 +1,221 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.viewstamped.EventContext;
+import dev.viewstamped.EventsMissed;
+import dev.viewstamped.MapChange;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
+import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.EventPublisher;
+import dev.viewstamped.internal.service.handler.BeanMethod;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Validates and invokes one {@link ReplicatedEventListener} method of a bean.
+ */
+final class ListenerMethod {
+
+	private static final Log logger = LogFactory.getLog(ListenerMethod.class);
+
+	private static final MethodType INVOCATION = MethodType.methodType(void.class, Object.class, EventContext.class);
+
+	private static final int MAX_ID_LENGTH = 200;
+
+	private final BeanMethod method;
+
+	private final ReplicatedEventListener annotation;
+
+	private final ResolvableType type;
+
+	private final Class<?> eventClass;
+
+	private final MethodHandle invocation;
+
+	private final Map<Class<?>, Boolean> accepted = new ConcurrentHashMap<>();
+
+	/**
+	 * Check a method.
+	 * @throws StartupException if it cannot be a listener
+	 */
+	ListenerMethod(BeanMethod method) {
+		this.method = method;
+		ReplicatedEventListener found = AnnotatedElementUtils.findMergedAnnotation(method.method(),
+				ReplicatedEventListener.class);
+		if (found == null) {
+			throw new IllegalArgumentException(method + " has no @ReplicatedEventListener");
+		}
+		this.annotation = found;
+		method.checkSynchronous();
+		checkParameters(method.method());
+		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.beanType());
+		this.eventClass = this.type.toClass();
+		checkAnnotation();
+		MethodHandle handle = method.bind();
+		this.invocation = ((handle.type().parameterCount() == 1)
+				? MethodHandles.dropArguments(handle, 1, EventContext.class) : handle)
+			.asType(INVOCATION);
+	}
+
+	private void checkParameters(Method declared) {
+		Class<?>[] parameters = declared.getParameterTypes();
+		boolean takesEvent = parameters.length == 1
+				|| (parameters.length == 2 && parameters[1] == EventContext.class && !isOwn(parameters[0]));
+		if (!takesEvent || (declared.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
+			throw invalid("it is private or static, or does not take an event and, if it needs one, an EventContext",
+					"Declare it like 'void on(OrderPlaced event)', where OrderPlaced is a record that a command"
+							+ " publishes, or like 'void on(MapChange<String, Integer> change)' with the name of a map"
+							+ " in the annotation");
+		}
+		if (declared.getReturnType() != void.class) {
+			throw invalid("it returns a value, which nobody would get", "Let it return void");
+		}
+	}
+
+	private static boolean isOwn(Class<?> type) {
+		return type == MapChange.class || type == EventsMissed.class;
+	}
+
+	private void checkAnnotation() {
+		boolean takesChange = eventClass() == MapChange.class;
+		if (takesChange && map().isEmpty()) {
+			throw invalid("it takes a MapChange, but does not say of which map",
+					"Name the map, as in @ReplicatedEventListener(map = \"stock\")");
+		}
+		if (!takesChange && !map().isEmpty()) {
+			throw invalid("it is for changes of the map '%s', but takes a %s".formatted(map(), this.type),
+					"Let it take a MapChange<K, V> with the types of the map, or remove the map from the annotation");
+		}
+		if (isForOneCopy() && isOwn(eventClass())) {
+			throw invalid("only events can be kept for one copy",
+					"Publish an event in the commands that change the map, by CommandContext.publish, and listen to that");
+		}
+		if (id().length() > MAX_ID_LENGTH) {
+			throw invalid("its id has %s characters and at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
+					"Give it a shorter one");
+		}
+	}
+
+	StartupException invalid(String reason, String action) {
+		return this.method.invalid(reason, action);
+	}
+
+	String beanName() {
+		return this.method.beanName();
+	}
+
+	/**
+	 * Name of the map whose changes it takes; empty if it takes something else.
+	 */
+	String map() {
+		return this.annotation.map();
+	}
+
+	boolean isForOneCopy() {
+		return this.annotation.delivery() == Delivery.ONE_INSTANCE;
+	}
+
+	String id() {
+		return !this.annotation.id().isEmpty() ? this.annotation.id()
+				: this.method.beanType().getSimpleName() + "." + this.method.method().getName();
+	}
+
+	/**
+	 * The type of its first parameter.
+	 */
+	ResolvableType type() {
+		return this.type;
+	}
+
+	Class<?> eventClass() {
+		return this.eventClass;
+	}
+
+	/**
+	 * Whether it takes events of a class, by the rules of Spring's event listeners.
+	 * @param published the class; {@code null} if this process does not have it
+	 */
+	boolean accepts(@Nullable Class<?> published) {
+		return published != null && this.eventClass.isAssignableFrom(published)
+				&& this.accepted.computeIfAbsent(published, (key) -> {
+					ResolvableType actual = ResolvableType.forClass(key);
+					return actual.hasUnresolvableGenerics() || this.type.isAssignableFrom(actual);
+				});
+	}
+
+	/**
+	 * Call it.
+	 * @param context the context of a published event, {@code null} for anything else
+	 */
+	void call(Object event, @Nullable EventContext context) throws Throwable {
+		try {
+			this.invocation.invokeExact(event, context);
+		}
+		finally {
+			// The next listener has nothing to do with what this one has left
+			Thread.interrupted();
+		}
+	}
+
+	/**
+	 * Call it, and go on if it fails.
+	 */
+	void tell(Object event) {
+		try {
+			call(event, null);
+		}
+		catch (Throwable ex) {
+			logFailure(event, ex);
+		}
+	}
+
+	/**
+	 * The same with an event that has yet to be read.
+	 */
+	void tell(Published event, EventPublisher publisher) {
+		try {
+			call(event.value(publisher, eventClass()), event.context());
+		}
+		catch (Throwable ex) {
+			logFailure(event.context(), ex);
+		}
+	}
+
+	/**
+	 * Tell that events were missed.
+	 * @return whether the method has returned
+	 */
+	boolean tell(EventsMissed event, long pauseMillis) {
+		try {
+			call(event, null);
+			return true;
+		}
+		catch (Throwable ex) {
+			logger.error("%s failed with %s. It is called again in %s ms, and later events wait".formatted(this, event,
+					pauseMillis), ex);
+			return false;
+		}
+	}
+
+	private void logFailure(Object event, Throwable ex) {
+		logger.error("%s failed with %s. The next event follows".formatted(this, event), ex);
+	}
+
+	@Override
+	public String toString() {
+		return this.method.toString();
+	}
+
+}

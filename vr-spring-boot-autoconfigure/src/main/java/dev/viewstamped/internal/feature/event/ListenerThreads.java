@@ -1,0 +1,123 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Thread pool that dispatches changes and events to listener beans: one thread for all
+ * fast ones, and one more for each slow one. It polls while changes keep coming, so that
+ * many events cost few context switches, and sleeps otherwise.
+ */
+final class ListenerThreads {
+
+	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	/** A subscriber that runs for longer does not hold up others. */
+	private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	private final List<Subscriber> subscribers;
+
+	private final ChangeRing ring;
+
+	private final Queue<Subscriber> due = new ConcurrentLinkedQueue<>();
+
+	private final AtomicInteger runners = new AtomicInteger();
+
+	private final ExecutorService executor;
+
+	private final Thread thread;
+
+	private volatile boolean stopped;
+
+	/**
+	 * Create it without running anything.
+	 * @param ring has what they are told of
+	 */
+	ListenerThreads(List<Subscriber> subscribers, ChangeRing ring) {
+		this.subscribers = subscribers;
+		this.ring = ring;
+		AtomicInteger number = new AtomicInteger();
+		this.executor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
+				(task) -> thread(task, "vr-events-" + number.incrementAndGet()));
+		this.thread = thread(this::dispatch, "vr-events");
+	}
+
+	private static Thread thread(Runnable task, String name) {
+		Thread thread = new Thread(task, name);
+		thread.setDaemon(true);
+		return thread;
+	}
+
+	void start() {
+		this.thread.start();
+	}
+
+	private void dispatch() {
+		while (!this.stopped) {
+			this.ring.news()
+				.await(() -> this.stopped || !this.due.isEmpty()
+						|| this.subscribers.stream().anyMatch(Subscriber::isDue), Long.MAX_VALUE);
+			int slow = 0;
+			long read = Long.MAX_VALUE;
+			for (Subscriber subscriber : this.subscribers) {
+				read = Math.min(read, subscriber.position());
+				if (subscriber.isDue()) {
+					subscriber.queued();
+					this.due.add(subscriber);
+				}
+				else if (subscriber.isSlow(SLOW_NANOS)) {
+					slow++;
+				}
+			}
+			this.ring.read(read);
+			if (!this.due.isEmpty() && this.runners.get() <= slow) {
+				this.runners.incrementAndGet();
+				this.executor.execute(this::runDue);
+			}
+			LockSupport.parkNanos(INTERVAL_NANOS);
+		}
+	}
+
+	private void runDue() {
+		try {
+			for (Subscriber next = this.due.poll(); next != null; next = this.due.poll()) {
+				next.run();
+			}
+		}
+		finally {
+			this.runners.decrementAndGet();
+		}
+	}
+
+	/**
+	 * Let the subscribers finish the events that they are at.
+	 * @param timeout how long to wait before threads are interrupted
+	 */
+	void stop(Duration timeout) {
+		this.stopped = true;
+		this.subscribers.forEach(Subscriber::stop);
+		this.ring.news().raise();
+		boolean interrupted = false;
+		try {
+			this.thread.join(timeout.toMillis());
+			this.executor.shutdown();
+			this.executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			interrupted = true;
+		}
+		this.executor.shutdownNow();
+		if (interrupted) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

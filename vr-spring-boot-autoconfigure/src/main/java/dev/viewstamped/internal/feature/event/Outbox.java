@@ -1,0 +1,154 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.EventContext;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.service.common.Publication;
+import dev.viewstamped.internal.service.execution.EventPublisher;
+
+/**
+ * Transactional outbox in the replicated state: keeps published events until they are
+ * acknowledged, for at-least-once delivery to a listener on one instance.
+ */
+public final class Outbox {
+
+	private static final int MOST_AT_ONCE = 100;
+
+	/** A longer answer ends with the event that makes it so. Queries have a limit. */
+	private static final int MOST_CHARACTERS = 1 << 20;
+
+	private final ReplicatedMap<Key, Kept> events;
+
+	/**
+	 * Create the outbox.
+	 * @param state the replicated state
+	 */
+	public Outbox(ReplicatedState state) {
+		this.events = state.map("vr.outbox", Key.class, Kept.class);
+	}
+
+	ReplicatedMap<Key, Kept> events() {
+		return this.events;
+	}
+
+	/**
+	 * Keep an event that the running command publishes.
+	 * @param listener whom it is for
+	 */
+	void keep(String listener, Publication publication, int index) {
+		Publication.Event event = publication.events().get(index);
+		EventContext context = EventPublisher.context(publication, index);
+		this.events.put(new Key(listener, context.opNumber(), index), new Kept(context.id(), event));
+	}
+
+	/**
+	 * The next events for a listener.
+	 * @param query whose, and after which one
+	 * @return some events, in their order
+	 */
+	@ReplicatedQuery("vr.outbox.next")
+	List<Next> next(FindNext query) {
+		Key after = query.after();
+		Iterator<Map.Entry<Key, Kept>> entries = this.events
+			.entries(new Key(after.listener(), after.opNumber(), after.index() + 1), last(after))
+			.iterator();
+		List<Next> next = new ArrayList<>();
+		int characters = 0;
+		while (next.size() < MOST_AT_ONCE && characters < MOST_CHARACTERS && entries.hasNext()) {
+			Map.Entry<Key, Kept> entry = entries.next();
+			next.add(new Next(entry.getKey(), entry.getValue()));
+			characters += entry.getValue().event().json().length();
+		}
+		return next;
+	}
+
+	/**
+	 * The listeners for whom there are events.
+	 * @param query asks for all
+	 * @return their ids
+	 */
+	@ReplicatedQuery("vr.outbox.listeners")
+	List<String> listeners(FindListeners query) {
+		List<String> listeners = new ArrayList<>();
+		Optional<Map.Entry<Key, Kept>> next = this.events.entries().findFirst();
+		while (next.isPresent()) {
+			Key key = next.get().getKey();
+			listeners.add(key.listener());
+			next = this.events.entriesFrom(last(key)).findFirst();
+		}
+		return listeners;
+	}
+
+	/**
+	 * Drop events that a listener has handled.
+	 * @param command whose, and up to which one
+	 */
+	@ReplicatedCommand("vr.outbox.handled")
+	void handled(Handled command) {
+		Key upTo = command.upTo();
+		this.events.entries(first(upTo.listener()), new Key(upTo.listener(), upTo.opNumber(), upTo.index() + 1))
+			.map(Map.Entry::getKey)
+			.toList()
+			.forEach(this.events::remove);
+	}
+
+	/**
+	 * The key before all events for a listener.
+	 */
+	static Key first(String listener) {
+		return new Key(listener, 0, 0);
+	}
+
+	private static Key last(Key key) {
+		return new Key(key.listener(), Long.MAX_VALUE, 0);
+	}
+
+	/**
+	 * Place of an event.
+	 *
+	 * @param listener whom it is for
+	 * @param opNumber position in the log of the command that has published it
+	 * @param index which of the command's events it is
+	 */
+	record Key(String listener, long opNumber, int index) {
+
+	}
+
+	/**
+	 * An event that is kept.
+	 *
+	 * @param id its identifier
+	 * @param event the event
+	 */
+	record Kept(UUID id, Publication.Event event) {
+
+	}
+
+	record Next(Key key, Kept kept) {
+
+	}
+
+	record FindNext(Key after) implements Query<List<Next>> {
+
+	}
+
+	record FindListeners() implements Query<List<String>> {
+
+	}
+
+	record Handled(Key upTo) implements Command<Void> {
+
+	}
+
+}

@@ -1,0 +1,270 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.EventContext;
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.Outbox.FindNext;
+import dev.viewstamped.internal.feature.event.Outbox.Handled;
+import dev.viewstamped.internal.feature.event.Outbox.Key;
+import dev.viewstamped.internal.feature.event.Outbox.Next;
+import dev.viewstamped.internal.service.execution.EventPublisher;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Outbox relay that runs at the primary: delivers the events in the {@link Outbox} to one
+ * listener in order, retrying each until it succeeds.
+ * <p>
+ * The role of the primary can move while a listener is running. The relay therefore holds
+ * a distributed lock from before it reads events until the group has removed those that
+ * it delivered, and the next primary waits for that lock.
+ */
+final class OutboxDelivery implements Runnable {
+
+	private static final Log logger = LogFactory.getLog(OutboxDelivery.class);
+
+	/** How often to look whether this replica has become the primary. */
+	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+	private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private static final String LOCK_PREFIX = "outbox:";
+
+	private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
+
+	private final ListenerMethod listener;
+
+	private final EventPublisher publisher;
+
+	private final VrOperations operations;
+
+	private final ReplicatedLocks locks;
+
+	private final BooleanSupplier primary;
+
+	private final LongSupplier nanoTime;
+
+	private final Signal signal = new Signal();
+
+	private final Key first;
+
+	/** The last event that the listener has handled here. */
+	private Key handled;
+
+	/** The last one of which the group was told. */
+	private Key reported;
+
+	private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
+
+	/** Whether the quota has refused the lock since it was last available. */
+	private boolean refused;
+
+	private volatile boolean news;
+
+	private volatile boolean stopped;
+
+	/**
+	 * Create a delivery that has not begun.
+	 * @param primary whether the replica of this process is the primary
+	 * @param nanoTime a monotonic clock
+	 */
+	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, ReplicatedLocks locks,
+			BooleanSupplier primary, LongSupplier nanoTime) {
+		this.listener = listener;
+		this.publisher = publisher;
+		this.operations = operations;
+		this.locks = locks;
+		this.primary = primary;
+		this.nanoTime = nanoTime;
+		this.first = Outbox.first(listener.id());
+		this.handled = this.first;
+		this.reported = this.first;
+	}
+
+	/**
+	 * Whether the listener takes events of a class.
+	 */
+	boolean accepts(@Nullable Class<?> type) {
+		return this.listener.accepts(type);
+	}
+
+	/**
+	 * There may be something to deliver. Called on any thread, and returns at once.
+	 */
+	void wake() {
+		this.news = true;
+		this.signal.raise();
+	}
+
+	void stop() {
+		this.stopped = true;
+		this.signal.raise();
+	}
+
+	@Override
+	public void run() {
+		try {
+			while (!this.stopped) {
+				this.news = false;
+				if (!this.primary.getAsBoolean() || !deliverPending()) {
+					this.signal.await(() -> this.news || this.stopped, IDLE_NANOS);
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("Delivery to " + this.listener + " was aborted by the shutdown", ex);
+		}
+	}
+
+	/**
+	 * Deliver the pending events, if there are any and the lock is available.
+	 * @return whether there may be more
+	 */
+	private boolean deliverPending() throws InterruptedException {
+		try {
+			if (this.operations.query(new FindNext(this.first), ReadOptions.stale()).isEmpty()) {
+				return false;
+			}
+			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
+				this.refused = false;
+				return lock != null && deliverAndAcknowledge(lock);
+			}
+		}
+		catch (VrException ex) {
+			logFailure(ex);
+			return false;
+		}
+	}
+
+	/**
+	 * Outages are reported elsewhere. A refusal by the quota is not, and it lasts.
+	 */
+	private void logFailure(VrException failure) {
+		if (!this.refused && failure instanceof CommandRejectedException rejection
+				&& rejection.getReason() == Reason.STATE_FULL) {
+			this.refused = true;
+			logger.warn("The events for %s wait until there is room for its lock. %s".formatted(this.listener,
+					failure.getMessage()));
+		}
+		else {
+			logger.debug("The events for " + this.listener + " cannot be read now; retrying", failure);
+		}
+	}
+
+	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
+		this.handled = this.first;
+		this.reported = this.first;
+		try {
+			// This replica may not have applied the previous holder's acknowledgement yet
+			List<Next> events = this.operations.query(new FindNext(this.first), ReadOptions.linearizable());
+			while (!events.isEmpty()) {
+				for (Next event : events) {
+					if (!deliver(event, lock)) {
+						return false;
+					}
+					this.handled = event.key();
+					report();
+				}
+				events = this.operations.query(new FindNext(this.handled), ReadOptions.stale());
+			}
+			return this.handled != this.first;
+		}
+		finally {
+			awaitReport(lock);
+		}
+	}
+
+	private boolean mayDeliver(HeldLock lock) {
+		return !this.stopped && this.primary.getAsBoolean() && lock.isHeld();
+	}
+
+	/**
+	 * Deliver an event.
+	 * @return {@code false} if it is left to the next holder of the lock
+	 */
+	private boolean deliver(Next event, HeldLock lock) {
+		long pauseNanos = FIRST_PAUSE_NANOS;
+		while (mayDeliver(lock)) {
+			try {
+				Object value = this.publisher.read(this.listener.eventClass(), event.kept().event());
+				this.listener.call(value, new EventContext(event.key().opNumber(), event.kept().id()));
+				return true;
+			}
+			catch (Throwable ex) {
+				logger.error("%s failed with an event of op %s. It is called again in %s ms, and later events wait"
+					.formatted(this.listener, event.key().opNumber(), TimeUnit.NANOSECONDS.toMillis(pauseNanos)), ex);
+			}
+			backOff(pauseNanos, lock);
+			pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+		}
+		return false;
+	}
+
+	private void backOff(long nanos, HeldLock lock) {
+		long beginNanos = this.nanoTime.getAsLong();
+		for (long left = nanos; left > 0; left = nanos - (this.nanoTime.getAsLong() - beginNanos)) {
+			if (!mayDeliver(lock)) {
+				return;
+			}
+			report();
+			this.signal.await(() -> this.stopped, Math.min(left, IDLE_NANOS));
+		}
+	}
+
+	/**
+	 * Tell the group what was handled, unless it is being told.
+	 */
+	private void report() {
+		if (!this.report.isDone()) {
+			return;
+		}
+		if (this.report.isCompletedExceptionally()) {
+			this.reported = this.first;
+		}
+		if (!this.reported.equals(this.handled)) {
+			this.reported = this.handled;
+			this.report = this.operations.submit(new Handled(this.handled));
+		}
+	}
+
+	/**
+	 * Wait until the group has removed all delivered events, or the lock is lost.
+	 */
+	private void awaitReport(HeldLock lock) throws InterruptedException {
+		do {
+			try {
+				report();
+				if (this.handled == this.first) {
+					return;
+				}
+				this.report.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
+				if (this.reported.equals(this.handled)) {
+					return;
+				}
+			}
+			catch (ExecutionException | TimeoutException ex) {
+				logger.debug("The events that " + this.listener + " handled are not acknowledged yet", ex);
+				TimeUnit.NANOSECONDS.sleep(FIRST_PAUSE_NANOS);
+			}
+		}
+		while (lock.isHeld());
+	}
+
+}

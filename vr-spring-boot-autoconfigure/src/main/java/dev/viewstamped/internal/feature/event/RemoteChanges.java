@@ -1,0 +1,159 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.RemoteSubscriptions.Subscribe;
+import dev.viewstamped.internal.service.execution.ChangeListener.Change;
+import dev.viewstamped.internal.service.execution.EncodedChange;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Polling loop of a client-only application that fetches committed changes from the group
+ * for its listeners. It polls at intervals while there are some, so that many cost few
+ * queries, and long-polls otherwise.
+ */
+final class RemoteChanges implements Runnable {
+
+	private static final Log logger = LogFactory.getLog(RemoteChanges.class);
+
+	private static final long INTERVAL_MILLIS = 10;
+
+	private static final long LONGEST_WAIT_MILLIS = 300;
+
+	private static final long RETRY_MILLIS = 100;
+
+	/** Short, since an older primary leaves it waiting, and later commands behind it. */
+	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
+
+	private static final long SUBSCRIBE_PAUSE_MILLIS = 2000;
+
+	private static final long RENEWAL_NANOS = RecentChanges.SUBSCRIPTION_NANOS / 5;
+
+	private final RecentChanges recent;
+
+	private final ReplicatedMaps maps;
+
+	private final VrOperations operations;
+
+	private final LongSupplier nanoTime;
+
+	private long subscribedNanos;
+
+	private long position = -1;
+
+	private @Nullable String token;
+
+	/** Asks all replicas to keep the changes; {@code null} until that is sent. */
+	private @Nullable CompletableFuture<?> subscription;
+
+	/** Maps of which the replica that was asked last tells nothing. */
+	private List<String> unknown = List.of();
+
+	private boolean failing;
+
+	RemoteChanges(RecentChanges recent, ReplicatedMaps maps, VrOperations operations, LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
+		this.recent = recent;
+		this.maps = maps;
+		this.operations = operations;
+	}
+
+	/**
+	 * Ask until the thread is interrupted.
+	 */
+	@Override
+	public void run() {
+		try {
+			long waitMillis = 0;
+			while (true) {
+				boolean news = ask(waitMillis);
+				waitMillis = news ? 0 : LONGEST_WAIT_MILLIS;
+				if (news) {
+					TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("Listeners of this application are told no more, as it stops");
+		}
+	}
+
+	/**
+	 * Ask once.
+	 * @return whether there was anything new
+	 */
+	boolean ask(long waitMillis) throws InterruptedException {
+		List<String> observed = List.copyOf(this.recent.observed());
+		try {
+			// A replica that is behind the last one could not tell what comes next
+			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
+			QueryResult<FindChanges.Page> answer = this.operations
+				.queryForResult(new FindChanges(observed, this.position, waitMillis), options);
+			this.token = answer.token();
+			this.failing = false;
+			subscribe(observed);
+			take(answer.value());
+			return answer.value().isNews();
+		}
+		catch (VrException ex) {
+			if (!this.failing && !Thread.currentThread().isInterrupted()) {
+				logger.warn("Listeners of this application are told nothing until the group answers again: " + ex);
+			}
+			this.failing = true;
+			TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+			return false;
+		}
+		catch (IllegalArgumentException ex) {
+			logger.info("The group was formed anew, so that all may have changed: " + ex.getMessage());
+			this.token = null;
+			this.subscription = null;
+			this.position = -1;
+			return true;
+		}
+	}
+
+	private void subscribe(List<String> observed) {
+		long nowNanos = this.nanoTime.getAsLong();
+		if (this.subscription == null || this.subscription.isCompletedExceptionally()
+				|| nowNanos - this.subscribedNanos >= RENEWAL_NANOS) {
+			this.subscribedNanos = nowNanos;
+			this.subscription = this.operations.submit(new Subscribe(observed), SUBSCRIBE_TIMEOUT)
+				.exceptionallyComposeAsync((failure) -> {
+					logger.debug("The group is yet to hear which maps this application listens to", failure);
+					return CompletableFuture.failedFuture(failure);
+				}, CompletableFuture.delayedExecutor(SUBSCRIBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+		}
+	}
+
+	private void take(FindChanges.Page page) {
+		List<String> before = this.unknown;
+		this.unknown = (page.unknown() != null) ? page.unknown() : List.of();
+		if (!before.containsAll(this.unknown)) {
+			logger.warn(("The replica that this application asks has no replicated maps %s, so their listeners are told"
+					+ " nothing. Check 'map' in their annotations, or deploy the release that has them")
+				.formatted(this.unknown));
+		}
+		if (page.missed() || !this.unknown.containsAll(before)) {
+			this.recent.ring().restart(page.upTo());
+		}
+		else {
+			for (EncodedChange change : page.changes()) {
+				this.recent.ring().add(Change.of(Objects.requireNonNull(this.maps.find(change.map())), change));
+			}
+		}
+		this.position = page.upTo();
+	}
+
+}

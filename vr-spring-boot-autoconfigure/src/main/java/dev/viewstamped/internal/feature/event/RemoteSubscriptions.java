@@ -1,0 +1,74 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.util.List;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.service.execution.ChangeFeed;
+import dev.viewstamped.internal.service.execution.ChangeListener;
+import dev.viewstamped.internal.service.execution.InternalCommandContext;
+
+/**
+ * Replicated list of the maps that client-only applications listen to. Each replica keeps
+ * the recent changes of these before it is asked, so that such an application misses
+ * nothing when it has to ask another replica.
+ * <p>
+ * Clients renew their subscriptions, and each replica lets them expire by its own clock.
+ * The list has at most one entry for each map of the application.
+ */
+public final class RemoteSubscriptions {
+
+	private final ReplicatedMap<String, Boolean> maps;
+
+	private final RecentChanges recent;
+
+	/**
+	 * Create the list.
+	 * @param state where it is kept
+	 * @param feed tells what the replica of this process applies
+	 * @param recent keeps the changes
+	 */
+	public RemoteSubscriptions(ReplicatedState state, ChangeFeed feed, RecentChanges recent) {
+		ReplicatedMap<String, Boolean> subscribed = state.map("vr.subscriptions", String.class, Boolean.class);
+		this.maps = subscribed;
+		this.recent = recent;
+		feed.listen(subscribed, new ChangeListener<>() {
+
+			@Override
+			public void changed(Change<String, Boolean> change) {
+				recent.share(change.key());
+			}
+
+			@Override
+			public void restored() {
+				feed.keys(subscribed).forEach(recent::share);
+			}
+
+		});
+	}
+
+	@ReplicatedCommand("vr.subscribe")
+	void subscribe(Subscribe command, CommandContext context) {
+		// Bounded by the number of maps
+		InternalCommandContext.of(context).exemptFromQuota();
+		// The value has no meaning. It alternates so that replicas see each renewal as a
+		// change
+		command.maps()
+			.stream()
+			.filter(this.recent::hasMap)
+			.forEach((name) -> this.maps.put(name, !Boolean.TRUE.equals(this.maps.get(name))));
+	}
+
+	/**
+	 * Add maps to the list.
+	 *
+	 * @param maps their names
+	 */
+	record Subscribe(List<String> maps) implements Command<Void> {
+
+	}
+
+}

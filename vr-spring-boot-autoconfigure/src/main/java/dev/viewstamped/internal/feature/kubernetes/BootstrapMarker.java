@@ -1,0 +1,131 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import dev.viewstamped.internal.feature.kubernetes.Marker.State;
+import dev.viewstamped.internal.io.runtime.BootstrapGuard;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records in a Kubernetes ConfigMap that the group was formed, and keeps pods that have
+ * lost their state from bootstrapping a new one. When all pods start without state, that
+ * tells a first boot, which forms a group, from a restart of the whole group, which must
+ * not take an empty group for the one that was lost: the replicas stay without a group
+ * then, with condition {@code state-lost}, until an operator sets the marker back to
+ * {@code NEW} or brings the state back.
+ * <p>
+ * A new group counts as formed before it is told to be ready for traffic.
+ */
+public final class BootstrapMarker implements BootstrapGuard {
+
+	private static final Log logger = LogFactory.getLog(BootstrapMarker.class);
+
+	private final Cluster cluster;
+
+	private final String name;
+
+	private volatile boolean settled;
+
+	private volatile @Nullable String refusal;
+
+	/**
+	 * Create a marker.
+	 * @param cluster keeps it
+	 * @param name what operators call it, such as {@code ConfigMap 'vr-cluster'}
+	 */
+	public BootstrapMarker(Cluster cluster, String name) {
+		this.cluster = cluster;
+		this.name = name;
+	}
+
+	/**
+	 * {@inheritDoc} Without an answer it may not: a replica of a group that lives
+	 * recovers all the same.
+	 */
+	@Override
+	public boolean mayForm() {
+		Marker marker;
+		try {
+			marker = this.cluster.readMarker();
+		}
+		catch (RuntimeException ex) {
+			this.refusal = "could not be read when this pod started, so it takes no part in forming a group: if this is "
+					+ "the first start of the group, restart the pod (" + ex.getMessage() + ")";
+			logger.warn("The " + this.name + " cannot be read, so this replica takes no part in forming a new group. "
+					+ "If this is the first start of the group, restart this pod when the API of Kubernetes answers",
+					ex);
+			return false;
+		}
+		if (marker == null) {
+			logger.warn("There is no " + this.name + ", so a restart of all pods without state is not told from a "
+					+ "first start, and forms a new, empty group unless vr.bootstrap=never");
+			return true;
+		}
+		if (marker.state() == State.FORMED) {
+			this.refusal = "says that a group was formed, and no member has its state: bring a member with state back or, "
+					+ "to give the state up, set the marker's state to NEW and restart all pods";
+			logger.info("The " + this.name + " says that group " + marker.groupId()
+					+ " was formed, so this replica takes no part in forming a new one");
+			return false;
+		}
+		return true;
+	}
+
+	/**
+	 * {@inheritDoc} It may not while it is one of those that have formed the group and
+	 * this is not remembered yet.
+	 */
+	@Override
+	public boolean admitsTraffic(ReplicaReport replica) {
+		return this.settled || !replica.membership().formedGroup();
+	}
+
+	/**
+	 * Have the marker say that the group was formed, once it can serve.
+	 * @param report the replica; {@code null} if there is none
+	 * @return what keeps it from that, or {@link ReconcilerAction#REST}
+	 */
+	ReconcilerAction advance(@Nullable ReplicaReport report) {
+		if (this.settled || report == null) {
+			return ReconcilerAction.REST;
+		}
+		if (report.groupId().equals(Header.NO_GROUP)) {
+			return withoutGroup(report.condition());
+		}
+		Marker marker = this.cluster.readMarker();
+		if (marker == null) {
+			this.settled = true;
+			return ReconcilerAction.REST;
+		}
+		String groupId = report.groupId().toString().replace("-", "");
+		if (marker.state() == State.FORMED) {
+			this.settled = marker.groupId().equals(groupId);
+			return this.settled ? ReconcilerAction.REST
+					: new ReconcilerAction.Wait("marker-mismatch",
+							"The " + this.name + " says that group " + marker.groupId()
+									+ " was formed, but this is group " + groupId
+									+ ": if the former was given up on purpose, set its state to NEW");
+		}
+		return MembershipView.isLeader(report) ? remember(marker, groupId) : ReconcilerAction.REST;
+	}
+
+	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
+		String why = this.refusal;
+		return (why != null && condition != null && condition.code().equals(Condition.STATE_LOST))
+				? new ReconcilerAction.Wait("marker-refuses", "The " + this.name + " " + why) : ReconcilerAction.REST;
+	}
+
+	private ReconcilerAction remember(Marker marker, String groupId) {
+		if (!this.cluster.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
+			return new ReconcilerAction.Wait("marker-conflict",
+					"The " + this.name + " was changed by somebody else; trying again");
+		}
+		logger.info("The " + this.name + " says from now on that group " + groupId + " was formed");
+		this.settled = true;
+		return ReconcilerAction.REST;
+	}
+
+}

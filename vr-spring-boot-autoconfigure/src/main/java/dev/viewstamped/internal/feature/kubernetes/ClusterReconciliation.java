@@ -1,0 +1,192 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.internal.io.runtime.ControllerReport;
+import dev.viewstamped.internal.io.runtime.GroupControllers;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Kubernetes reconciliation loop, which acts only at the primary: reconfigures the group,
+ * scales the StatefulSet and evicts outdated pods, one step at a time. What changes after
+ * it was read is fenced where the step is taken: a reconfiguration by the epoch that it
+ * expects, an eviction by the identity of the pod and the disruption budget, the size of
+ * the set and the marker by the version that was read.
+ * <p>
+ * Rounds must not overlap.
+ */
+public final class ClusterReconciliation implements GroupControllers {
+
+	static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
+
+	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
+
+	private final VrNode node;
+
+	private final Cluster cluster;
+
+	private final BootstrapMarker marker;
+
+	private final MembershipReconciler membership;
+
+	private final RolloutReconciler rollout;
+
+	private final LongSupplier nanoTime;
+
+	private final ReconcilerStatus markerStatus = new ReconcilerStatus("bootstrap-marker");
+
+	private final ReconcilerStatus membershipStatus = new ReconcilerStatus("membership");
+
+	private final ReconcilerStatus rolloutStatus = new ReconcilerStatus("rollout");
+
+	private @Nullable Asked asked;
+
+	private long notBeforeNanos;
+
+	/**
+	 * Create a reconciliation.
+	 * @param node the replica of this pod
+	 * @param cluster the StatefulSet and its pods
+	 * @param marker remembers that the group was formed
+	 * @param addresses addresses of the pods
+	 * @param tolerance what passes for normal in a member
+	 * @param nanoTime the monotonic time
+	 */
+	public ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
+			HealthThresholds tolerance, LongSupplier nanoTime) {
+		this.node = node;
+		this.cluster = cluster;
+		this.marker = marker;
+		this.membership = new MembershipReconciler(addresses, tolerance);
+		this.rollout = new RolloutReconciler(addresses, tolerance);
+		this.nanoTime = nanoTime;
+		this.notBeforeNanos = nanoTime.getAsLong();
+	}
+
+	/**
+	 * Look at everything, and take at most one step.
+	 */
+	public void round() {
+		advanceMarker();
+		if (isUnderWay() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
+			return;
+		}
+		ReconcilerStatus current = this.membershipStatus;
+		try {
+			ReplicaReport replica = this.node.report().replica();
+			ObservedStatefulSet set = null;
+			if (MembershipView.isLeader(replica)) {
+				set = this.cluster.read();
+				replica = this.node.report().replica();
+			}
+			if (!take(this.membership.reconcile(set, replica, this.nanoTime.getAsLong()), set, current)) {
+				current = this.rolloutStatus;
+				take(this.rollout.reconcile(set, replica), set, current);
+			}
+		}
+		catch (RuntimeException ex) {
+			pause();
+			current.failed("api-error", "The API of Kubernetes does not do what is needed: " + ex.getMessage());
+		}
+	}
+
+	private void pause() {
+		this.notBeforeNanos = this.nanoTime.getAsLong() + PAUSE_AFTER_REFUSAL.toNanos();
+	}
+
+	private void advanceMarker() {
+		try {
+			this.markerStatus.found(this.marker.advance(this.node.report().replica()));
+		}
+		catch (RuntimeException ex) {
+			this.markerStatus.failed("api-error", "The marker cannot be read or written: " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Whether something that was asked of the primary is not answered yet.
+	 */
+	private boolean isUnderWay() {
+		Asked current = this.asked;
+		if (current == null) {
+			return false;
+		}
+		if (!current.answer().isDone()) {
+			return true;
+		}
+		this.asked = null;
+		current.answer().whenComplete((reply, ex) -> finish(current, reply, ex));
+		return false;
+	}
+
+	private void finish(Asked current, @Nullable OperatorReply reply, @Nullable Throwable failure) {
+		if (reply != null && reply.outcome() == Outcome.ACCEPTED) {
+			current.status().did(current.action());
+			return;
+		}
+		pause();
+		if (reply != null) {
+			current.status().failed("refused", "Refused to " + current.action() + ": " + reply.message());
+		}
+		else {
+			current.status().failed("no-answer", "No answer to: " + current.action() + ": " + failure);
+		}
+	}
+
+	/**
+	 * Take a step.
+	 * @return {@code false} if there is nothing to do, or not now
+	 */
+	private boolean take(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
+		if (step instanceof ReconcilerAction.Reconfigure change) {
+			ask(status, change, "make epoch " + (change.expectedEpoch() + 1) + " one of " + change.members());
+		}
+		else if (step instanceof ReconcilerAction.Scale scale && set != null) {
+			this.cluster.scale(set, scale.replicas());
+			status.did("set the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
+		}
+		else if (step instanceof ReconcilerAction.Evict eviction) {
+			evict(eviction.pod(), status);
+		}
+		else {
+			status.found(step);
+			return false;
+		}
+		return true;
+	}
+
+	private void evict(ObservedPod pod, ReconcilerStatus status) {
+		if (this.cluster.evict(pod)) {
+			status.did("evicted pod " + pod.name());
+			return;
+		}
+		pause();
+		status.failed("disruption-budget",
+				"The disruption budget does not admit that pod " + pod.name() + " is evicted now");
+	}
+
+	private void ask(ReconcilerStatus status, ReconcilerAction.Reconfigure change, String action) {
+		CompletableFuture<OperatorReply> answer = this.node.operate(OperatorCommand.RECONFIGURE, change.expectedEpoch(),
+				change.members(), ANSWER_TIMEOUT);
+		this.asked = new Asked(status, action, answer);
+		status.found(new ReconcilerAction.Wait("under-way", "Asked the group to " + action));
+	}
+
+	@Override
+	public List<ControllerReport> reports() {
+		return List.of(this.markerStatus.report(), this.membershipStatus.report(), this.rolloutStatus.report());
+	}
+
+	private record Asked(ReconcilerStatus status, String action, CompletableFuture<OperatorReply> answer) {
+
+	}
+
+}

@@ -1,0 +1,150 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+
+import dev.viewstamped.internal.feature.kubernetes.Marker.State;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and updates the group's StatefulSet, pods and bootstrap marker through the
+ * Fabric8 Kubernetes client, without a cache. The marker is a ConfigMap.
+ */
+public final class KubernetesCluster implements Cluster {
+
+	private static final String STATE = "state";
+
+	private static final String GROUP_ID = "groupId";
+
+	private final KubernetesClient client;
+
+	private final String namespace;
+
+	private final String set;
+
+	private final String marker;
+
+	/**
+	 * Create a cluster.
+	 * @param client the client of the API
+	 * @param namespace namespace of all that is asked for
+	 * @param set name of the StatefulSet
+	 * @param marker name of the ConfigMap that holds the marker
+	 */
+	public KubernetesCluster(KubernetesClient client, String namespace, String set, String marker) {
+		this.client = client;
+		this.namespace = namespace;
+		this.set = set;
+		this.marker = marker;
+	}
+
+	@Override
+	public @Nullable ObservedStatefulSet read() {
+		StatefulSet found = set().get();
+		if (found == null) {
+			return null;
+		}
+		LabelSelector selector = found.getSpec().getSelector();
+		Map<String, String> labels = (selector != null && selector.getMatchLabels() != null) ? selector.getMatchLabels()
+				: Map.of();
+		List<Pod> pods = this.client.pods().inNamespace(this.namespace).withLabels(labels).list().getItems();
+		return StatefulSetMapper.translate(found, pods);
+	}
+
+	/**
+	 * {@inheritDoc} This goes through the subresource {@code scale}: a right to change
+	 * the set itself would be one to change what the pods run.
+	 */
+	@Override
+	public void scale(ObservedStatefulSet set, int replicas) {
+		String patch = "{\"metadata\":{\"resourceVersion\":\"" + set.resourceVersion() + "\"},\"spec\":{\"replicas\":"
+				+ replicas + "}}";
+		set().subresource("scale").patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+	}
+
+	private RollableScalableResource<StatefulSet> set() {
+		return this.client.apps().statefulSets().inNamespace(this.namespace).withName(this.set);
+	}
+
+	@Override
+	public boolean evict(ObservedPod pod) {
+		String name = pod.name().toString();
+		DeleteOptions thisOne = new DeleteOptionsBuilder().withNewPreconditions()
+			.withUid(pod.uid())
+			.endPreconditions()
+			.build();
+		Eviction eviction = new EvictionBuilder().withNewMetadata()
+			.withName(name)
+			.withNamespace(this.namespace)
+			.endMetadata()
+			.withDeleteOptions(thisOne)
+			.build();
+		return this.client.pods().inNamespace(this.namespace).withName(name).evict(eviction);
+	}
+
+	@Override
+	public @Nullable Marker readMarker() {
+		ConfigMap map = marker().get();
+		if (map == null) {
+			return null;
+		}
+		Map<String, String> data = (map.getData() != null) ? map.getData() : Map.of();
+		return new Marker(state(data.getOrDefault(STATE, "")), data.getOrDefault(GROUP_ID, ""),
+				map.getMetadata().getResourceVersion());
+	}
+
+	private State state(String text) {
+		for (State state : State.values()) {
+			if (state.name().equals(text)) {
+				return state;
+			}
+		}
+		if (text.isEmpty()) {
+			return State.NEW;
+		}
+		throw new IllegalStateException(
+				"The ConfigMap '" + this.marker + "' has the state '" + text + "': set it to NEW or FORMED");
+	}
+
+	@Override
+	public boolean writeMarker(Marker marker) {
+		ConfigMap map = marker().get();
+		if (map == null || !marker.version().equals(map.getMetadata().getResourceVersion())) {
+			return false;
+		}
+		ConfigMap changed = new ConfigMapBuilder(map).addToData(STATE, marker.state().name())
+			.addToData(GROUP_ID, marker.groupId())
+			.build();
+		try {
+			this.client.resource(changed).inNamespace(this.namespace).update();
+			return true;
+		}
+		catch (KubernetesClientException ex) {
+			if (ex.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
+	private Resource<ConfigMap> marker() {
+		return this.client.configMaps().inNamespace(this.namespace).withName(this.marker);
+	}
+
+}

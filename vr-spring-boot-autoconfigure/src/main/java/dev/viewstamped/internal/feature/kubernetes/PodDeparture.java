@@ -1,0 +1,69 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import dev.viewstamped.internal.io.runtime.Departure;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Tells whether this pod is stopped for good, because the StatefulSet has become smaller,
+ * or is restarted: Kubernetes itself does not say. A set that has no pods any more, or is
+ * gone, does not go on without anybody.
+ */
+public final class PodDeparture implements Departure {
+
+	private static final Log logger = LogFactory.getLog(PodDeparture.class);
+
+	private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private final Cluster cluster;
+
+	private final PodName pod;
+
+	private final LongSupplier nanoTime;
+
+	private long askedNanos;
+
+	private boolean expected;
+
+	private boolean unknown;
+
+	/**
+	 * Create a departure.
+	 * @param cluster the StatefulSet, which is read once a second at most
+	 * @param pod the pod of this application
+	 * @param nanoTime the monotonic time
+	 */
+	public PodDeparture(Cluster cluster, PodName pod, LongSupplier nanoTime) {
+		this.cluster = cluster;
+		this.pod = pod;
+		this.nanoTime = nanoTime;
+		this.askedNanos = nanoTime.getAsLong() - INTERVAL_NANOS;
+	}
+
+	@Override
+	public synchronized boolean isExpected() {
+		long now = this.nanoTime.getAsLong();
+		if (!this.unknown && now - this.askedNanos >= INTERVAL_NANOS) {
+			this.expected = ask();
+			this.askedNanos = now;
+		}
+		return this.expected;
+	}
+
+	private boolean ask() {
+		try {
+			ObservedStatefulSet set = this.cluster.read();
+			return set != null && set.replicas() > 0 && this.pod.ordinal() >= set.replicas();
+		}
+		catch (RuntimeException ex) {
+			this.unknown = true;
+			logger.warn("It is not known whether the StatefulSet goes on without pod " + this.pod
+					+ ", which therefore stops as for a restart", ex);
+			return false;
+		}
+	}
+
+}

@@ -1,0 +1,112 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides, at the primary, which outdated pod a rolling update evicts next. Pods go one
+ * at a time, those that do not serve first, and last its own, whose replica hands over
+ * when it is told to stop. To hand over before would not do: an older release gives the
+ * role back. Each time all members must be normal again. It acts only on a StatefulSet
+ * that leaves the deletion of pods to others ({@code OnDelete}): the set's own rolling
+ * update goes on beside a member that is down, which may take a quorum away.
+ *
+ * @param addresses addresses of the pods
+ * @param tolerance what passes for normal
+ */
+record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
+
+	private static final int SMALLEST = 3;
+
+	/**
+	 * Find the next step, from what is now and not from what has happened.
+	 * @param set the StatefulSet; {@code null} if there is none
+	 * @param report the replica of this pod; {@code null} if there is none
+	 */
+	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report) {
+		MembershipView leader = MembershipView.of(report, this.tolerance);
+		if (leader == null || set == null || !set.onDelete()) {
+			return ReconcilerAction.REST;
+		}
+		if (!set.settled()) {
+			return new ReconcilerAction.Wait("set-changing",
+					"The controller of the StatefulSet has not seen its latest change");
+		}
+		List<ObservedPod> outdated = set.pods().stream().filter(set::isOutdated).toList();
+		if (outdated.isEmpty()) {
+			return leader.isHeldUp()
+					? new ReconcilerAction.Wait("upgrade-held-up", "All pods are made from the present template, but "
+							+ "the group stays with old formats: " + leader.upgrade().waitingFor())
+					: ReconcilerAction.REST;
+		}
+		ReconcilerAction.Wait refused = refuse(set, leader);
+		return (refused != null) ? refused : next(set, leader, outdated);
+	}
+
+	private ReconcilerAction.@Nullable Wait refuse(ObservedStatefulSet set, MembershipView leader) {
+		if (leader.isChanging()) {
+			return new ReconcilerAction.Wait("change-under-way", leader.change());
+		}
+		List<String> wanted = this.addresses.first(set.replicas());
+		if (wanted.size() != leader.members().size() || !new HashSet<>(wanted).containsAll(leader.addresses())) {
+			return new ReconcilerAction.Wait("scale-pending",
+					"Pods are outdated, but first the members " + leader.addresses() + " and the " + set.replicas()
+							+ " pods of the StatefulSet have to be the same");
+		}
+		if (set.replicas() < SMALLEST) {
+			return new ReconcilerAction.Wait("group-too-small", "A group of " + set.replicas()
+					+ " loses its quorum with one pod: delete the outdated pods by hand");
+		}
+		for (int ordinal = 0; ordinal < set.replicas(); ordinal++) {
+			ObservedPod pod = set.pod(ordinal);
+			if (pod == null || pod.terminating()) {
+				return new ReconcilerAction.Wait("pod-restarting",
+						"Waiting for pod " + new PodName(this.addresses.set(), ordinal) + ", which is being replaced");
+			}
+		}
+		return null;
+	}
+
+	private ReconcilerAction next(ObservedStatefulSet set, MembershipView leader, List<ObservedPod> outdated) {
+		List<ObservedPod> broken = new ArrayList<>();
+		ObservedPod own = null;
+		for (Member member : leader.members()) {
+			ObservedPod pod = set.pod(this.addresses.ordinal(member.address()));
+			if (member.memberId() == leader.self()) {
+				own = pod;
+			}
+			if (pod != null && (!pod.ready() || !leader.follows(member))) {
+				broken.add(pod);
+			}
+		}
+		if (broken.size() == 1 && leader.absent() <= 1 && outdated.contains(broken.get(0))
+				&& !broken.get(0).equals(own)) {
+			return new ReconcilerAction.Evict(broken.get(0));
+		}
+		if (!broken.isEmpty() || leader.absent() > 0) {
+			return new ReconcilerAction.Wait("member-not-normal",
+					"The roll stops at " + outdated.size() + " outdated pods until all members are normal; not normal: "
+							+ (broken.isEmpty() ? leader.absent() + " members" : names(broken)));
+		}
+		if (set.availablePods() < set.replicas()) {
+			return new ReconcilerAction.Wait("pod-not-available", set.availablePods() + " of " + set.replicas()
+					+ " pods have been ready for as long as 'minReadySeconds' demands");
+		}
+		for (int i = outdated.size() - 1; i >= 0; i--) {
+			if (!outdated.get(i).equals(own)) {
+				return new ReconcilerAction.Evict(outdated.get(i));
+			}
+		}
+		return new ReconcilerAction.Evict(outdated.get(0));
+	}
+
+	private static String names(List<ObservedPod> pods) {
+		return pods.stream().map((pod) -> pod.name().toString()).toList().toString();
+	}
+
+}

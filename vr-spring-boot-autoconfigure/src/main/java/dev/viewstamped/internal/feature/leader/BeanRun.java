@@ -1,0 +1,114 @@
+package dev.viewstamped.internal.feature.leader;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.viewstamped.LeaderLifecycle;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * One term of a {@link LeaderLifecycle} bean. Its {@code start} and {@code stop} methods
+ * each run on their own thread, so that a bean that blocks prevents neither its own stop
+ * nor the start and stop of other beans.
+ */
+final class BeanRun {
+
+	private static final Log logger = LogFactory.getLog(Candidate.class);
+
+	/** How long an interrupted {@code start} has to return before the bean is stopped. */
+	private static final long INTERRUPT_MILLIS = 100;
+
+	private final LeaderLifecycle bean;
+
+	private final ThreadFactory threads;
+
+	private final Thread starter;
+
+	/** Whether {@code start} returned normally; incomplete while it runs. */
+	private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+
+	private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+	private volatile boolean interrupted;
+
+	/**
+	 * Start a bean.
+	 * @param onFailure called if {@code start} throws before it is interrupted
+	 */
+	BeanRun(LeaderLifecycle bean, long fencingToken, ThreadFactory threads, Consumer<Throwable> onFailure) {
+		this.bean = bean;
+		this.threads = threads;
+		this.starter = threads.newThread(() -> callStart(fencingToken, onFailure));
+		this.starter.start();
+	}
+
+	private void callStart(long fencingToken, Consumer<Throwable> onFailure) {
+		try {
+			this.bean.start(fencingToken);
+			this.started.complete(true);
+		}
+		catch (Throwable ex) {
+			if (this.interrupted) {
+				logger.debug("The start method of " + this.bean + " ended with its role", ex);
+			}
+			else {
+				onFailure.accept(ex);
+			}
+			this.started.complete(false);
+		}
+	}
+
+	CompletableFuture<Boolean> started() {
+		return this.started;
+	}
+
+	void interrupt() {
+		this.interrupted = true;
+		this.starter.interrupt();
+	}
+
+	/**
+	 * Stop the bean, whether or not {@code start} has returned.
+	 * @param timeout how long to wait for that
+	 */
+	void stop(Duration timeout) {
+		this.threads.newThread(this::stopAndAwaitStart).start();
+		this.stopped.copy().completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS).join();
+	}
+
+	private void stopAndAwaitStart() {
+		this.started.copy().completeOnTimeout(false, INTERRUPT_MILLIS, TimeUnit.MILLISECONDS).join();
+		boolean starting = !this.started.isDone();
+		callStop();
+		if (starting && this.started.join()) {
+			// It may have started work that the first call could not stop yet
+			callStop();
+		}
+		this.stopped.complete(null);
+	}
+
+	private void callStop() {
+		try {
+			this.bean.stop();
+		}
+		catch (Throwable ex) {
+			logger.error("Leader bean " + this.bean + " failed to stop", ex);
+		}
+	}
+
+	/**
+	 * Wait until both {@code start} and {@code stop} have returned.
+	 */
+	void awaitStopped() {
+		if (!this.stopped.isDone()) {
+			logger.warn("Leader bean " + this.bean + " has not returned from start() or stop() yet. Its role is not"
+					+ " released until it does, unless the lease expires");
+		}
+		this.stopped.join();
+	}
+
+}

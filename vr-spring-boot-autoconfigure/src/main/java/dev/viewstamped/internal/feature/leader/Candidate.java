@@ -1,0 +1,192 @@
+package dev.viewstamped.internal.feature.leader;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.LeaderLifecycle;
+import dev.viewstamped.ReplicatedLocks;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This instance's candidate in the application-level leader election for one role:
+ * acquires the role's lock, and runs the role's beans while it holds it.
+ */
+final class Candidate implements Runnable {
+
+	private static final Log logger = LogFactory.getLog(Candidate.class);
+
+	private static final String PREFIX = "leader:";
+
+	/** Time for others after a failure, which may not befall them. */
+	private static final Duration PAUSE = Duration.ofSeconds(1);
+
+	/** How long a bean may stay in its start method before the next one is started. */
+	private static final Duration START_WAIT = Duration.ofSeconds(1);
+
+	/** The lease also ends by the wall clock, which may jump. */
+	private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(250);
+
+	private final String role;
+
+	private final List<LeaderLifecycle> beans;
+
+	private final ReplicatedLocks locks;
+
+	/** What is left of the lease when beans are stopped. */
+	private final Duration timeToStop;
+
+	private final ThreadFactory threads;
+
+	private final CompletableFuture<Void> end = new CompletableFuture<>();
+
+	private volatile boolean stopped;
+
+	/** This candidate's thread, except while it stops beans. */
+	private @Nullable Thread interruptible;
+
+	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, Duration lease, ThreadFactory threads) {
+		this.timeToStop = lease.dividedBy(4);
+		this.role = role;
+		this.beans = beans;
+		this.locks = locks;
+		this.threads = threads;
+	}
+
+	/**
+	 * Give the role away, or stand for it no longer.
+	 * @return complete once the beans are stopped and the role is free
+	 */
+	CompletableFuture<Void> stop() {
+		this.stopped = true;
+		interrupt();
+		return this.end;
+	}
+
+	private synchronized void interrupt() {
+		if (this.interruptible != null) {
+			this.interruptible.interrupt();
+		}
+	}
+
+	private synchronized void allowInterrupts() throws InterruptedException {
+		if (this.stopped) {
+			throw new InterruptedException();
+		}
+		this.interruptible = Thread.currentThread();
+	}
+
+	private synchronized void forbidInterrupts() {
+		this.interruptible = null;
+		Thread.interrupted();
+	}
+
+	@Override
+	public void run() {
+		while (!this.stopped) {
+			try {
+				allowInterrupts();
+				if (!stand()) {
+					allowInterrupts();
+					Thread.sleep(PAUSE.toMillis());
+				}
+			}
+			catch (InterruptedException ex) {
+				logger.debug("Role '" + this.role + "' has ended here, or the wait for it");
+			}
+		}
+		this.end.complete(null);
+	}
+
+	private boolean stand() throws InterruptedException {
+		try (HeldLock leadership = this.locks.lock(PREFIX + this.role)) {
+			if (awaitRenewal(leadership)) {
+				lead(leadership);
+			}
+			return true;
+		}
+		catch (InterruptedException ex) {
+			throw ex;
+		}
+		catch (Exception | Error ex) {
+			logger.error("This copy cannot have role '" + this.role + "' now. Others may; it tries again", ex);
+			return false;
+		}
+	}
+
+	/**
+	 * A process that is cut off gets the lock that it has kept, with little of the lease
+	 * left. Beans would only be started to be stopped again.
+	 * @return {@code false} if the lock is lost
+	 */
+	private boolean awaitRenewal(HeldLock leadership) throws InterruptedException {
+		while (leadership.isHeld() && leadership.remaining().compareTo(this.timeToStop.multipliedBy(2)) < 0) {
+			TimeUnit.NANOSECONDS.sleep(this.timeToStop.toNanos() / 10);
+		}
+		return leadership.isHeld();
+	}
+
+	private void lead(HeldLock leadership) throws InterruptedException, ExecutionException {
+		Deque<BeanRun> runs = new ArrayDeque<>();
+		CompletableFuture<Void> ended = new CompletableFuture<>();
+		leadership.onLoss(() -> ended.complete(null));
+		logger.info("This instance has role '" + this.role + "', with fencing token " + leadership.fencingToken());
+		try {
+			for (LeaderLifecycle bean : this.beans) {
+				BeanRun run = new BeanRun(bean, leadership.fencingToken(), this.threads, ended::completeExceptionally);
+				runs.push(run);
+				CompletableFuture<?> next = run.started()
+					.copy()
+					.completeOnTimeout(false, START_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+				if (!leadsUntil(next, ended, leadership)) {
+					return;
+				}
+			}
+			leadsUntil(ended, ended, leadership);
+		}
+		finally {
+			forbidInterrupts();
+			runs.forEach(BeanRun::interrupt);
+			runs.forEach((run) -> run.stop(this.timeToStop.dividedBy(runs.size())));
+			runs.forEach(BeanRun::awaitStopped);
+			logger.info("This instance no longer has role '" + this.role + "'");
+		}
+	}
+
+	/**
+	 * Wait for an event while monitoring the lease.
+	 * @param ended complete when the lock is lost or a bean has failed
+	 * @return {@code false} if leadership ended first
+	 * @throws ExecutionException if a bean has failed
+	 */
+	private boolean leadsUntil(CompletableFuture<?> event, CompletableFuture<?> ended, HeldLock leadership)
+			throws InterruptedException, ExecutionException {
+		Semaphore wakeUp = new Semaphore(0);
+		CompletableFuture.anyOf(event, ended).whenComplete((result, failure) -> wakeUp.release());
+		while (!ended.isDone() && !this.stopped) {
+			long usableNanos = leadership.remaining().minus(this.timeToStop).toNanos();
+			if (usableNanos <= 0) {
+				logger.warn("This instance steps down from role '" + this.role + "': it cannot renew its lease");
+				return false;
+			}
+			if (event.isDone()) {
+				return true;
+			}
+			wakeUp.tryAcquire(Math.min(usableNanos, LEASE_CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
+		}
+		if (ended.isDone()) {
+			ended.get();
+		}
+		return false;
+	}
+
+}

@@ -1,0 +1,177 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages this process's {@link LockSession}: opens it on demand, renews its lease, and
+ * closes it after it has been idle for a lease period.
+ */
+final class CurrentSession {
+
+	private static final Log logger = LogFactory.getLog(CurrentSession.class);
+
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
+
+	private final VrOperations operations;
+
+	private final Duration lease;
+
+	private final Supplier<String> process;
+
+	private final Time time;
+
+	private final Supplier<UUID> identities;
+
+	/** The latest session, perhaps to come; {@code null} if there is none. */
+	private @Nullable CompletableFuture<LockSession> latest;
+
+	private volatile boolean refusing;
+
+	private volatile boolean stopped;
+
+	CurrentSession(VrOperations operations, Duration lease, Supplier<String> process, Time time,
+			Supplier<UUID> identities) {
+		this.operations = operations;
+		this.lease = lease;
+		this.process = process;
+		this.time = time;
+		this.identities = identities;
+	}
+
+	/**
+	 * Wait for the session, which is opened if there is none. All who need it wait for
+	 * the same.
+	 */
+	LockSession open(Deadline deadline) throws InterruptedException {
+		return deadline.await(begin());
+	}
+
+	synchronized CompletableFuture<LockSession> begin() {
+		if (this.refusing) {
+			throw new ReplicaUnavailableException("This application stops, and takes no lock any more");
+		}
+		endIfOver();
+		CompletableFuture<LockSession> session = this.latest;
+		if (session == null || session.isCompletedExceptionally()) {
+			session = LockSession.open(this.identities.get(), this.process.get(), this.lease, this.operations,
+					this.time);
+			this.latest = session;
+		}
+		return session;
+	}
+
+	private synchronized @Nullable LockSession present() {
+		CompletableFuture<LockSession> session = this.latest;
+		return (session != null && session.isDone() && !session.isCompletedExceptionally()) ? session.join() : null;
+	}
+
+	/**
+	 * Forget a session that has ended, so that the group need not wait for its lease.
+	 */
+	private synchronized void endIfOver() {
+		LockSession session = present();
+		if (session != null && !session.isOpen()) {
+			this.latest = null;
+			endInGroup(session).whenComplete((ended, failure) -> {
+				if (failure != null) {
+					logger.debug("The session of this process's locks ends when its lease runs out", failure);
+				}
+			});
+		}
+	}
+
+	private CompletableFuture<?> endInGroup(LockSession ended) {
+		return this.operations.submit(ended.ending())
+			.thenCompose((more) -> more.value() ? endInGroup(ended) : CompletableFuture.completedFuture(null));
+	}
+
+	/**
+	 * Renew the session if it is time to, or end it.
+	 * @param needed whether there are claims
+	 */
+	synchronized void maintain(boolean needed) {
+		LockSession session = present();
+		if (session != null && !needed && session.isUnused()) {
+			session.end();
+		}
+		endIfOver();
+		if (session != null && session.isOpen()) {
+			session.renew();
+		}
+	}
+
+	synchronized boolean exists() {
+		return this.latest != null && !this.latest.isCompletedExceptionally();
+	}
+
+	boolean isStopped() {
+		return this.stopped;
+	}
+
+	/**
+	 * Give the session to no further claim.
+	 */
+	void refuseMore() {
+		this.refusing = true;
+	}
+
+	boolean isRefusing() {
+		return this.refusing;
+	}
+
+	/**
+	 * Open no session any more, and rely on the present one no longer.
+	 * @return the latest one, perhaps to come; {@code null} if there is none
+	 */
+	synchronized @Nullable CompletableFuture<LockSession> stop() {
+		refuseMore();
+		this.stopped = true;
+		LockSession session = present();
+		if (session != null) {
+			session.end();
+		}
+		return exists() ? this.latest : null;
+	}
+
+	/**
+	 * End a session in the group, as soon as it is open.
+	 * @return done when the group has ended it
+	 */
+	CompletableFuture<?> end(CompletableFuture<LockSession> session) {
+		return session.thenCompose((opened) -> {
+			opened.end();
+			return endInGroup(opened);
+		});
+	}
+
+	/**
+	 * Wait until the group has ended a session.
+	 */
+	void awaitEnd(CompletableFuture<LockSession> session) {
+		try {
+			end(session).get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			logger
+				.info("The group was not told that this process has no locks any more, and frees them when their lease"
+						+ " has run out: " + ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

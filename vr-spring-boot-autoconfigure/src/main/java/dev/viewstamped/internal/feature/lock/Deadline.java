@@ -1,0 +1,82 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+
+/**
+ * The time by which all calls of one lock acquisition must have returned. Without a
+ * deadline, each call is bounded by the request timeout only. Used by a single thread.
+ */
+final class Deadline {
+
+	private final Time time;
+
+	private final boolean bounded;
+
+	private final long endNanos;
+
+	private boolean timedOut;
+
+	private Deadline(Time time, boolean bounded, long endNanos) {
+		this.time = time;
+		this.bounded = bounded;
+		this.endNanos = endNanos;
+	}
+
+	static Deadline after(long nanos, Time time) {
+		return new Deadline(time, true, time.monotonicNanos() + nanos);
+	}
+
+	static Deadline none(Time time) {
+		return new Deadline(time, false, 0);
+	}
+
+	long remainingNanos() {
+		if (!this.bounded) {
+			return Long.MAX_VALUE;
+		}
+		return this.timedOut ? 0 : Math.max(0, this.endNanos - this.time.monotonicNanos());
+	}
+
+	boolean hasExpired() {
+		return remainingNanos() == 0;
+	}
+
+	<R> CommandResult<R> execute(VrOperations operations, Command<R> command) throws InterruptedException {
+		return this.bounded ? await(operations.submit(command)) : operations.executeForResult(command);
+	}
+
+	<R> QueryResult<R> query(VrOperations operations, Query<R> query, ReadOptions options) throws InterruptedException {
+		return this.bounded ? await(operations.submitQuery(query, options)) : operations.queryForResult(query, options);
+	}
+
+	/**
+	 * Wait for the result of a call.
+	 * @throws ReplicaUnavailableException if the deadline expires first; the call remains
+	 * in flight
+	 */
+	<T> T await(Future<T> call) throws InterruptedException {
+		try {
+			return this.bounded ? call.get(remainingNanos(), TimeUnit.NANOSECONDS) : call.get();
+		}
+		catch (TimeoutException ex) {
+			this.timedOut = true;
+			throw new ReplicaUnavailableException("The replica group did not respond within the timeout");
+		}
+		catch (ExecutionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : new IllegalStateException(ex.getCause());
+		}
+	}
+
+}

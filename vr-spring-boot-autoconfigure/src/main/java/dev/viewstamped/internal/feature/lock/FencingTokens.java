@@ -1,0 +1,39 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.internal.service.execution.InternalCommandContext;
+
+/**
+ * Issues the fencing tokens of lock grants. A token is the replicated time of the grant
+ * in microseconds of the Unix epoch, or one more than the previous token if that is
+ * greater. Tokens therefore keep increasing when a new group replaces one that lost its
+ * state, and they stay below 2^53 until the year 2255.
+ * <p>
+ * Earlier releases use the op-number of the grant, which is far lower. The group keeps
+ * doing so until none of them can become the primary again.
+ */
+final class FencingTokens {
+
+	private static final int TIME_BASED_SINCE_PROTOCOL = 11;
+
+	private final ReplicatedValue<Long> last;
+
+	FencingTokens(ReplicatedState state) {
+		this.last = state.value("vr.lock.token", Long.class, 0L);
+	}
+
+	long next(CommandContext context) {
+		if (InternalCommandContext.of(context).protocol() < TIME_BASED_SINCE_PROTOCOL) {
+			return context.opNumber();
+		}
+		long token = Math.max(TimeUnit.SECONDS.toMicros(context.time().getEpochSecond())
+				+ TimeUnit.NANOSECONDS.toMicros(context.time().getNano()), this.last.get() + 1);
+		this.last.set(token);
+		return token;
+	}
+
+}

@@ -1,0 +1,113 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import dev.viewstamped.HeldLock;
+
+/**
+ * {@link HeldLock} implementation: the client-side handle for one acquisition of a
+ * distributed lock.
+ */
+final class GrantedLock implements HeldLock {
+
+	private final LocalLockRequest claim;
+
+	private final LocalLockRequests claims;
+
+	/** Also guards what follows: users may synchronize on the lock itself. */
+	private final AtomicBoolean released = new AtomicBoolean();
+
+	/** What to do if the lock is lost. */
+	private List<Runnable> actions = List.of();
+
+	private boolean lost;
+
+	GrantedLock(LocalLockRequest claim, LocalLockRequests claims) {
+		this.claim = claim;
+		this.claims = claims;
+	}
+
+	@Override
+	public String name() {
+		return this.claim.lock();
+	}
+
+	@Override
+	public long fencingToken() {
+		return this.claim.fencingToken();
+	}
+
+	@Override
+	public boolean isHeld() {
+		return !this.released.get() && this.claim.isHeld();
+	}
+
+	@Override
+	public Duration remaining() {
+		return this.released.get() ? Duration.ZERO : Duration.ofNanos(this.claim.remainingNanos());
+	}
+
+	@Override
+	public boolean renew(Duration lease) {
+		LeasedLocks.checkLength("lease", lease);
+		return !this.released.get() && this.claims.renew(this.claim, lease);
+	}
+
+	@Override
+	public void onLoss(Runnable action) {
+		synchronized (this.released) {
+			if (!this.lost && this.claim.isHeld()) {
+				this.actions = Stream.concat(this.actions.stream(), Stream.of(action)).toList();
+				return;
+			}
+		}
+		if (!this.released.get()) {
+			action.run();
+		}
+	}
+
+	/**
+	 * Tell that the lock is lost, once.
+	 */
+	void lost() {
+		List<Runnable> due;
+		synchronized (this.released) {
+			this.lost = true;
+			due = this.actions;
+			this.actions = List.of();
+		}
+		if (!this.released.get()) {
+			due.forEach(GrantedLock::run);
+		}
+	}
+
+	private static void run(Runnable action) {
+		Thread thread = new Thread(action, "vr-lock-lost");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	@Override
+	public boolean release() {
+		return this.released.compareAndSet(false, true) && this.claims.release(this.claim);
+	}
+
+	@Override
+	public boolean releaseAfter(Duration rest) {
+		if (rest.compareTo(Duration.ofMillis(1)) < 0) {
+			return release();
+		}
+		LeasedLocks.checkLength("rest", rest);
+		return this.released.compareAndSet(false, true) && this.claims.releaseAfter(this.claim, rest);
+	}
+
+	@Override
+	public String toString() {
+		return "Lock '%s' with fencing number %s, held for %s ms more".formatted(name(), fencingToken(),
+				remaining().toMillis());
+	}
+
+}

@@ -1,0 +1,188 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.service.execution.ChangeFeed;
+import dev.viewstamped.internal.service.execution.ChangeListener;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Replica-side monitor that expires the lock leases that were not renewed in time. Each
+ * replica's process notes, by its own clock, when it saw the latest renewal; the one at
+ * the primary sends the command that ends a lease when its time is over. So a new primary
+ * knows already how long each lease has lasted, and the wall clocks may show anything.
+ */
+public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease> {
+
+	private static final Log logger = LogFactory.getLog(LeaseWatch.class);
+
+	private static final long INTERVAL_MILLIS = 100;
+
+	/** Leases that one question asks for. */
+	private static final int MOST_LISTED = 1000;
+
+	private static final LockRequestId FIRST = LockRequestId.ofSession(new UUID(0, 0));
+
+	/** How long to wait for what a command does before it is sent again. */
+	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private final VrOperations operations;
+
+	private final BooleanSupplier primary;
+
+	private final Time time;
+
+	private final ScheduledExecutorService background;
+
+	private final Map<LockRequestId, Watched> leases = new ConcurrentHashMap<>();
+
+	private final AtomicBoolean watching = new AtomicBoolean();
+
+	/**
+	 * Create a watch. Nothing happens while there is no lease.
+	 * @param operations the group
+	 * @param primary whether the replica of this process is the primary
+	 * @param time the clocks
+	 * @param background a single thread
+	 */
+	public LeaseWatch(VrOperations operations, BooleanSupplier primary, Time time,
+			ScheduledExecutorService background) {
+		this.operations = operations;
+		this.primary = primary;
+		this.time = time;
+		this.background = background;
+	}
+
+	/**
+	 * Begin to listen, before the replica starts.
+	 * @param changes the feed of the replica
+	 * @param table the lock table of this process
+	 */
+	public void listen(ChangeFeed changes, LockTable table) {
+		changes.listen(table.leases(), this);
+	}
+
+	@Override
+	public void changed(Change<LockRequestId, LockLease> change) {
+		LockLease lease = change.after();
+		if (lease == null) {
+			this.leases.remove(change.key());
+		}
+		else {
+			saw(change.key(), lease);
+		}
+	}
+
+	@Override
+	public void restored() {
+		this.background.execute(() -> readFrom(FIRST));
+	}
+
+	/**
+	 * Look at all leases from one on. What has ended meanwhile is found out when it is
+	 * over here, too.
+	 */
+	private void readFrom(LockRequestId first) {
+		ListLeases some = new ListLeases(first, MOST_LISTED);
+		this.operations.submitQuery(some, ReadOptions.stale()).whenComplete((found, failure) -> {
+			if (failure != null) {
+				logger.debug("The leases on locks cannot be read yet", failure);
+				this.background.schedule(() -> readFrom(first), INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+			}
+			else {
+				List<ListedLease> listed = found.value();
+				listed.forEach((lease) -> saw(lease.id(), lease.lease()));
+				if (listed.size() == MOST_LISTED) {
+					LockRequestId next = listed.get(MOST_LISTED - 1).id().next();
+					this.background.execute(() -> readFrom(next));
+				}
+			}
+		});
+	}
+
+	private void saw(LockRequestId id, LockLease lease) {
+		Watched now = Watched.since(this.time.monotonicNanos(), lease);
+		this.leases.merge(id, now, (before, after) -> before.isAsNewAs(lease) ? before : after);
+		if (this.watching.compareAndSet(false, true)) {
+			watchLater();
+		}
+	}
+
+	private void watchLater() {
+		this.background.schedule(this::watch, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+	}
+
+	private void watch() {
+		if (this.primary.getAsBoolean()) {
+			long now = this.time.monotonicNanos();
+			this.leases.forEach((id, watched) -> {
+				if (watched.endNanos() - now <= 0) {
+					this.leases.replace(id, watched, watched.until(now + PATIENCE_NANOS));
+					end(id, watched.renewed());
+				}
+			});
+		}
+		this.watching.set(false);
+		if (!this.leases.isEmpty() && this.watching.compareAndSet(false, true)) {
+			watchLater();
+		}
+	}
+
+	private void end(LockRequestId id, long renewed) {
+		this.operations.submit(new EndLease(id, renewed)).whenComplete((more, failure) -> {
+			if (failure != null) {
+				logger.debug("A lease on locks that has run out was not ended; it is tried again", failure);
+			}
+			else if (more.value()) {
+				end(id, renewed);
+			}
+			else {
+				// Unless it was renewed meanwhile
+				this.leases.computeIfPresent(id, (key, watched) -> (watched.renewed() == renewed) ? null : watched);
+			}
+		});
+	}
+
+	/**
+	 * A lease that runs.
+	 *
+	 * @param renewed op-number of the latest renewal
+	 * @param ending whether the group has begun to end it
+	 * @param endNanos when to end it
+	 */
+	private record Watched(long renewed, boolean ending, long endNanos) {
+
+		static Watched since(long nanos, LockLease lease) {
+			long length = lease.ended() ? 0 : LeaseDeadline.watchedNanos(lease.millis());
+			return new Watched(lease.renewed(), lease.ended(), nanos + length);
+		}
+
+		Watched until(long nanos) {
+			return new Watched(this.renewed, this.ending, nanos);
+		}
+
+		/**
+		 * Whether nothing is new in a lease, which may be from a list that took long.
+		 */
+		boolean isAsNewAs(LockLease lease) {
+			return this.renewed > lease.renewed()
+					|| (this.renewed == lease.renewed() && (this.ending || !lease.ended()));
+		}
+
+	}
+
+}

@@ -1,0 +1,425 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLocks;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
+import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.service.execution.ChangeFeed;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client-side manager that tracks, renews, caches and releases all of this process's
+ * locks and lock requests (claims). While there are any it renews the lease on them. A
+ * lock that was released is kept until others want it, so that the next thread that takes
+ * it need not ask the group.
+ */
+public final class LocalLockRequests {
+
+	private static final Log logger = LogFactory.getLog(LocalLockRequests.class);
+
+	/** Rounds of maintenance in the time of a lease. */
+	private static final int ROUNDS = 40;
+
+	private static final int ROUNDS_PER_RECHECK = 4;
+
+	/** So long at most does a user who releases a lock wait for the group. */
+	private static final long RELEASE_MILLIS = 1000;
+
+	/** How often a stop looks whether locks are still in use. */
+	private static final long LOOK_MILLIS = 10;
+
+	private final VrOperations operations;
+
+	private final Duration lease;
+
+	private final Time time;
+
+	private final CurrentSession session;
+
+	private final ScheduledExecutorService background;
+
+	private final Map<LockRequestId, LocalLockRequest> claims = new ConcurrentHashMap<>();
+
+	private final LockCache kept = new LockCache();
+
+	private final LockWatcher news;
+
+	private boolean maintained;
+
+	private long rounds;
+
+	/**
+	 * Create the claims of a process. Nothing happens before the first one is made.
+	 * @param operations the group
+	 * @param lease how long the group keeps the locks of a process that it does not hear
+	 * of
+	 * @param process names the process, for operators
+	 * @param time the clocks
+	 * @param identities gives identities that nobody else has
+	 * @param background a single thread, for what must not wait
+	 */
+	public LocalLockRequests(VrOperations operations, Duration lease, Supplier<String> process, Time time,
+			Supplier<UUID> identities, ScheduledExecutorService background) {
+		this.operations = operations;
+		this.lease = lease;
+		this.time = time;
+		this.session = new CurrentSession(operations, lease, process, time, identities);
+		this.background = background;
+		this.news = new LockWatcher(operations, background, this.claims, this::wanted, this::lose);
+	}
+
+	/**
+	 * Hear of changes from the replica of this process, which is quicker than asking. To
+	 * be called before the replica starts.
+	 * @param changes the feed
+	 * @param table the lock table of this process
+	 */
+	public void listen(ChangeFeed changes, LockTable table) {
+		this.news.listen(changes, table);
+	}
+
+	LockWatcher news() {
+		return this.news;
+	}
+
+	/**
+	 * Take a lock that this process has kept.
+	 * @param usable whether it can be used; else it is released
+	 */
+	@Nullable GrantedLock takeKept(String lock, boolean usable) {
+		LocalLockRequest claim = this.kept.take(lock);
+		if (claim != null) {
+			if (usable && claim.isHeld() && isRunning()) {
+				return use(claim);
+			}
+			giveUp(claim);
+		}
+		return null;
+	}
+
+	GrantedLock use(LocalLockRequest claim) {
+		return claim.use(new GrantedLock(claim, this));
+	}
+
+	boolean mayKeep() {
+		return this.news.isHeard();
+	}
+
+	/**
+	 * Prepare a claim. Its session is opened before, if there is none.
+	 */
+	LocalLockRequest open(String lock, @Nullable Duration own, Deadline deadline) throws InterruptedException {
+		while (true) {
+			LockSession open = this.session.open(deadline);
+			synchronized (this) {
+				if (open.isOpen()) {
+					return register(new LocalLockRequest(open, lock, own, this.time));
+				}
+			}
+		}
+	}
+
+	private synchronized LocalLockRequest register(LocalLockRequest claim) {
+		this.claims.put(claim.id(), claim);
+		this.news.askFor(claim.session());
+		if (!this.maintained) {
+			this.maintained = true;
+			maintainLater();
+		}
+		return claim;
+	}
+
+	/**
+	 * A claim was granted.
+	 * @param keep whether the process may keep the lock until others want it
+	 * @return whether it has the lock still
+	 */
+	boolean granted(LocalLockRequest claim, LockResponse answer, boolean keep) {
+		claim.granted(answer, keep);
+		if (claim.isChangedSinceGrant()) {
+			this.background.execute(() -> this.news.look(claim));
+		}
+		return claim.isHeld() || claim.hasOwnLease();
+	}
+
+	/**
+	 * The group knows nothing of a claim.
+	 */
+	void forget(LocalLockRequest claim, LockResponse answer) {
+		if (answer.outcome() == Outcome.NO_SESSION) {
+			claim.session().end();
+		}
+		this.claims.remove(claim.id());
+	}
+
+	private void wanted(LocalLockRequest claim) {
+		claim.wanted();
+		if (claim.takeFree()) {
+			giveUp(claim);
+		}
+		else if (!claim.isGivenUp()) {
+			this.operations.submit(new UseLock(claim.id())).whenComplete((used, failure) -> {
+				if (failure != null) {
+					logger.debug("The group was not told that lock '" + claim.lock() + "' is in use", failure);
+				}
+				else if (!used.value() && !claim.isGivenUp()) {
+					lose(claim);
+				}
+			});
+		}
+	}
+
+	private void lose(LocalLockRequest claim) {
+		this.claims.remove(claim.id());
+		claim.lost();
+	}
+
+	/** Give a claim up in the background, whatever this thread is doing. */
+	void giveUpLater(LocalLockRequest claim) {
+		this.background.execute(() -> giveUp(claim));
+	}
+
+	/**
+	 * Give a claim up, unless the group knows nothing of it.
+	 * @return done when the group has answered, or did not
+	 */
+	CompletableFuture<?> giveUp(LocalLockRequest claim) {
+		return this.claims.containsKey(claim.id()) ? tellRelease(claim, true) : CompletableFuture.completedFuture(null);
+	}
+
+	/**
+	 * Tell the group that a lock is free. If it does not answer, it is told again later.
+	 * @return whether the process had it; if there is no answer, what it knows of that
+	 */
+	private CompletableFuture<Boolean> tellRelease(LocalLockRequest claim, boolean held) {
+		claim.giveUp();
+		return this.operations.submit(claim.releaseCommand()).handle((released, failure) -> {
+			told(claim, failure);
+			return (released != null) ? released.value() : held;
+		});
+	}
+
+	/** Give up locks that nobody uses, many by one command. */
+	private void giveUp(List<LocalLockRequest> unused) {
+		for (int first = 0; first < unused.size(); first += LockCache.BATCH) {
+			List<LocalLockRequest> some = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH));
+			some.forEach(LocalLockRequest::giveUp);
+			// A call that throws, as inside a handler, is tried again like any that fails
+			CompletableFuture.completedFuture(new ReleaseLocks(some.stream().map(LocalLockRequest::id).toList()))
+				.thenCompose(this.operations::submit)
+				.whenComplete((released, failure) -> some.forEach((claim) -> told(claim, failure)));
+		}
+	}
+
+	private void told(LocalLockRequest claim, @Nullable Throwable failure) {
+		if (failure == null || this.session.isStopped()) {
+			this.claims.remove(claim.id());
+		}
+		else {
+			logger.debug("The group is yet to hear that lock '" + claim.lock() + "' is free", failure);
+			claim.notReleased();
+		}
+	}
+
+	/**
+	 * The user of a lock releases it.
+	 * @return whether nobody else can have had it
+	 */
+	boolean release(LocalLockRequest claim) {
+		if (claim.isKeepable() && mayKeep() && (this.kept.contains(claim) || keep(claim))) {
+			claim.unused();
+			claim.free();
+			if ((claim.isWanted() || claim.isOver()) && claim.takeFree()) {
+				giveUp(claim);
+			}
+			return true;
+		}
+		boolean held = claim.isHeld();
+		if (!held && !claim.hasOwnLease()) {
+			claim.unused();
+			return false;
+		}
+		// Completing the stage itself would skip its handler, which retries or forgets
+		// the claim
+		return tellRelease(claim, held).copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
+	}
+
+	private boolean keep(LocalLockRequest claim) {
+		giveUp(this.kept.evict());
+		return this.kept.add(claim);
+	}
+
+	boolean releaseAfter(LocalLockRequest claim, Duration rest) {
+		claim.freeAfter(rest);
+		claim.giveUp();
+		try {
+			boolean held = this.operations.execute(claim.releaseCommand());
+			told(claim, null);
+			return held;
+		}
+		catch (VrException ex) {
+			told(claim, ex);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Renew a claim's own lease, if it has one.
+	 * @return whether it has the lock
+	 */
+	boolean renew(LocalLockRequest claim, Duration own) {
+		return renew(claim, own, this.operations::execute);
+	}
+
+	/**
+	 * Start the lease of a claim that was granted after waiting.
+	 * @return whether it has the lock
+	 */
+	boolean renew(LocalLockRequest claim, Duration own, Deadline deadline) throws InterruptedException {
+		return renew(claim, own, (command) -> deadline.execute(this.operations, command).value());
+	}
+
+	private <E extends Exception> boolean renew(LocalLockRequest claim, Duration own, Renewal<E> renewal) throws E {
+		if (!claim.hasOwnLease()) {
+			return claim.isHeld();
+		}
+		LeaseDeadline next = LeaseDeadline.begin(own, this.time);
+		long number = claim.nextRenewal();
+		claim.shorten(next);
+		if (!renewal.execute(new RenewLock(claim.id(), number, own.toMillis(), false))) {
+			lose(claim);
+			return false;
+		}
+		claim.renewed(number, next);
+		register(claim);
+		return true;
+	}
+
+	private void maintainLater() {
+		this.background.schedule(this::maintainAll, this.lease.toNanos() / ROUNDS, TimeUnit.NANOSECONDS);
+	}
+
+	private void maintainAll() {
+		try {
+			this.claims.values().forEach(this::maintain);
+			giveUp(this.kept.expire(this.lease.toNanos()));
+			maintainSession();
+			if (++this.rounds % ROUNDS_PER_RECHECK == 0) {
+				this.news.recheck();
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.error("The claims on locks were not maintained; the next round begins anew", ex);
+		}
+		synchronized (this) {
+			this.maintained = this.session.exists() || !this.claims.isEmpty();
+			if (this.maintained) {
+				maintainLater();
+			}
+		}
+	}
+
+	/**
+	 * No claim is made meanwhile, so that none meets a session that ends.
+	 */
+	private synchronized void maintainSession() {
+		this.session.maintain(!this.claims.isEmpty());
+	}
+
+	private void maintain(LocalLockRequest claim) {
+		if (claim.isToBeReleased()) {
+			giveUp(claim);
+		}
+		else if (!claim.hasOwnLease() && !claim.session().isOpen()) {
+			// A claim with its own lease may have been granted although no reply arrived.
+			// It
+			// would outlast the session, so it stays until the group confirms its
+			// release.
+			lose(claim);
+		}
+		else if (claim.hasRunOut()) {
+			// Its user may renew or release it nevertheless
+			this.claims.remove(claim.id());
+			claim.tellLoss();
+		}
+	}
+
+	/**
+	 * Take no more locks, wait until those in use are released, and then release all but
+	 * those with a lease of their own.
+	 * @param patience how long to wait
+	 */
+	public void stop(Duration patience) {
+		this.session.refuseMore();
+		this.claims.values().forEach(LocalLockRequest::wake);
+		awaitUsers(patience);
+		CompletableFuture<LockSession> ended = this.session.stop();
+		if (ended != null) {
+			this.claims.values().forEach(this::maintain);
+			this.session.awaitEnd(ended);
+		}
+	}
+
+	private void awaitUsers(Duration patience) {
+		for (long left = patience.toMillis(); left > 0
+				&& !Thread.currentThread().isInterrupted(); left -= LOOK_MILLIS) {
+			if (this.claims.values().stream().noneMatch(LocalLockRequest::isBusy)) {
+				return;
+			}
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+		}
+		List<String> unconfirmed = busyLocks(LocalLockRequest::isGivenUp);
+		if (!unconfirmed.isEmpty()) {
+			logger.warn("The group has not confirmed the release of the locks " + unconfirmed + ", so they may stay"
+					+ " taken until their leases end. Once there is a quorum, check /actuator/vr/locks");
+		}
+		List<String> busy = busyLocks((claim) -> !claim.isGivenUp());
+		if (!busy.isEmpty()) {
+			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
+					+ " when their own leases end. Let such work end sooner, or raise"
+					+ " spring.lifecycle.timeout-per-shutdown-phase and the grace period of the process");
+		}
+	}
+
+	private List<String> busyLocks(Predicate<LocalLockRequest> filter) {
+		return this.claims.values()
+			.stream()
+			.filter(LocalLockRequest::isBusy)
+			.filter(filter)
+			.map(LocalLockRequest::lock)
+			.distinct()
+			.toList();
+	}
+
+	/** Whether locks can be taken, which is over with {@link #stop}. */
+	public boolean isRunning() {
+		return !this.session.isRefusing();
+	}
+
+	/**
+	 * A way to send a renewal and wait for its result.
+	 */
+	private interface Renewal<E extends Exception> {
+
+		boolean execute(RenewLock command) throws E;
+
+	}
+
+}

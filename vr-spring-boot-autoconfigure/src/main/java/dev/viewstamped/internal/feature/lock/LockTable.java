@@ -1,0 +1,394 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindAsked;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLocks;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
+import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
+import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
+import dev.viewstamped.internal.service.execution.InternalCommandContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicated state machine of the lock service: handles the lock commands, and stores
+ * each lock's holder, waiters and leases. Each lock has a queue of claims, and the first
+ * one has the lock.
+ * <p>
+ * {@link LeaseWatch} tells when a lease has ended. Only a lock that was released for
+ * later also ends by the time of the group.
+ * <p>
+ * The state quota limits new claims only. The other commands add a bounded amount for
+ * each process or claim, and refusing them would cost holders their locks.
+ */
+public final class LockTable {
+
+	static final String CLAIMS = "vr.lock.claims";
+
+	static final String ASKED = "vr.lock.asked";
+
+	/** Claims that one command removes, so that others need not wait for long. */
+	private static final int MOST_REMOVED = 500;
+
+	private final ReplicatedMap<QueueKey, LockRequestId> queues;
+
+	private final ReplicatedMap<LockRequestId, LockRequest> claims;
+
+	/** Of sessions, and of claims that have one of their own. */
+	private final ReplicatedMap<LockRequestId, LockLease> leases;
+
+	/** Numbers of the claims that a session's process is to look at. */
+	private final ReplicatedMap<UUID, List<Long>> asked;
+
+	private final FencingTokens tokens;
+
+	/**
+	 * Create a table that is empty in a new group.
+	 * @param state where it is kept
+	 */
+	public LockTable(ReplicatedState state) {
+		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
+		this.claims = state.map(CLAIMS, LockRequestId.class, LockRequest.class);
+		this.tokens = new FencingTokens(state);
+		this.leases = state.map("vr.lock.leases", LockRequestId.class, LockLease.class);
+		this.asked = state.map(ASKED, UUID.class, new ValueType<List<Long>>() {
+		});
+	}
+
+	ReplicatedMap<LockRequestId, LockRequest> claims() {
+		return this.claims;
+	}
+
+	ReplicatedMap<LockRequestId, LockLease> leases() {
+		return this.leases;
+	}
+
+	@ReplicatedCommand("vr.lock.session")
+	boolean renew(RenewSession command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockRequestId id = LockRequestId.ofSession(command.session());
+		LockLease present = this.leases.get(id);
+		if ((present != null) ? present.ended() : !command.opens()) {
+			return false;
+		}
+		long lateUpTo = (present != null) ? present.lateUpTo() : 0;
+		this.leases.put(id,
+				new LockLease(command.process(), command.leaseMillis(), context.opNumber(), lateUpTo, false));
+		return true;
+	}
+
+	@ReplicatedCommand("vr.lock.claim")
+	LockResponse claim(ClaimLock command, CommandContext context) {
+		LockRequestId id = command.id();
+		if (this.claims.containsKey(id)) {
+			return find(id);
+		}
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		if (session == null || session.ended()) {
+			return LockResponse.of(Outcome.NO_SESSION);
+		}
+		if (id.number() <= session.lateUpTo()) {
+			return LockResponse.of(Outcome.LATE);
+		}
+		LockRequestId holder = holder(command.lock());
+		if (holder != null && claim(holder).standing() == RequestState.LAPSED) {
+			remove(holder, context);
+			holder = null;
+		}
+		if (holder != null && !command.waits() && !claim(holder).maybeUnused()) {
+			return LockResponse.of(Outcome.REFUSED);
+		}
+		this.queues.put(new QueueKey(command.lock(), context.opNumber()), id);
+		// If it has to wait, its own lease begins when its process has heard of the grant
+		long leaseMillis = (holder == null) ? command.leaseMillis() : 0;
+		LockRequest claim = new LockRequest(command.lock(), command.owner(), context.opNumber(), leaseMillis,
+				RequestState.WAITING, 0, context.time().toEpochMilli(), 0, 0);
+		if (holder == null) {
+			return LockResponse.of(grant(id, claim, command.keeps() ? RequestState.KEPT : RequestState.USED, context));
+		}
+		this.claims.put(id, claim);
+		if (claim(holder).standing() == RequestState.KEPT) {
+			this.claims.put(holder, claim(holder).with(RequestState.ASKED));
+			ask(holder);
+		}
+		return find(id);
+	}
+
+	/**
+	 * Have a process look at a claim, and tell what it does with the lock.
+	 */
+	private void ask(LockRequestId id) {
+		List<Long> numbers = new ArrayList<>(asked(id.session()));
+		if (!numbers.contains(id.number())) {
+			numbers.add(id.number());
+			this.asked.put(id.session(), numbers);
+		}
+	}
+
+	private void answered(LockRequestId id) {
+		List<Long> numbers = new ArrayList<>(asked(id.session()));
+		if (numbers.remove(Long.valueOf(id.number()))) {
+			if (numbers.isEmpty()) {
+				this.asked.remove(id.session());
+			}
+			else {
+				this.asked.put(id.session(), numbers);
+			}
+		}
+	}
+
+	private List<Long> asked(UUID session) {
+		List<Long> numbers = this.asked.get(session);
+		return (numbers != null) ? numbers : List.of();
+	}
+
+	@ReplicatedQuery("vr.lock.asked")
+	List<Long> find(FindAsked query) {
+		return asked(query.session());
+	}
+
+	@ReplicatedCommand("vr.lock.use")
+	boolean use(UseLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		answered(command.id());
+		LockRequest claim = this.claims.get(command.id());
+		if (claim != null && claim.maybeUnused()) {
+			this.claims.put(command.id(), claim.with(RequestState.USED));
+		}
+		return claim != null && claim.standing() != RequestState.WAITING;
+	}
+
+	@ReplicatedCommand("vr.lock.renew")
+	boolean renew(RenewLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		answered(command.id());
+		LockRequest claim = this.claims.get(command.id());
+		if (claim == null || claim.standing() == RequestState.WAITING) {
+			return false;
+		}
+		if (command.number() <= claim.renewals()) {
+			return claim.standing() == RequestState.USED;
+		}
+		LockRequest renewed = claim.renewed(command.number(), command.leaseMillis(),
+				command.last() ? RequestState.LEAVING : RequestState.USED);
+		this.claims.put(command.id(), renewed);
+		lease(command.id(), renewed, context);
+		if (command.last()) {
+			// Replicas that restart count a lease anew. Nobody relies on this one
+			context.schedule(context.time().plusNanos(LeaseDeadline.watchedNanos(command.leaseMillis())),
+					new EndLease(command.id(), context.opNumber()));
+		}
+		return true;
+	}
+
+	@ReplicatedCommand("vr.lock.release")
+	boolean release(ReleaseLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockRequestId id = command.id();
+		answered(id);
+		if (this.claims.containsKey(id)) {
+			return remove(id, context);
+		}
+		LockRequestId sessionId = LockRequestId.ofSession(id.session());
+		LockLease session = this.leases.get(sessionId);
+		if (session != null) {
+			this.leases.put(sessionId, session.late(id.number()));
+		}
+		return false;
+	}
+
+	@ReplicatedCommand("vr.lock.release-all")
+	int release(ReleaseLocks command, CommandContext context) {
+		int released = 0;
+		for (LockRequestId id : command.ids()) {
+			released += release(new ReleaseLock(id), context) ? 1 : 0;
+		}
+		return released;
+	}
+
+	@ReplicatedCommand("vr.lock.end")
+	boolean end(EndLease command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockLease lease = this.leases.get(command.id());
+		boolean renewedSince = lease != null && command.renewed() != 0 && command.renewed() != lease.renewed();
+		if (lease == null || (renewedSince && !lease.ended())) {
+			return false;
+		}
+		if (command.id().number() != 0) {
+			endClaim(command.id(), context);
+			return false;
+		}
+		boolean more = endSession(command.id().session(), context);
+		if (more) {
+			this.leases.put(command.id(), lease.end());
+		}
+		else {
+			this.leases.remove(command.id());
+			this.asked.remove(command.id().session());
+		}
+		return more;
+	}
+
+	private void endClaim(LockRequestId id, CommandContext context) {
+		LockRequest claim = claim(id);
+		boolean wanted = queue(claim.lock()).skip(1).findFirst().isPresent();
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		if (claim.standing() == RequestState.LEAVING || claim.standing() == RequestState.LAPSED || wanted
+				|| session == null) {
+			remove(id, context);
+		}
+		else {
+			this.leases.put(id, new LockLease(session.holder(), session.millis(), context.opNumber(), 0, false));
+			this.claims.put(id, claim.with(RequestState.LAPSED));
+		}
+	}
+
+	/**
+	 * Remove claims of a session.
+	 * @return whether there may be more
+	 */
+	private boolean endSession(UUID session, CommandContext context) {
+		List<LockRequestId> some = this.claims
+			.entries(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
+			.filter((entry) -> !entry.getValue().outlastsSession())
+			.limit(MOST_REMOVED)
+			.map(Map.Entry::getKey)
+			.toList();
+		some.forEach((id) -> remove(id, context));
+		return some.size() == MOST_REMOVED;
+	}
+
+	@ReplicatedCommand("vr.lock.break")
+	boolean take(BreakLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockRequestId holder = holder(command.lock());
+		if (holder == null || claim(holder).fencingNumber() != command.fencingNumber()) {
+			return false;
+		}
+		if (this.leases.containsKey(LockRequestId.ofSession(holder.session()))) {
+			ask(holder);
+		}
+		return remove(holder, context);
+	}
+
+	@ReplicatedQuery("vr.lock.find")
+	LockResponse find(FindClaim query) {
+		return find(query.id());
+	}
+
+	private LockResponse find(LockRequestId id) {
+		LockRequest claim = this.claims.get(id);
+		if (claim != null && claim.standing() == RequestState.WAITING) {
+			LockRequestId holder = Objects.requireNonNull(holder(claim.lock()));
+			return LockResponse.of(claim(holder).maybeUnused() ? Outcome.ASKING : Outcome.WAITING);
+		}
+		return LockResponse.of(claim);
+	}
+
+	@ReplicatedQuery("vr.lock.leases")
+	List<ListedLease> list(ListLeases query) {
+		return this.leases.entriesFrom(query.from())
+			.limit(query.limit())
+			.map((entry) -> new ListedLease(entry.getKey(), entry.getValue()))
+			.toList();
+	}
+
+	@ReplicatedQuery("vr.lock.list")
+	List<ListedLock> list(ListLocks query) {
+		List<ListedLock> locks = new ArrayList<>();
+		Iterator<Map.Entry<QueueKey, LockRequestId>> entries = this.queues.entriesFrom(new QueueKey(query.from(), 0))
+			.iterator();
+		Map.Entry<QueueKey, LockRequestId> next = entries.hasNext() ? entries.next() : null;
+		while (next != null && locks.size() < query.limit()) {
+			Map.Entry<QueueKey, LockRequestId> holder = next;
+			int waiting = -1;
+			while (next != null && next.getKey().lock().equals(holder.getKey().lock())) {
+				waiting++;
+				next = entries.hasNext() ? entries.next() : null;
+			}
+			locks.add(describe(holder.getValue(), waiting));
+		}
+		return locks;
+	}
+
+	private ListedLock describe(LockRequestId id, int waiting) {
+		LockRequest claim = claim(id);
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		LockLease lease = (claim.leaseMillis() > 0) ? this.leases.get(id) : session;
+		String process = (lease != null) ? lease.holder() : (session != null) ? session.holder() : "";
+		return new ListedLock(claim.lock(), process, claim.owner(), claim.fencingNumber(),
+				Instant.ofEpochMilli(claim.sinceMillis()), claim.standing() == RequestState.USED,
+				(lease != null) ? lease.millis() : 0, waiting);
+	}
+
+	private Stream<LockRequestId> queue(String lock) {
+		return this.queues.entries(new QueueKey(lock, 0), new QueueKey(lock, Long.MAX_VALUE)).map(Map.Entry::getValue);
+	}
+
+	private @Nullable LockRequestId holder(String lock) {
+		return queue(lock).findFirst().orElse(null);
+	}
+
+	private LockRequest claim(LockRequestId id) {
+		return Objects.requireNonNull(this.claims.get(id));
+	}
+
+	private LockRequest grant(LockRequestId id, LockRequest claim, RequestState as, CommandContext context) {
+		LockRequest granted = claim.granted(as, this.tokens.next(context), context.opNumber(),
+				context.time().toEpochMilli());
+		this.claims.put(id, granted);
+		if (granted.leaseMillis() > 0) {
+			lease(id, granted, context);
+		}
+		return granted;
+	}
+
+	private void lease(LockRequestId id, LockRequest claim, CommandContext context) {
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		String holder = (session != null) ? session.holder() : claim.owner();
+		this.leases.put(id, new LockLease(holder, claim.leaseMillis(), context.opNumber(), 0, false));
+	}
+
+	/**
+	 * Remove a claim, and give its lock to the next one.
+	 * @return whether it had the lock
+	 */
+	private boolean remove(LockRequestId id, CommandContext context) {
+		LockRequest claim = claim(id);
+		this.claims.remove(id);
+		this.queues.remove(new QueueKey(claim.lock(), claim.place()));
+		if (claim.leaseMillis() > 0) {
+			this.leases.remove(id);
+		}
+		if (claim.standing() == RequestState.WAITING) {
+			return false;
+		}
+		LockRequestId next = holder(claim.lock());
+		if (next != null) {
+			grant(next, claim(next), RequestState.USED, context);
+		}
+		return true;
+	}
+
+}

@@ -1,0 +1,104 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.TypeDescriptor;
+
+/**
+ * Converts session attributes to bytes and back, and reports those for which that fails.
+ */
+public final class AttributeSerializer {
+
+	private static final Log logger = LogFactory.getLog(AttributeSerializer.class);
+
+	private static final TypeDescriptor OBJECT = TypeDescriptor.valueOf(Object.class);
+
+	private static final TypeDescriptor BYTES = TypeDescriptor.valueOf(byte[].class);
+
+	private static final int MAX_WARNINGS = 100;
+
+	private final ConversionService conversionService;
+
+	private final Set<String> reportedCauses = ConcurrentHashMap.newKeySet();
+
+	public AttributeSerializer(ConversionService conversionService) {
+		this.conversionService = conversionService;
+	}
+
+	/**
+	 * Serialize a value.
+	 * @throws IllegalArgumentException if that fails
+	 */
+	byte[] write(String name, Object value) {
+		try {
+			return (byte[]) Objects.requireNonNull(this.conversionService.convert(value, OBJECT, BYTES));
+		}
+		catch (RuntimeException ex) {
+			throw new IllegalArgumentException(
+					("The session attribute '%s' of type %s cannot be serialized: %s. Make it "
+							+ "and everything it refers to Serializable, or supported by the 'springSessionConversionService' "
+							+ "bean if there is one")
+						.formatted(name, value.getClass().getName(), causeOf(ex)),
+					ex);
+		}
+	}
+
+	/**
+	 * Check that bytes which this instance has just written can be read.
+	 * @throws IllegalArgumentException if they cannot
+	 */
+	void checkReadable(String name, byte[] bytes) {
+		try {
+			this.conversionService.convert(bytes, BYTES, OBJECT);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			throw new IllegalArgumentException(("The session attribute '%s' cannot be stored, because the serializer "
+					+ "cannot read what it has just written: %s. Change that type, or configure the serializer (the "
+					+ "'springSessionConversionService' bean if there is one) to read it")
+				.formatted(name, causeOf(ex)), ex);
+		}
+	}
+
+	/**
+	 * Deserialize a stored attribute.
+	 * @return the value, or {@code null} if it is unreadable, which is logged once per
+	 * cause
+	 */
+	@Nullable Object read(String name, byte[] bytes) {
+		try {
+			return this.conversionService.convert(bytes, BYTES, OBJECT);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			String cause = causeOf(ex);
+			String message = ("The session attribute '%s' cannot be deserialized and is treated as absent; if it holds a "
+					+ "login, the user has to log in again. Its class or the serializer has probably changed since it "
+					+ "was stored: %s")
+				.formatted(name, cause);
+			if (this.reportedCauses.size() < MAX_WARNINGS && this.reportedCauses.add(cause)) {
+				logger.warn(message, ex);
+			}
+			else {
+				logger.debug(message);
+			}
+			return null;
+		}
+	}
+
+	private static String causeOf(Throwable failure) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+		if (cause instanceof OutOfMemoryError error) {
+			// Spring's converters wrap it, but it says nothing about the attribute
+			throw error;
+		}
+		return cause.toString().lines().findFirst().orElse("");
+	}
+
+}

@@ -1,0 +1,127 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attribute of an HTTP session, with lazy deserialization and dirty checking. An
+ * unreadable attribute appears absent, but stays stored for instances that can read it
+ * until it is set or removed.
+ */
+public final class SessionAttribute {
+
+	private final String name;
+
+	private final AttributeSerializer serializer;
+
+	/** The bytes in the group; {@code null} if it has no such attribute. */
+	private byte @Nullable [] stored;
+
+	/**
+	 * The serialized form of the unmodified value. It may differ from {@link #stored},
+	 * for example in the capacity or the order of a hash table.
+	 */
+	private byte @Nullable [] unmodified;
+
+	/** The last bytes that were checked to be readable. */
+	private byte @Nullable [] checked;
+
+	private @Nullable Object value;
+
+	private boolean loaded;
+
+	/** Whether the application has the value, and so may modify it at any time. */
+	private boolean tracked;
+
+	/** Whether the attribute was set or removed, even if to what it appeared to be. */
+	private boolean assigned;
+
+	public SessionAttribute(String name, AttributeSerializer serializer, byte @Nullable [] stored) {
+		this.name = name;
+		this.serializer = serializer;
+		this.stored = stored;
+	}
+
+	public boolean exists() {
+		return get(false) != null;
+	}
+
+	/**
+	 * Return the value.
+	 * @param track whether each later save looks for changes inside it
+	 */
+	public synchronized @Nullable Object get(boolean track) {
+		if (!this.loaded && this.stored != null) {
+			Object read = this.serializer.read(this.name, this.stored);
+			this.unmodified = (read != null) ? this.serializer.write(this.name, read) : null;
+			this.value = read;
+		}
+		this.loaded = true;
+		this.tracked |= track;
+		return this.value;
+	}
+
+	/**
+	 * Set or remove the value.
+	 * @throws IllegalArgumentException if it cannot be serialized and read back
+	 */
+	public synchronized void set(@Nullable Object newValue) {
+		if (newValue != null && newValue != this.value) {
+			checkReadable(this.serializer.write(this.name, newValue));
+		}
+		if (!this.loaded) {
+			this.unmodified = this.stored;
+		}
+		this.value = newValue;
+		this.loaded = true;
+		this.tracked = true;
+		this.assigned = true;
+	}
+
+	/**
+	 * Add the new bytes if the attribute has changed, or {@code null} if it was removed.
+	 * @throws IllegalArgumentException if the value cannot be serialized and read back
+	 */
+	public synchronized void addChangeTo(Map<String, byte @Nullable []> changes) {
+		if (this.value == null) {
+			if (this.assigned && this.stored != null) {
+				changes.put(this.name, null);
+			}
+		}
+		else if (this.tracked) {
+			byte[] bytes = this.serializer.write(this.name, this.value);
+			if (isModified(this.value, bytes)) {
+				checkReadable(bytes);
+				changes.put(this.name, bytes);
+			}
+		}
+	}
+
+	private boolean isModified(Object current, byte[] bytes) {
+		if (this.stored == null || this.unmodified == null) {
+			return true;
+		}
+		if (Arrays.equals(bytes, this.unmodified)) {
+			return false;
+		}
+		// A serializer that encrypts never writes the same bytes twice
+		return this.assigned || Arrays.equals(bytes, this.serializer.write(this.name, current))
+				|| !Objects.deepEquals(current, this.serializer.read(this.name, this.stored));
+	}
+
+	private void checkReadable(byte[] bytes) {
+		if (!Arrays.equals(bytes, this.checked)) {
+			this.serializer.checkReadable(this.name, bytes);
+			this.checked = bytes;
+		}
+	}
+
+	public synchronized void saved(byte @Nullable [] bytes) {
+		this.stored = bytes;
+		this.unmodified = bytes;
+	}
+
+}

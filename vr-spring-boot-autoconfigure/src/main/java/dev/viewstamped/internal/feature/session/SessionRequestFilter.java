@@ -1,0 +1,146 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+
+import dev.viewstamped.VrException;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.http.HttpStatus;
+
+/**
+ * Servlet filter around Spring Session's filter. It limits a request to one wait for an
+ * unavailable group, answers session failures with problem details, and saves the session
+ * when an asynchronous request completes without a dispatch.
+ */
+public final class SessionRequestFilter implements Filter {
+
+	private static final Log logger = LogFactory.getLog(SessionRequestFilter.class);
+
+	private static final String STATE = SessionRequest.class.getName();
+
+	private final Supplier<? extends Filter> sessionFilter;
+
+	/**
+	 * Create a filter, to be registered immediately before Spring Session's.
+	 * @param sessionFilter supplies Spring Session's filter, from the first request on
+	 */
+	public SessionRequestFilter(Supplier<? extends Filter> sessionFilter) {
+		this.sessionFilter = sessionFilter;
+	}
+
+	/**
+	 * Create the companion filter, which notes that a request has reached its servlet.
+	 * @return a filter to be registered after all others
+	 */
+	public static Filter lastInChain() {
+		return (request, response, chain) -> {
+			SessionRequest.current().servletReached();
+			chain.doFilter(request, response);
+		};
+	}
+
+	@Override
+	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+			throws IOException, ServletException {
+		SessionRequest state = (request.getAttribute(STATE) instanceof SessionRequest known) ? known
+				: new SessionRequest();
+		request.setAttribute(STATE, state);
+		filter(state, (HttpServletRequest) request, (HttpServletResponse) response, chain);
+		if (request.isAsyncStarted()) {
+			request.getAsyncContext()
+				.addListener(new SaveOnCompletion(state, (HttpServletRequest) request, (HttpServletResponse) response));
+		}
+	}
+
+	private void filter(SessionRequest state, HttpServletRequest request, HttpServletResponse response,
+			FilterChain chain) throws IOException, ServletException {
+		boolean errorPage = request.getDispatcherType() == DispatcherType.ERROR;
+		HttpStatus status = HttpStatus.resolve(response.getStatus());
+		state.dispatched(request, response);
+		Runnable unbind = state.bind();
+		try {
+			if (errorPage) {
+				// Spring Session's own registration would wrap the request a second time
+				chain.doFilter(request, response);
+			}
+			else {
+				this.sessionFilter.get()
+					.doFilter(request, response, (wrapped, wrappedResponse) -> chain.doFilter(
+							new SessionRequestWrapper((HttpServletRequest) wrapped, state),
+							new SessionResponseWrapper((HttpServletResponse) wrappedResponse, state::isSessionUsed)));
+			}
+		}
+		catch (IOException | ServletException | RuntimeException ex) {
+			VrException failure = state.failureBehind(ex);
+			if (failure == null || response.isCommitted()) {
+				throw ex;
+			}
+			SessionProblem problem = (errorPage && status != null)
+					? new SessionProblem(status, "session-unavailable", "The error page needs the session.")
+					: SessionProblem.of(failure, state.hasWriteFailedAfterServlet());
+			logger.warn("Responding with %s, because the HTTP session could not be loaded or saved: %s"
+				.formatted(problem.status().value(), failure.getMessage()));
+			problem.writeTo(response);
+		}
+		finally {
+			unbind.run();
+		}
+	}
+
+	/**
+	 * Spring Session saves at the end of a dispatch, but none follows
+	 * {@code AsyncContext.complete()}. This passes through its filter once more.
+	 */
+	private final class SaveOnCompletion implements AsyncListener {
+
+		private final SessionRequest state;
+
+		private final HttpServletRequest request;
+
+		private final HttpServletResponse response;
+
+		private SaveOnCompletion(SessionRequest state, HttpServletRequest request, HttpServletResponse response) {
+			this.state = state;
+			this.request = request;
+			this.response = response;
+		}
+
+		@Override
+		public void onComplete(AsyncEvent event) throws IOException {
+			try {
+				filter(this.state, this.request, this.response, (request, response) -> {
+				});
+			}
+			catch (ServletException ex) {
+				throw new IOException("The HTTP session could not be saved", ex);
+			}
+		}
+
+		@Override
+		public void onTimeout(AsyncEvent event) {
+		}
+
+		@Override
+		public void onError(AsyncEvent event) {
+		}
+
+		@Override
+		public void onStartAsync(AsyncEvent event) {
+			// The dispatch that starts the next cycle adds a new listener
+		}
+
+	}
+
+}

@@ -1,0 +1,302 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent.Kind;
+import dev.viewstamped.internal.service.execution.InternalCommandContext;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
+
+/**
+ * Replica-side store of HTTP sessions: handles the commands and queries that save, find,
+ * delete and expire them in replicated maps. The group alone decides when a session has
+ * ended, in replicated time, so that a copy whose clock is wrong logs nobody out.
+ */
+public final class SessionStore {
+
+	/** So that one log entry can say what there was in a session that has ended. */
+	private static final int MOST_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
+
+	/** Bounds the cost of a lookup for a user who has many sessions. */
+	private static final int MAX_COMPARED_SESSIONS = 16;
+
+	/** A lower bound of what a session takes in the state, without its attributes. */
+	private static final int MIN_SESSION_BYTES = 256;
+
+	/** The first one in the order of keys. */
+	private static final UUID LEAST = new UUID(0, 0);
+
+	private final ReplicatedMap<UUID, StoredSession> sessions;
+
+	private final ReplicatedMap<String, UUID> ids;
+
+	private final ReplicatedMap<AttributeKey, byte[]> attributes;
+
+	private final ReplicatedMap<UserKey, Boolean> users;
+
+	private final AnonymousSessions anonymous;
+
+	private final transient AtomicLong evictions = new AtomicLong();
+
+	/**
+	 * Create a store.
+	 * @param state has the maps
+	 */
+	public SessionStore(ReplicatedState state) {
+		this.sessions = state.map("vr.sessions", UUID.class, StoredSession.class);
+		this.ids = state.map("vr.session.ids", String.class, UUID.class);
+		this.attributes = state.map("vr.session.attributes", AttributeKey.class, byte[].class);
+		this.users = state.map("vr.session.users", UserKey.class, Boolean.class);
+		this.anonymous = new AnonymousSessions(state, this.sessions);
+	}
+
+	/**
+	 * Return how many anonymous sessions were evicted while this replica was the primary.
+	 * @return the number of evictions
+	 */
+	public long evictions() {
+		return this.evictions.get();
+	}
+
+	@ReplicatedCommand("vr.session.save")
+	void save(SaveSession command, CommandContext context) {
+		UUID key = command.session();
+		StoredSession before = this.sessions.get(key);
+		if (before != null && before.hasEnded(context.time())) {
+			// Its timer is late
+			end(Kind.EXPIRED, key, before, context);
+			return;
+		}
+		if (before != null) {
+			removeFromIndexes(key, before);
+		}
+		else if (command.createdAt() != null && command.id() != null) {
+			before = new StoredSession(command.id(), command.createdAt(), Instant.EPOCH, 0, "", 0, null, null);
+		}
+		else {
+			// Who logs out wins over requests that are still under way
+			return;
+		}
+		long attributeCount = this.attributes.size();
+		int moreBytes = 0;
+		for (Map.Entry<String, byte @Nullable []> attribute : command.attributes().entrySet()) {
+			moreBytes += change(new AttributeKey(key, attribute.getKey()), attribute.getValue());
+		}
+		StoredSession after = before.changedBy(command, context.time(), moreBytes);
+		Assert.state(after.attributeBytes() <= MOST_ATTRIBUTE_BYTES,
+				() -> "The attributes of the session have %s bytes, but at most %s are kept. Keep large things elsewhere"
+					.formatted(after.attributeBytes(), MOST_ATTRIBUTE_BYTES));
+		this.ids.put(after.id(), key);
+		if (!after.user().isEmpty()) {
+			this.users.put(new UserKey(after.user(), key), true);
+		}
+		else {
+			this.anonymous.add(key, after);
+		}
+		if (command.createdAt() != null) {
+			publish(Kind.CREATED, key, after, context);
+		}
+		keep(key, after, context);
+		InternalCommandContext internal = InternalCommandContext.of(context);
+		boolean sameEntries = command.createdAt() == null && after.user().equals(before.user())
+				&& this.attributes.size() <= attributeCount;
+		if (sameEntries && moreBytes <= 0) {
+			// A full state must not let a session expire that is in use
+			internal.exemptFromQuota();
+			return;
+		}
+		if (!evictFor(key, internal) && command.createdAt() == null && !before.user().isEmpty()) {
+			internal.useQuotaReserve();
+		}
+	}
+
+	/**
+	 * Evict anonymous sessions, oldest first, until the changes of a command fit.
+	 * @param key the session that needs the space
+	 * @return whether they fit
+	 */
+	private boolean evictFor(UUID key, InternalCommandContext context) {
+		long excessBytes = context.quotaExcessBytes();
+		Iterator<UUID> oldest = Collections.emptyIterator();
+		int evicted = 0;
+		while (excessBytes > 0) {
+			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(key, this.users.size()).iterator();
+			if (!oldest.hasNext()) {
+				boolean fits = evicted > 0 && context.quotaExcessBytes() == 0;
+				this.evictions.addAndGet(fits ? evicted : 0);
+				return fits;
+			}
+			UUID victim = oldest.next();
+			StoredSession session = Objects.requireNonNull(this.sessions.get(victim));
+			end(Kind.EXPIRED, victim, session, context);
+			// Attributes are stored in Base64
+			excessBytes -= MIN_SESSION_BYTES + session.attributeBytes() * 4L / 3;
+			evicted++;
+		}
+		this.evictions.addAndGet(evicted);
+		return true;
+	}
+
+	@ReplicatedCommand("vr.session.delete")
+	void delete(DeleteSession command, CommandContext context) {
+		UUID key = (command.session() != null) ? command.session() : this.ids.get(command.id());
+		StoredSession session = (key != null) ? this.sessions.get(key) : null;
+		if (key != null && session != null) {
+			end(Kind.DELETED, key, session, context);
+		}
+	}
+
+	@ReplicatedCommand("vr.session.expire")
+	void expire(ExpireSession command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		StoredSession session = this.sessions.get(command.session());
+		if (session != null) {
+			keep(command.session(), session, context);
+		}
+	}
+
+	@ReplicatedQuery("vr.session.find")
+	@Nullable FoundSession find(FindSession query) {
+		UUID key = this.ids.get(query.id());
+		StoredSession session = (key != null) ? this.sessions.get(key) : null;
+		return (key != null && session != null) ? withAttributes(key, session, isSuperseded(key, session)) : null;
+	}
+
+	@ReplicatedQuery("vr.session.find-by-user")
+	List<String> find(FindSessionsOfUser query) {
+		String user = query.user();
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, LEAST))) {
+			return found.takeWhile((entry) -> entry.getKey().user().equals(user))
+				.map((entry) -> Objects.requireNonNull(this.sessions.get(entry.getKey().session())).id())
+				.toList();
+		}
+	}
+
+	/**
+	 * Whether another session of the same user may have been used later than this one.
+	 */
+	private boolean isSuperseded(UUID key, StoredSession session) {
+		String user = session.user();
+		if (user.isEmpty()) {
+			return false;
+		}
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, LEAST))) {
+			List<UUID> others = found.takeWhile((entry) -> entry.getKey().user().equals(user))
+				.map((entry) -> entry.getKey().session())
+				.filter((other) -> !other.equals(key))
+				.limit(MAX_COMPARED_SESSIONS)
+				.toList();
+			return others.size() == MAX_COMPARED_SESSIONS || others.stream()
+				.map((other) -> Objects.requireNonNull(this.sessions.get(other)).usedAt())
+				.anyMatch((usedAt) -> !usedAt.isBefore(session.usedAt()));
+		}
+	}
+
+	/**
+	 * Set or remove an attribute.
+	 * @return by how many bytes the session has grown
+	 */
+	private int change(AttributeKey key, byte @Nullable [] value) {
+		byte[] before = this.attributes.get(key);
+		if (value != null) {
+			this.attributes.put(key, value);
+		}
+		else {
+			this.attributes.remove(key);
+		}
+		return ((value != null) ? value.length : 0) - ((before != null) ? before.length : 0);
+	}
+
+	/**
+	 * Whether there is a timer that is due in time. One whose command has failed is gone.
+	 */
+	private static boolean hasTimer(StoredSession session, Instant end, Instant now) {
+		Instant due = session.timerAt();
+		return due != null && due.isAfter(now) && !end.isBefore(due);
+	}
+
+	/**
+	 * Keep a session unless its time is over, and have a timer look after it then. Its
+	 * use only moves that time away, so it costs no timer.
+	 */
+	private void keep(UUID key, StoredSession session, CommandContext context) {
+		Instant end = session.end();
+		if (session.hasEnded(context.time())) {
+			end(Kind.EXPIRED, key, session, context);
+		}
+		else if (end != null && !hasTimer(session, end, context.time())) {
+			cancelTimer(session, context);
+			this.sessions.put(key, session.withTimer(context.schedule(end, new ExpireSession(key)), end));
+		}
+		else {
+			this.sessions.put(key, session);
+		}
+	}
+
+	private void end(Kind kind, UUID key, StoredSession session, CommandContext context) {
+		publish(kind, key, session, context);
+		cancelTimer(session, context);
+		removeFromIndexes(key, session);
+		attributesOf(key).keySet().forEach((name) -> this.attributes.remove(new AttributeKey(key, name)));
+		this.sessions.remove(key);
+	}
+
+	private void publish(Kind kind, UUID key, StoredSession session, CommandContext context) {
+		context.publish(new ReplicatedSessionEvent(kind, session.id(), withAttributes(key, session, false)));
+	}
+
+	private static void cancelTimer(StoredSession session, CommandContext context) {
+		if (session.timer() != null) {
+			context.cancel(session.timer());
+		}
+	}
+
+	private void removeFromIndexes(UUID key, StoredSession session) {
+		this.ids.remove(session.id());
+		this.users.remove(new UserKey(session.user(), key));
+		this.anonymous.remove(key, session);
+	}
+
+	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {
+		return new FoundSession(key, session.createdAt(), session.usedAt(), session.timeoutMillis(), attributesOf(key),
+				superseded);
+	}
+
+	private Map<String, byte[]> attributesOf(UUID key) {
+		Map<String, byte[]> found = new HashMap<>();
+		try (Stream<Map.Entry<AttributeKey, byte[]>> from = this.attributes.entriesFrom(new AttributeKey(key, ""))) {
+			from.takeWhile((entry) -> entry.getKey().session().equals(key))
+				.forEach((entry) -> found.put(entry.getKey().name(), entry.getValue()));
+		}
+		return found;
+	}
+
+	/**
+	 * Key of an attribute. Those of a session stand side by side.
+	 */
+	record AttributeKey(UUID session, String name) {
+
+	}
+
+	/**
+	 * Key of a session in the index of users.
+	 */
+	record UserKey(String user, UUID session) {
+
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Timers: has the primary execute commands whose time has come.
+ */
+@NullMarked
+package dev.viewstamped.internal.feature.timer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.io.transport.ClientTransport;
+import dev.viewstamped.internal.io.transport.MemberAddresses;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.QueryCall;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+
+/**
+ * Runtime of an application without a replica: a client of the group with its links and
+ * its event loop. Safe for use by any thread.
+ */
+public final class ClientRuntime implements VrClient, VrNode {
+
+	private static final OperatorReply REFUSAL = new OperatorReply(new UUID(0, 0), 0, Outcome.INVALID,
+			"This application is only a client of the group: ask a member, at its own endpoint", 0,
+			new GroupChange(0, Phase.NONE, List.of(), null));
+
+	private final ClientTransport transport;
+
+	private final EventLoop<LoopEvent> loop;
+
+	private final LoopClient client;
+
+	private volatile NodeReport report;
+
+	private boolean started;
+
+	/**
+	 * Create a runtime that has not been started.
+	 * @param clientOptions settings of the client
+	 * @param transportSettings settings of the links
+	 * @param addresses where the members are
+	 * @param gapNanos time without the loop running after which links are made anew
+	 * @param time the clocks
+	 * @param random random source for identities and challenges: unpredictable, and safe
+	 * for use by several threads
+	 */
+	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
+			long gapNanos, Time time, RandomGenerator random) {
+		Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
+		CompletionThreads threads = new CompletionThreads(this::standIn, time::monotonicNanos);
+		MailboxListener listener = new MailboxListener(mailbox, transportSettings.maxQueueBytes(), this::standIn);
+		this.transport = new ClientTransport(transportSettings, addresses, listener, random, time::monotonicNanos);
+		LoopTime loopTime = new LoopTime(time);
+		ClientSession session = new ClientSession(clientOptions, this.transport, loopTime, random,
+				new SplittableRandom(random.nextLong()));
+		this.report = new NodeReport(transportSettings.group(), null, -1, null, List.of(),
+				new TransportCounters(0, 0, 0, 0), null);
+		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, threads,
+				time::monotonicNanos, gapNanos, this::publish);
+		this.loop = new EventLoop<>("vr-client-loop", mailbox, handler, loopTime, gapNanos);
+		this.client = new LoopClient(this.loop, threads, loopTime, listener::onCall, new LatestState(time));
+	}
+
+	private void publish(NodeReport report) {
+		this.report = report;
+	}
+
+	private void standIn() {
+		this.loop.standIn();
+	}
+
+	/**
+	 * Begin to dial the members.
+	 * @throws IllegalStateException if it was started before
+	 */
+	public synchronized void start() {
+		if (this.started) {
+			throw new IllegalStateException("A client that was stopped cannot start again: close this application "
+					+ "context and start another one");
+		}
+		this.started = true;
+		this.transport.start();
+		this.loop.start();
+	}
+
+	/**
+	 * Fail the calls that are pending, and close the links.
+	 * @param timeout how long to wait for what runs on the loop
+	 */
+	public synchronized void stop(Duration timeout) {
+		if (!this.loop.stop(timeout) || !this.started) {
+			this.transport.close();
+		}
+	}
+
+	/**
+	 * Whether the loop runs.
+	 * @return {@code true} from the start until the client stops
+	 */
+	public synchronized boolean isRunning() {
+		return this.started && this.loop.isRunning();
+	}
+
+	@Override
+	public NodeReport report() {
+		return this.report;
+	}
+
+	@Override
+	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
+		return this.client.submit(command, timeout);
+	}
+
+	@Override
+	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+			Duration timeout) {
+		return this.client.query(question, consistency, afterOpNumber, timeout);
+	}
+
+	@Override
+	public VrClient waiting() {
+		return this.client.waiting();
+	}
+
+	/**
+	 * Refuse what operators ask: members would not take it from a client.
+	 */
+	@Override
+	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			Duration timeout) {
+		return CompletableFuture.completedFuture(REFUSAL);
+	}
+
+}

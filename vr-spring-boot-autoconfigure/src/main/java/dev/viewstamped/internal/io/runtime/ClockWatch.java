@@ -1,0 +1,38 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import org.apache.commons.logging.Log;
+
+/**
+ * Logs which members' wall clocks differ from those of a quorum.
+ */
+final class ClockWatch {
+
+	private final Log log;
+
+	private final Set<Integer> wrong = new HashSet<>();
+
+	ClockWatch(Log log) {
+		this.log = log;
+	}
+
+	void accept(String node, PeerReport peer) {
+		long aheadNanos = peer.clockAheadNanos();
+		if (aheadNanos == 0) {
+			if (this.wrong.remove(peer.memberId())) {
+				this.log.info(node + ": The clock of member " + peer.memberId() + " is right again");
+			}
+		}
+		else if (this.wrong.add(peer.memberId())) {
+			this.log.warn(node + ": The clock of member " + peer.memberId() + " is "
+					+ Duration.ofNanos(Math.abs(aheadNanos)).toSeconds() + " s "
+					+ ((aheadNanos > 0) ? "ahead of" : "behind") + " those of a quorum, which commands go by. "
+					+ "Set it right, and see why its time service did not");
+		}
+	}
+
+}

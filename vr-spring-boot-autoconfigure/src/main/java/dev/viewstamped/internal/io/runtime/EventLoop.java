@@ -1,0 +1,313 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Event loop that owns a replica or a client: in rounds, one at a time, it handles events
+ * in their order, flushes batches, and ticks. It has a thread for that, and while there
+ * is little to do, threads that have put events there run rounds too, since waking
+ * another thread takes longer. When no round ran for long, what waits in the mailbox is
+ * too old to be believed.
+ *
+ * @param <E> the type of the events
+ */
+final class EventLoop<E> {
+
+	static final long TICK_NANOS = 5_000_000;
+
+	/**
+	 * What {@link Handler#batch()} is unless a handler knows better.
+	 */
+	static final int BATCH = 128;
+
+	/**
+	 * So many are taken at once where the loop is behind with its work, so that messages
+	 * of other members do not wait for all of it.
+	 */
+	static final int LARGEST_BATCH = 1024;
+
+	/**
+	 * Up to so many events, waking the loop's thread costs more than it gains by working
+	 * beside those who bring them.
+	 */
+	static final int FEW_EVENTS = 64;
+
+	private static final int MOST_ROUNDS_OF_OTHERS = 3;
+
+	private final Mailbox<E> mailbox;
+
+	private final Handler<E> handler;
+
+	private final LoopTime time;
+
+	private final long gapNanos;
+
+	private final Thread thread;
+
+	/** Held for each round. Not a lock, which a round could take once more. */
+	private final Semaphore turn = new Semaphore(1);
+
+	/** Whether the handler has had a tick, and so its start. */
+	private volatile boolean begun;
+
+	private volatile boolean running = true;
+
+	private @Nullable Throwable failure;
+
+	private long lastTickNanos;
+
+	/** Whether the last round has left something to do without further events. */
+	private boolean unfinished;
+
+	/**
+	 * Create a loop.
+	 * @param name name of its thread
+	 * @param mailbox where the events are put
+	 * @param handler what the loop does
+	 * @param time the clock
+	 * @param gapNanos time without the loop running that counts as a gap
+	 */
+	EventLoop(String name, Mailbox<E> mailbox, Handler<E> handler, LoopTime time, long gapNanos) {
+		this.mailbox = mailbox;
+		this.handler = handler;
+		this.time = time;
+		this.gapNanos = gapNanos;
+		this.thread = new Thread(this::run, name);
+		this.thread.setDaemon(true);
+	}
+
+	void start() {
+		this.thread.start();
+	}
+
+	/**
+	 * Whether somebody takes events.
+	 * @return {@code true} from the start until the loop stops
+	 */
+	boolean isRunning() {
+		return this.running && this.thread.getState() != Thread.State.NEW;
+	}
+
+	/**
+	 * Events have been put into the mailbox.
+	 */
+	void wake() {
+		this.mailbox.wake();
+	}
+
+	/**
+	 * Let the current round be the last one. Does not wait.
+	 */
+	void requestStop() {
+		this.running = false;
+		this.mailbox.wake();
+	}
+
+	/**
+	 * Let the current round end and wait for the thread.
+	 * @param timeout how long to wait
+	 * @return whether the thread has ended
+	 */
+	boolean stop(Duration timeout) {
+		requestStop();
+		if (this.thread.getState() == Thread.State.NEW) {
+			return true;
+		}
+		try {
+			this.thread.join(Math.max(1, timeout.toMillis()));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return !this.thread.isAlive();
+	}
+
+	private void run() {
+		this.turn.acquireUninterruptibly();
+		try {
+			this.time.look();
+			this.handler.start();
+			// The first batch is a part of the start too: it does for the first time all
+			// that is done in each round, after whatever was found on disk
+			boolean more = this.handler.flush();
+			this.lastTickNanos = this.time.look();
+			while (this.running) {
+				if (!more) {
+					this.turn.release();
+					this.mailbox.await(TICK_NANOS);
+					this.turn.acquireUninterruptibly();
+				}
+				if (this.running) {
+					more = round();
+					this.handler.giveResults();
+				}
+			}
+		}
+		catch (Throwable ex) {
+			fail(ex);
+		}
+		// Nobody else gets the turn any more
+		this.handler.end(this.mailbox, this.failure);
+	}
+
+	/**
+	 * Have the events in the mailbox handed over: here while there is little to do, else
+	 * by the loop's thread. For threads that nobody interrupts or waits for.
+	 */
+	void standIn() {
+		if (!hasLittleToDo()) {
+			this.mailbox.wake();
+			return;
+		}
+		boolean more = false;
+		for (int rounds = 0; !more && rounds < MOST_ROUNDS_OF_OTHERS && hasLittleToDo(); rounds++) {
+			if (!this.turn.tryAcquire()) {
+				// Whoever has the turn looks into the mailbox after it
+				return;
+			}
+			more = roundAndRelease();
+			this.handler.giveResults();
+			if (!more && this.mailbox.isEmpty()) {
+				return;
+			}
+		}
+		// A permit, which is there also if the thread is only about to sleep
+		LockSupport.unpark(this.thread);
+	}
+
+	private boolean hasLittleToDo() {
+		return this.begun && this.mailbox.size() <= FEW_EVENTS;
+	}
+
+	/**
+	 * Run a round with the turn taken.
+	 * @return whether there is more to do that only the loop's thread should do
+	 */
+	private boolean roundAndRelease() {
+		boolean more = true;
+		try {
+			if (this.running) {
+				round();
+				more = this.unfinished;
+			}
+		}
+		catch (Throwable ex) {
+			fail(ex);
+		}
+		finally {
+			this.turn.release();
+		}
+		return more;
+	}
+
+	private void fail(Throwable ex) {
+		this.running = false;
+		this.failure = ex;
+	}
+
+	/**
+	 * Hand over a batch of events, and tick when it is time.
+	 * @return whether there is more to do at once
+	 */
+	boolean round() {
+		boolean behind = this.unfinished || this.mailbox.size() > LARGEST_BATCH;
+		int most = behind ? LARGEST_BATCH : this.handler.batch();
+		int events = 0;
+		while (events < most && !this.mailbox.isEmpty()) {
+			if (look()) {
+				this.handler.handle(Objects.requireNonNull(this.mailbox.poll()));
+				events++;
+			}
+		}
+		look();
+		if (this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS) {
+			this.lastTickNanos = this.time.inputNanos();
+			this.begun = true;
+			this.handler.tick();
+		}
+		this.unfinished = this.handler.flush();
+		return this.unfinished || !this.mailbox.isEmpty();
+	}
+
+	/**
+	 * Look at the clock, for the event that is next.
+	 * @return {@code false} if no round ran for long, so that another event may be next
+	 */
+	private boolean look() {
+		long lastNanos = this.time.inputNanos();
+		long sinceNanos = this.time.look() - lastNanos;
+		if (sinceNanos <= this.gapNanos) {
+			return true;
+		}
+		this.handler.gap(this.mailbox, sinceNanos);
+		this.time.look();
+		return false;
+	}
+
+	/**
+	 * What a loop does, one call at a time.
+	 *
+	 * @param <E> the type of the events
+	 */
+	interface Handler<E> {
+
+		/**
+		 * The first call.
+		 */
+		void start();
+
+		/**
+		 * An event.
+		 * @param event the event
+		 */
+		void handle(E event);
+
+		/**
+		 * After so many events goes out what they led to, so that others work on that
+		 * while this loop has more. Without it, all that is under way comes to move
+		 * through the group as one, and cores wait for each other.
+		 * @return the number of events
+		 */
+		default int batch() {
+			return BATCH;
+		}
+
+		/**
+		 * Some milliseconds have passed.
+		 */
+		void tick();
+
+		/**
+		 * The events at hand have been handed over.
+		 * @return whether there is more to do without further events
+		 */
+		boolean flush();
+
+		/**
+		 * Let callers know of calls that have ended. Called on any thread.
+		 */
+		default void giveResults() {
+		}
+
+		/**
+		 * The loop did not run for long.
+		 * @param mailbox what has waited meanwhile
+		 * @param nanos for how long it did not
+		 */
+		void gap(Mailbox<E> mailbox, long nanos);
+
+		/**
+		 * The last call.
+		 * @param mailbox what nobody took
+		 * @param failure what ended the loop; {@code null} if it was asked to
+		 */
+		void end(Mailbox<E> mailbox, @Nullable Throwable failure);
+
+	}
+
+}

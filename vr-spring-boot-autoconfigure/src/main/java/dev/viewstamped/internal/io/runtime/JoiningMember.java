@@ -1,0 +1,118 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.io.transport.ClientTransport;
+import dev.viewstamped.internal.protocol.client.Joiner;
+import dev.viewstamped.internal.protocol.client.Joiner.Joined;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Event loop handler of a replica that is not in the group yet: connects to the members
+ * as a client and asks to join. Runs at the first start, or after the replica was
+ * removed.
+ */
+final class JoiningMember implements EventLoop.Handler<LoopEvent> {
+
+	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+
+	private final NodePublisher publisher;
+
+	private final ClientTransport transport;
+
+	private final Joiner joiner;
+
+	private final String address;
+
+	private final Consumer<Joined> whenJoined;
+
+	/**
+	 * Create a process that has not begun to ask.
+	 * @param publisher shows what is found
+	 * @param transport links to members, not started yet
+	 * @param joiner finds the group and asks it for a place
+	 * @param address where this process is reached
+	 * @param whenJoined has the incarnation begin that follows
+	 */
+	JoiningMember(NodePublisher publisher, ClientTransport transport, Joiner joiner, String address,
+			Consumer<Joined> whenJoined) {
+		this.publisher = publisher;
+		this.transport = transport;
+		this.joiner = joiner;
+		this.address = address;
+		this.whenJoined = whenJoined;
+	}
+
+	@Override
+	public void start() {
+		this.transport.start();
+		publish();
+	}
+
+	@Override
+	public void handle(LoopEvent event) {
+		if (event instanceof LoopEvent.FromMember member) {
+			this.joiner.onMessage(member.target(), member.message());
+			lookForPlace();
+		}
+		else {
+			event.refuse("This replica has no place in group '" + this.publisher.group() + "' yet: "
+					+ this.joiner.waitingFor());
+		}
+	}
+
+	@Override
+	public void tick() {
+		this.joiner.tick();
+		lookForPlace();
+		if (this.publisher.isDue()) {
+			publish();
+		}
+	}
+
+	@Override
+	public boolean flush() {
+		this.transport.flush();
+		return false;
+	}
+
+	@Override
+	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+		logger.warn("The new replica at " + this.address + " did not run for about "
+				+ TimeUnit.NANOSECONDS.toMillis(nanos) + " ms: its links are made anew");
+		this.transport.reset();
+		LoopEvent.dropOutdated(mailbox);
+	}
+
+	private void lookForPlace() {
+		Joined joined = this.joiner.joined();
+		if (joined != null) {
+			closeLinks();
+			this.whenJoined.accept(joined);
+		}
+	}
+
+	@Override
+	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+		closeLinks();
+	}
+
+	/**
+	 * Elsewhere, since it may wait for the other ends.
+	 */
+	private void closeLinks() {
+		Thread closer = new Thread(this.transport::close, "vr-join-closer");
+		closer.setDaemon(true);
+		closer.start();
+	}
+
+	private void publish() {
+		Condition condition = new Condition(Condition.RECOVERING, this.joiner.waitingFor());
+		this.publisher.publish(ReplicaReports.withoutPlace(this.address, condition), this.transport);
+	}
+
+}

@@ -1,0 +1,145 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.io.transport.ClientTransport;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
+import dev.viewstamped.internal.io.transport.ReplicaTransport;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the local replica's status report, publishes it to other threads, and logs what
+ * has changed. Belongs to the loop.
+ */
+final class NodePublisher {
+
+	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+
+	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+	private final String group;
+
+	private final ReplicaTransport transport;
+
+	private final NodeStorage storage;
+
+	private final Time time;
+
+	private final ConditionReport conditions;
+
+	private final NodeWatch watch;
+
+	private final Consumer<NodeReport> publisher;
+
+	private ReplicaReport last;
+
+	private long publishedNanos;
+
+	/**
+	 * Create a publisher.
+	 * @param group name of the group
+	 * @param transport links of the replica
+	 * @param storage what the replica keeps on disk
+	 * @param time the clock
+	 * @param viewChangeTimeoutNanos silence after which a member counts as out of contact
+	 * @param first the replica before it has started
+	 * @param publisher takes the reports
+	 */
+	NodePublisher(String group, ReplicaTransport transport, NodeStorage storage, Time time, long viewChangeTimeoutNanos,
+			ReplicaReport first, Consumer<NodeReport> publisher) {
+		this.group = group;
+		this.transport = transport;
+		this.storage = storage;
+		this.time = time;
+		this.conditions = new ConditionReport(viewChangeTimeoutNanos);
+		this.watch = new NodeWatch(logger, viewChangeTimeoutNanos);
+		this.last = first;
+		this.publisher = publisher;
+	}
+
+	String group() {
+		return this.group;
+	}
+
+	/**
+	 * The process in messages to people.
+	 * @return the name
+	 */
+	String name() {
+		return NodeWatch.name(this.group, this.last);
+	}
+
+	/**
+	 * What was published last.
+	 * @return the report
+	 */
+	ReplicaReport last() {
+		return this.last;
+	}
+
+	/**
+	 * Whether the last report is old.
+	 * @return {@code true} if another one should be published
+	 */
+	boolean isDue() {
+		return this.time.monotonicNanos() - this.publishedNanos >= PUBLISH_NANOS;
+	}
+
+	/**
+	 * The replica begins a new life.
+	 */
+	void newIncarnation() {
+		this.watch.newIncarnation();
+	}
+
+	/**
+	 * Publish what a replica is.
+	 * @param report the replica
+	 */
+	void publish(ReplicaReport report) {
+		List<ConnectionReport> links = this.transport.links();
+		publish(report, this.conditions.condition(report, links, this.transport.condition()), links,
+				this.transport.counters());
+	}
+
+	/**
+	 * Publish that the replica has stopped for a reason that it cannot report itself.
+	 * @param condition the reason
+	 */
+	void stopped(Condition condition) {
+		publish(this.last.outOfGroup(Status.STOPPED, 1, condition));
+	}
+
+	/**
+	 * Publish what a node is that looks for its group.
+	 * @param report the replica that it will be
+	 * @param links the links on which it looks
+	 */
+	void publish(ReplicaReport report, ClientTransport links) {
+		List<ConnectionReport> reports = links.links();
+		Condition refusal = links.condition();
+		publish(report, (refusal != null) ? refusal : ConditionReport.withProblems(report.condition(), reports),
+				reports, links.counters());
+	}
+
+	private void publish(ReplicaReport report, @Nullable Condition condition, List<ConnectionReport> links,
+			TransportCounters counters) {
+		long now = this.time.monotonicNanos();
+		this.publishedNanos = now;
+		this.last = report;
+		NodeReport node = new NodeReport(this.group, report, report.primary(), condition, links, counters,
+				this.storage.report());
+		this.publisher.accept(node);
+		this.watch.accept(node, now);
+	}
+
+}

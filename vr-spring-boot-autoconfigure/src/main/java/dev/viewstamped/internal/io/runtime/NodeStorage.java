@@ -1,0 +1,215 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.time.Duration;
+
+import dev.viewstamped.internal.io.storage.DurableStorage;
+import dev.viewstamped.internal.io.storage.StorageDirectory;
+import dev.viewstamped.internal.io.storage.StorageException;
+import dev.viewstamped.internal.io.storage.StorageIdentity;
+import dev.viewstamped.internal.io.storage.StorageListener;
+import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.io.storage.StorageThreads;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the lock on a replica's storage directory, and opens and closes the durable
+ * storage of each incarnation; does nothing in memory mode. What the disk has to say
+ * comes through the mailbox.
+ */
+final class NodeStorage implements AutoCloseable {
+
+	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+
+	private final @Nullable StorageSettings settings;
+
+	private final @Nullable StorageDirectory directory;
+
+	private final Mailbox<LoopEvent> mailbox;
+
+	private volatile @Nullable DurableStorage durable;
+
+	/**
+	 * Lock the directory, and see that it is not that of another replica.
+	 * @param settings where it is; {@code null} in memory mode
+	 * @param memberId the member that this process is, {@link MemberLookup#NONE} if it is
+	 * not known yet
+	 * @param mailbox where the events of the storage go
+	 * @throws StorageException if it cannot be used; it is not locked then
+	 */
+	NodeStorage(@Nullable StorageSettings settings, int memberId, Mailbox<LoopEvent> mailbox) {
+		this.settings = settings;
+		this.mailbox = mailbox;
+		this.directory = (settings != null) ? settings.directory().get() : null;
+		try {
+			if (memberId != MemberLookup.NONE) {
+				open(memberId);
+			}
+			else {
+				storedMember();
+			}
+		}
+		catch (RuntimeException ex) {
+			close();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Which member of the group has its state in the directory. Changes nothing there.
+	 * @return its id, {@link MemberLookup#NONE} if there is no state
+	 * @throws StorageException if the state is that of another group
+	 */
+	int storedMember() {
+		StorageIdentity identity = (this.directory != null) ? StorageIdentity.peek(this.directory) : null;
+		if (identity == null || this.directory == null || this.settings == null) {
+			return MemberLookup.NONE;
+		}
+		if (!identity.groupName().equals(this.settings.groupName())) {
+			throw new StorageException(
+					"The directory %s is that of member %s of group '%s', and this replica is to join group '%s'"
+						.formatted(this.directory.location(), identity.memberId(), identity.groupName(),
+								this.settings.groupName()),
+					"Set vr.storage.directory to this replica's own directory, or correct vr.group", null);
+		}
+		return identity.memberId();
+	}
+
+	/**
+	 * Open the storage of a member that has its state there, or none. Nothing is read
+	 * yet.
+	 * @param memberId the member
+	 */
+	void open(int memberId) {
+		if (this.settings != null && this.directory != null) {
+			this.durable = DurableStorage.open(this.directory, identity(this.settings, memberId),
+					this.settings.options(), new StorageThreads("vr-" + memberId), new Listener());
+		}
+	}
+
+	private static StorageIdentity identity(StorageSettings settings, int memberId) {
+		return new StorageIdentity(settings.groupName(), memberId);
+	}
+
+	/**
+	 * Open the storage of a replica that has found its place in the group. What is there
+	 * is kept only if it is of the life that the group counts on: a standby may have
+	 * become a member while its process was down.
+	 * @param location where the group is
+	 * @param memberId the id there, of a member or of a standby
+	 */
+	void openIn(GroupLocation location, int memberId) {
+		if (storedMember() == memberId) {
+			open(memberId);
+			StoredState state = readAhead();
+			if (state != null && state.promises().isOfIncarnationIn(location, memberId)) {
+				return;
+			}
+			leave();
+		}
+		if (this.settings != null && this.directory != null) {
+			identity(this.settings, memberId).makeRoom(this.directory);
+		}
+		open(memberId);
+	}
+
+	/**
+	 * What the storage that was opened holds.
+	 * @return the state; {@code null} if there is none
+	 */
+	@Nullable StoredState readAhead() {
+		DurableStorage current = this.durable;
+		return (current != null) ? current.readAhead() : null;
+	}
+
+	/**
+	 * Close the storage that was opened, once what it writes is written. The directory
+	 * stays locked, and as it is.
+	 */
+	void leave() {
+		DurableStorage before = this.durable;
+		if (before != null) {
+			before.close();
+			this.durable = null;
+			// What it has said means nothing to the next one
+			this.mailbox
+				.removeIf((event) -> event instanceof LoopEvent.Stored || event instanceof LoopEvent.StorageFailed);
+		}
+	}
+
+	/**
+	 * Close the storage that was opened, and distrust what it holds, so that the next
+	 * life finds nothing.
+	 * @throws StorageException if the disk fails
+	 */
+	void giveUp() {
+		leave();
+		if (this.directory != null) {
+			StorageIdentity.distrust(this.directory);
+		}
+	}
+
+	Storage storage() {
+		DurableStorage current = this.durable;
+		return (current != null) ? current : Storage.NONE;
+	}
+
+	/**
+	 * What operators see of it. For any thread.
+	 * @return the report; {@code null} in memory mode, and while it is not known whose
+	 * storage it is
+	 */
+	@Nullable StorageReport report() {
+		DurableStorage current = this.durable;
+		return (current != null) ? current.report() : null;
+	}
+
+	/**
+	 * Shorten the next start, once the loop has ended.
+	 * @param timeout how long that may take
+	 */
+	void finish(Duration timeout) {
+		DurableStorage current = this.durable;
+		if (current != null) {
+			current.finish(timeout);
+		}
+	}
+
+	/**
+	 * Let go of the disk, once the replica has stopped.
+	 */
+	@Override
+	public void close() {
+		DurableStorage current = this.durable;
+		if (current != null) {
+			current.close();
+		}
+		if (this.directory != null) {
+			this.directory.close();
+		}
+	}
+
+	private final class Listener implements StorageListener {
+
+		@Override
+		public void stored(long sequence) {
+			NodeStorage.this.mailbox.put(new LoopEvent.Stored(sequence));
+		}
+
+		@Override
+		public void failed(String message) {
+			NodeStorage.this.mailbox.put(new LoopEvent.StorageFailed(message));
+		}
+
+		@Override
+		public void noticed(String message) {
+			logger.warn(message);
+		}
+
+	}
+
+}

@@ -1,0 +1,174 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.Locale;
+import java.util.UUID;
+
+import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs changes in the status of a replica or client, such as a new view or role, by
+ * comparing successive status reports. The protocol itself does not log.
+ */
+final class NodeWatch {
+
+	private final Log log;
+
+	private final ConditionWatch conditions;
+
+	private final ClockWatch clocks;
+
+	private final QuotaWatch quota;
+
+	private @Nullable NodeReport last;
+
+	/** Member whose storage was named. */
+	private int stored = -1;
+
+	private UUID group = Header.NO_GROUP;
+
+	/**
+	 * Create a watch.
+	 * @param log where to write
+	 * @param graceNanos how long a condition must last to be worth a line
+	 */
+	NodeWatch(Log log, long graceNanos) {
+		this.log = log;
+		this.conditions = new ConditionWatch(log, graceNanos);
+		this.clocks = new ClockWatch(log);
+		this.quota = new QuotaWatch(log);
+	}
+
+	/**
+	 * The replica begins a new life: it says again where it has the state from.
+	 */
+	void newIncarnation() {
+		this.group = Header.NO_GROUP;
+	}
+
+	/**
+	 * Compare a report with the one before.
+	 * @param report the report
+	 * @param now the time
+	 */
+	void accept(NodeReport report, long now) {
+		ReplicaReport replica = report.replica();
+		if (replica != null) {
+			if (replica.memberId() != this.stored) {
+				this.stored = replica.memberId();
+				logStorage(report, replica);
+			}
+			logGroup(report, replica);
+			logPlace(report, replica);
+			this.quota.accept(name(report), replica.figures().quota());
+			replica.peers().forEach((peer) -> this.clocks.accept(name(report), peer));
+		}
+		boolean stopped = replica != null && replica.status() == Status.STOPPED;
+		this.conditions.accept(name(report), report.condition(), progress(report), stopped, now);
+		this.last = report;
+	}
+
+	/**
+	 * What the replica itself says: whom it is not in contact with, and for how long, is
+	 * no progress. A client has nothing else to say than what keeps it from the members.
+	 */
+	private static String progress(NodeReport report) {
+		ReplicaReport replica = report.replica();
+		Condition own = (replica != null) ? replica.condition() : report.condition();
+		String message = (own != null) ? own.message() : "";
+		return (replica != null) ? message : message.replaceAll("\\d+ s\\b", "");
+	}
+
+	private void logStorage(NodeReport report, ReplicaReport replica) {
+		int size = replica.configuration().size();
+		int spare = size - replica.quorum().needed();
+		StorageReport storage = report.storage();
+		boolean member = replica.configuration().contains(replica.memberId());
+		String node = member ? "Member " + replica.memberId() + " of " + size
+				: "Standby " + replica.memberId() + " beside " + size + " members";
+		this.log.info(node + " in group '" + report.group() + "' keeps "
+				+ ((storage != null) ? "its state on disk, in " + storage.location() + ". " + durability(spare)
+						: "everything in memory, and nothing on disk. " + survival(size, spare)));
+	}
+
+	private static String durability(int spare) {
+		return "The data survives a stop of all members" + ((spare == 0) ? ", and is lost with this directory"
+				: ", and the loss of the directories of at most " + spare + " at a time");
+	}
+
+	private static String survival(int size, int spare) {
+		if (size == 1) {
+			return "The data is lost when this process stops";
+		}
+		return (spare == 0) ? "The data is lost when any member stops" : "No data is lost while at most " + spare
+				+ " of " + size + " members are down or recovering at a time; when more are, it may be lost";
+	}
+
+	private void logGroup(NodeReport report, ReplicaReport replica) {
+		if (replica.status() != Status.NORMAL || replica.groupId().equals(this.group)) {
+			return;
+		}
+		this.group = replica.groupId();
+		if (replica.membership().formedGroup()) {
+			this.log.warn(name(report) + ": Formed a new, empty group " + hex(replica.groupId()) + " at members "
+					+ replica.configuration().members().stream().map(Member::memberId).toList()
+					+ ", none of which had any state. If there was data before, it is lost");
+		}
+		else {
+			this.log.info(name(report) + ": Recovered the state of group " + hex(replica.groupId()));
+		}
+	}
+
+	private void logPlace(NodeReport report, ReplicaReport replica) {
+		ReplicaReport before = (this.last != null) ? this.last.replica() : null;
+		if (before != null && before.status() == replica.status() && before.view() == replica.view()
+				&& before.primary() == replica.primary() && before.role() == replica.role()
+				&& epoch(before) == epoch(replica)) {
+			return;
+		}
+		this.log.info(name(report) + ": status " + replica.status().label() + ", role "
+				+ replica.role().name().toLowerCase(Locale.ROOT)
+				+ ((epoch(replica) > 0) ? ", epoch " + epoch(replica) : "") + ", view " + replica.view() + ", op "
+				+ replica.opNumber() + ", " + primary(replica));
+	}
+
+	private static String primary(ReplicaReport replica) {
+		if (replica.primary() < 0) {
+			return "no primary known";
+		}
+		Member primary = replica.configuration().member(replica.primary());
+		return "primary is member " + replica.primary() + ((primary != null) ? " (" + primary.address() + ")" : "");
+	}
+
+	private static long epoch(ReplicaReport replica) {
+		return replica.configuration().epoch();
+	}
+
+	/**
+	 * A node as operators know it.
+	 * @param report the node
+	 * @return what begins a sentence about it
+	 */
+	static String name(NodeReport report) {
+		return name(report.group(), report.replica());
+	}
+
+	static String name(String group, @Nullable ReplicaReport replica) {
+		String node = "Client";
+		if (replica != null) {
+			node = (replica.memberId() < 0) ? "New replica" : "Member " + replica.memberId();
+		}
+		return node + " of group '" + group + "'";
+	}
+
+	private static String hex(UUID id) {
+		return id.toString().replace("-", "");
+	}
+
+}

@@ -1,0 +1,52 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.HashSet;
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs when the state or one of its shares approaches its limit, and when it has room
+ * again.
+ */
+final class QuotaWatch {
+
+	/** Lower than the warning, so that a size that hovers around it is logged once. */
+	private static final int RECOVERED_PERCENT = 70;
+
+	private final Log log;
+
+	private final Set<@Nullable StateArea> warned = new HashSet<>();
+
+	QuotaWatch(Log log) {
+		this.log = log;
+	}
+
+	void accept(String node, StateQuota quota) {
+		for (Usage usage : quota.usages()) {
+			if (usage.percent() >= Usage.WARNING_PERCENT && this.warned.add(usage.share())) {
+				this.log.warn(node + ": " + usage.describe() + ". " + advice(usage.share()));
+			}
+			else if (usage.percent() < RECOVERED_PERCENT && this.warned.remove(usage.share())) {
+				this.log.info(node + ": " + usage.describe() + ", and has room again");
+			}
+		}
+	}
+
+	private static String advice(@Nullable StateArea share) {
+		if (share == null) {
+			return "At the quota, commands that grow the state are refused. Remove entries, or give all replicas a larger"
+					+ " heap or vr.limits.state-size";
+		}
+		String consequence = (share == StateArea.SESSIONS)
+				? "anonymous sessions are evicted, and new sessions are refused when none is left"
+				: "commands that add to it are refused";
+		return "At the limit, %s. To make room, raise vr.limits.state-shares.%s or the quota".formatted(consequence,
+				share.label());
+	}
+
+}

@@ -1,0 +1,277 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.io.transport.ClientTransport;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.Joiner;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.replica.port.Readers;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Event handler that passes events to the replica's present incarnation, a member of the
+ * group or a process that joins it, and starts the next one when that ends. The first
+ * incarnation goes on from what an earlier process has left, and later ones take all from
+ * the other members.
+ */
+final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
+
+	private static final int BATCH = 256;
+
+	private final IncarnationContext context;
+
+	private final ClientOptions clientOptions;
+
+	private final StateMachine stateMachine;
+
+	private final Readers readers;
+
+	private final CompletionThreads threads;
+
+	private final Supplier<String> address;
+
+	private final @Nullable Supplier<ClientTransport> joinLinks;
+
+	private ReplicaOptions options;
+
+	private int memberId;
+
+	private boolean used;
+
+	private EventLoop.@Nullable Handler<LoopEvent> current;
+
+	private @Nullable Supplier<EventLoop.Handler<LoopEvent>> next = this::first;
+
+	/**
+	 * Create a handler for a loop that has not been started.
+	 * @param context what the incarnations share
+	 * @param memberId the member id that this process is given by its settings,
+	 * {@link MemberLookup#NONE} if it has to find its group first
+	 * @param options settings of the replica
+	 * @param clientOptions settings of the client in the same process
+	 * @param stateMachine the service
+	 * @param readers threads beside the loop that read the state
+	 * @param threads complete the calls of this application
+	 * @param address where this process is reached
+	 * @param joinLinks makes links to find the group; {@code null} if this process never
+	 * asks for a place by itself
+	 */
+	ReplicaLoop(IncarnationContext context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
+			StateMachine stateMachine, Readers readers, CompletionThreads threads, Supplier<String> address,
+			@Nullable Supplier<ClientTransport> joinLinks) {
+		this.context = context;
+		this.memberId = memberId;
+		this.options = options;
+		this.clientOptions = clientOptions;
+		this.stateMachine = stateMachine;
+		this.readers = readers;
+		this.threads = threads;
+		this.address = address;
+		this.joinLinks = joinLinks;
+	}
+
+	@Override
+	public void start() {
+		beginNext();
+	}
+
+	private EventLoop.Handler<LoopEvent> current() {
+		return Objects.requireNonNull(this.current, "The loop has not begun");
+	}
+
+	/**
+	 * Begin the next incarnation if the current one is over. That comes before another
+	 * event leaves the mailbox: what was meant for the old one is dropped there.
+	 * @return whether there is another one
+	 */
+	private boolean beginNext() {
+		boolean begun = false;
+		while (this.next != null) {
+			Supplier<EventLoop.Handler<LoopEvent>> create = this.next;
+			this.next = null;
+			this.current = create.get();
+			this.current.start();
+			begun = true;
+		}
+		return begun;
+	}
+
+	@Override
+	public void handle(LoopEvent event) {
+		current().handle(event);
+		beginNext();
+	}
+
+	/**
+	 * More than at a client: each frame of a member takes time of all members.
+	 */
+	@Override
+	public int batch() {
+		return BATCH;
+	}
+
+	@Override
+	public void tick() {
+		current().tick();
+		beginNext();
+		this.threads.tick();
+	}
+
+	@Override
+	public boolean flush() {
+		boolean more = current().flush();
+		return beginNext() || more;
+	}
+
+	@Override
+	public void giveResults() {
+		this.threads.flush();
+	}
+
+	@Override
+	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+		current().gap(mailbox, nanos);
+		beginNext();
+	}
+
+	@Override
+	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+		try {
+			if (failure != null) {
+				this.context.publisher().stopped(ReplicaReports.failure(failure));
+			}
+		}
+		finally {
+			// Also if a listener of the application has failed, perhaps for the second
+			// time
+			close(mailbox, failure);
+		}
+	}
+
+	private void close(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+		try {
+			if (this.current != null) {
+				this.current.end(mailbox, failure);
+			}
+		}
+		finally {
+			mailbox.drain((event) -> event.refuse("This node has stopped"));
+			this.threads.close();
+			this.context.transport().close();
+		}
+	}
+
+	private EventLoop.Handler<LoopEvent> first() {
+		if (this.memberId != MemberLookup.NONE) {
+			return replica(this.options);
+		}
+		NodeStorage storage = this.context.storage();
+		int stored = storage.storedMember();
+		if (stored != MemberLookup.NONE) {
+			storage.open(stored);
+			StoredState state = storage.readAhead();
+			if (state != null && state.promises().configuration().contains(stored)) {
+				Configuration members = state.promises().configuration();
+				link(stored, this.options.boot());
+				this.context.transport()
+					.exchangeWith(members.members().stream().filter((member) -> member.memberId() != stored).toList());
+				return replica(new ReplicaOptions(stored, this.options.boot(), members, false, this.options.timing(),
+						this.options.limits(), this.options.checkpoints())
+					.withUpgrades(this.options.upgrades())
+					.withAdvice(this.options.advice()));
+			}
+			storage.leave();
+		}
+		return joining(this.options.boot());
+	}
+
+	/**
+	 * Whether this process asks for a place when it has none.
+	 * @return {@code true} if it does
+	 */
+	boolean mayJoin() {
+		return this.joinLinks != null;
+	}
+
+	/**
+	 * Go on without a place in the group, and ask for one.
+	 */
+	void rejoin() {
+		replaceWith(() -> joining(newBoot()));
+	}
+
+	/**
+	 * Go on as a replica in another place of the group.
+	 * @param location where the group is
+	 * @param newMemberId the id there, of a member or of a standby
+	 */
+	void moveTo(GroupLocation location, int newMemberId) {
+		replaceWith(() -> inGroup(location, newMemberId, newBoot()));
+	}
+
+	/**
+	 * Go on as a replica in the same place, as blank as after a restart that has found
+	 * nothing: for the others it is another process. It never takes part in forming a new
+	 * group, since there was one.
+	 */
+	void startOver() {
+		replaceWith(() -> {
+			this.context.storage().open(this.memberId);
+			this.context.publisher().newIncarnation();
+			return replica(this.options.ofNextIncarnation(newBoot()));
+		});
+	}
+
+	private void replaceWith(Supplier<EventLoop.Handler<LoopEvent>> create) {
+		this.next = () -> {
+			this.context.giveUp();
+			return create.get();
+		};
+	}
+
+	private EventLoop.Handler<LoopEvent> joining(UUID boot) {
+		ClientTransport transport = Objects.requireNonNull(this.joinLinks, "This process does not join a group").get();
+		String own = this.address.get();
+		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, boot);
+		return new JoiningMember(this.context.publisher(), transport, joiner, own,
+				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), boot));
+	}
+
+	private EventLoop.Handler<LoopEvent> inGroup(GroupLocation location, int newMemberId, UUID boot) {
+		this.context.storage().openIn(location, newMemberId);
+		link(newMemberId, boot);
+		this.context.transport().exchangeWith(MemberLookup.others(location.membership(), newMemberId));
+		this.context.publisher().newIncarnation();
+		return replica(this.options.inGroup(location, newMemberId, boot));
+	}
+
+	private void link(int newMemberId, UUID boot) {
+		if (this.memberId != newMemberId) {
+			this.memberId = newMemberId;
+			this.context.transport().become(newMemberId, this.address.get(), boot);
+		}
+	}
+
+	private EventLoop.Handler<LoopEvent> replica(ReplicaOptions newOptions) {
+		if (this.used) {
+			this.stateMachine.restore(0, Snapshot.EMPTY);
+		}
+		this.used = true;
+		this.options = newOptions;
+		return new RunningReplica(this.context, this, newOptions, this.clientOptions, this.stateMachine, this.readers,
+				this.address.get());
+	}
+
+	private UUID newBoot() {
+		return new UUID(this.context.random().nextLong(), this.context.random().nextLong());
+	}
+
+}

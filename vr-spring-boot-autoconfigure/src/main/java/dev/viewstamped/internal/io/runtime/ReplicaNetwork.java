@@ -1,0 +1,130 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+
+import dev.viewstamped.internal.io.transport.ReplicaTransport;
+import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Routes a replica's messages: through in-memory queues to and from the client in the
+ * same process, and through the transport to everyone else. What the two say to each
+ * other waits until the call that said it has returned, so neither is called by the
+ * other.
+ */
+final class ReplicaNetwork implements Network, ClientNetwork {
+
+	/** Named after the package of the protocol, which has no logger of its own. */
+	private static final Log logger = LogFactory.getLog(Replica.class);
+
+	private static final int ONLY_TARGET = 0;
+
+	private final ReplicaTransport transport;
+
+	private final Queue<ClientMessage> toSession = new ArrayDeque<>();
+
+	private final Queue<ClientMessage> toReplica = new ArrayDeque<>();
+
+	ReplicaNetwork(ReplicaTransport transport) {
+		this.transport = transport;
+	}
+
+	@Override
+	public void send(int memberId, PeerMessage message) {
+		this.transport.send(memberId, message);
+	}
+
+	@Override
+	public void reply(long origin, ClientMessage message) {
+		if (origin == Network.LOCAL_ORIGIN) {
+			this.toSession.add(message);
+		}
+		else {
+			this.transport.reply(origin, message);
+		}
+	}
+
+	@Override
+	public void ignored(PeerMessage message, String reason) {
+		if (logger.isTraceEnabled()) {
+			Header header = message.header();
+			logger.trace("Ignored " + message.getClass().getSimpleName() + " of member " + header.from() + " in epoch "
+					+ header.epoch() + ", view " + header.view() + ": " + reason);
+		}
+	}
+
+	@Override
+	public void flush() {
+		this.transport.flush();
+	}
+
+	@Override
+	public void exchangeWith(List<Member> others, Set<Integer> former) {
+		this.transport.exchangeWith(others, former);
+	}
+
+	@Override
+	public void listenTo(Member stranger) {
+		this.transport.listenTo(stranger);
+	}
+
+	@Override
+	public void require(int protocol) {
+		this.transport.require(protocol);
+	}
+
+	@Override
+	public int targets() {
+		return 1;
+	}
+
+	@Override
+	public boolean isConnected(int target) {
+		return target == ONLY_TARGET;
+	}
+
+	@Override
+	public int memberId(int target) {
+		return -1;
+	}
+
+	@Override
+	public boolean send(int target, ClientMessage message) {
+		return this.toReplica.add(message);
+	}
+
+	/**
+	 * Deliver what waits now. What that causes waits for the next call, so an exchange
+	 * without end cannot hold the loop.
+	 * @param replica the replica
+	 * @param session the client
+	 */
+	void deliver(Replica replica, ClientSession session) {
+		for (int left = this.toSession.size(); left > 0; left--) {
+			session.onMessage(ONLY_TARGET, this.toSession.remove());
+		}
+		for (int left = this.toReplica.size(); left > 0; left--) {
+			replica.onClientMessage(Network.LOCAL_ORIGIN, this.toReplica.remove());
+		}
+	}
+
+	/**
+	 * Whether there is nothing to deliver.
+	 * @return {@code true} if nothing waits
+	 */
+	boolean isEmpty() {
+		return this.toSession.isEmpty() && this.toReplica.isEmpty();
+	}
+
+}

@@ -1,0 +1,297 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.io.transport.ClientTransport;
+import dev.viewstamped.internal.io.transport.ClientTransportListener;
+import dev.viewstamped.internal.io.transport.MemberAddresses;
+import dev.viewstamped.internal.io.transport.ReplicaTransport;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.QueryCall;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runtime of a replica: its links, its event loop, its storage, and a client of its
+ * group. Safe for use by any thread. It is started once: its state is that of one
+ * process.
+ */
+public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
+
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+	private final ReplicaTransport transport;
+
+	private final Mailbox<LoopEvent> mailbox;
+
+	private final NodeStorage storage;
+
+	private final EventLoop<LoopEvent> loop;
+
+	private final LoopClient client;
+
+	private final long viewChangeTimeoutNanos;
+
+	private final LongSupplier nanoTime;
+
+	private volatile NodeReport report;
+
+	private volatile Runnable whenWornOut = () -> {
+	};
+
+	private boolean started;
+
+	/**
+	 * Create a runtime that has not been started.
+	 * @param options settings of the replica. Without a member id in the settings of the
+	 * links, the group is looked for, and the configuration here stands for nothing but
+	 * this process
+	 * @param clientOptions settings of the client
+	 * @param transportSettings settings of the links, with the member id; or with
+	 * {@link TransportSettings#NO_MEMBER}, to ask the group for a place
+	 * @param addresses where the members of the first configuration are
+	 * @param stateMachine the service
+	 * @param storageSettings what the replica keeps on disk; {@code null} to keep
+	 * everything in memory
+	 * @param time the clocks
+	 * @param random random source for identities and challenges: unpredictable, and safe
+	 * for use by several threads
+	 * @param join how to ask the group for a place; {@code null} if this process does not
+	 * @throws dev.viewstamped.internal.io.storage.StorageException if what is on disk
+	 * cannot be used
+	 */
+	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,
+			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
+			RandomGenerator random, @Nullable JoinSettings join) {
+		int memberId = transportSettings.memberId();
+		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
+		this.nanoTime = time::monotonicNanos;
+		Mailbox<LoopEvent> events = new Mailbox<>(LoopEvent::bytes);
+		this.mailbox = events;
+		CompletionThreads threads = new CompletionThreads();
+		MailboxListener listener = new MailboxListener(events, transportSettings.maxQueueBytes(), this::standIn);
+		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
+		if (memberId == TransportSettings.NO_MEMBER && join == null) {
+			throw new IllegalArgumentException("A process without a member id needs settings to join a group");
+		}
+		this.storage = new NodeStorage(storageSettings, memberId, events);
+		// Has a thread, so nothing that may fail comes after it
+		this.transport = new ReplicaTransport(transportSettings, addresses, listener, random, time::monotonicNanos);
+		ReplicaReport first = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
+				: ReplicaReports.withoutPlace(address(options), ReplicaReports.NOT_STARTED);
+		this.report = new NodeReport(transportSettings.group(), first, first.primary(), first.condition(), List.of(),
+				new TransportCounters(0, 0, 0, 0), this.storage.report());
+		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
+				options.timing().viewChangeTimeoutNanos(), first, this::publish);
+		LoopTime loopTime = new LoopTime(time);
+		LatestState present = new LatestState(time);
+		IncarnationContext context = new IncarnationContext(this.transport, events, this.storage, publisher, loopTime,
+				random, this::requestStop);
+		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, present, threads,
+				address,
+				(join != null) ? () -> joinLinks(transportSettings, join.seeds(), listener, random, time) : null);
+		this.loop = new EventLoop<>("vr-loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos());
+		this.client = new LoopClient(this.loop, threads, loopTime, listener::onCall, present);
+	}
+
+	/**
+	 * Links on which a process without a place in its group looks for it.
+	 */
+	private static ClientTransport joinLinks(TransportSettings settings, MemberAddresses seeds,
+			ClientTransportListener listener, RandomGenerator random, Time time) {
+		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER, settings.boot(),
+				seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
+				settings.maxCommandBytes(), settings.maxQueueBytes(), settings.ioTimeout());
+		return ClientTransport.ofNewcomer(client, seeds, listener, random, time::monotonicNanos);
+	}
+
+	private static String ownAddress(ReplicaOptions options, MemberAddresses addresses) {
+		List<URI> peers = addresses.peers();
+		return (options.memberId() < peers.size()) ? MemberAddresses.hostAndPort(peers.get(options.memberId()))
+				: address(options);
+	}
+
+	private static String address(ReplicaOptions options) {
+		Member own = options.configuration().member(options.memberId());
+		return Objects.requireNonNull(own, "This replica is not a member").address();
+	}
+
+	private void publish(NodeReport report) {
+		this.report = report;
+		ReplicaReport replica = report.replica();
+		if (replica != null && ReplicaReports.isMendedByRestart(replica)) {
+			this.whenWornOut.run();
+		}
+	}
+
+	/**
+	 * Say what to do when the replica has stopped for a reason that a restart of this
+	 * process mends, and nothing else.
+	 * @param action called on the loop, perhaps more than once
+	 */
+	public void whenWornOut(Runnable action) {
+		this.whenWornOut = action;
+	}
+
+	private void requestStop() {
+		this.loop.requestStop();
+	}
+
+	private void standIn() {
+		this.loop.standIn();
+	}
+
+	@Override
+	public RepairResult repair() {
+		ReplicaReport replica = this.report.replica();
+		if (replica == null || !ReplicaReports.isRepairable(replica) || !this.loop.isRunning()) {
+			return new RepairResult(false, refusal(replica));
+		}
+		this.mailbox.put(new LoopEvent.Repair());
+		return new RepairResult(true, "Member " + replica.memberId() + " gives up its state up to op "
+				+ replica.executedNumber() + " and recovers from the other members");
+	}
+
+	private static String refusal(@Nullable ReplicaReport replica) {
+		String node = (replica != null && replica.memberId() >= 0) ? "Member " + replica.memberId() : "This replica";
+		Condition condition = (replica != null) ? replica.condition() : null;
+		if (replica == null || replica.status() != Status.STOPPED || condition == null) {
+			return node + " has not stopped, so there is nothing to repair";
+		}
+		return node + " has stopped because of '" + condition.code()
+				+ "', which a new copy of the state does not mend. " + condition.message();
+	}
+
+	/**
+	 * The links, for the endpoints that accept them.
+	 * @return the transport
+	 */
+	public ReplicaTransport transport() {
+		return this.transport;
+	}
+
+	/**
+	 * Begin to dial the other members and to run the replica.
+	 * @throws IllegalStateException if it was started before
+	 */
+	public synchronized void start() {
+		if (this.started) {
+			throw new IllegalStateException("A replica that was stopped cannot start again, since its links and its "
+					+ "storage are closed: close this application context and start another one");
+		}
+		this.started = true;
+		this.transport.start();
+		this.loop.start();
+	}
+
+	/**
+	 * Hold back the stop of this application until the other members of the group can do
+	 * without its replica: until another one is the primary and, if this is a restart, a
+	 * quorum of others is normal, or, if the member is being replaced, the group has gone
+	 * on without it. The replica goes on meanwhile. Nothing if it does not run.
+	 * @param timeout how long to wait at most
+	 * @param departure whether the member is to be replaced
+	 * @return whether the others can do without it
+	 */
+	public boolean drain(Duration timeout, Departure departure) {
+		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
+			return true;
+		}
+		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
+		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure);
+		Drain drain = new Drain(this::report, this::handOver, rule, this.loop::isRunning, this.nanoTime);
+		return drain.await(timeout);
+	}
+
+	/**
+	 * Give the role of the primary away for good, if this replica has it and another one
+	 * can take it: the application is about to stop, or should. Does not wait for that.
+	 */
+	public void handOver() {
+		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
+		this.mailbox.put((LoopEvent.ForReplica) Replica::handOver);
+	}
+
+	/**
+	 * Stop the replica, fail the calls that are pending, close the links, and let go of
+	 * the disk.
+	 * @param timeout how long to wait for what runs on the loop, and after it how long
+	 * the disk may take for a shorter start
+	 */
+	public synchronized void stop(Duration timeout) {
+		boolean ended = this.loop.stop(timeout);
+		if (!ended || !this.started) {
+			this.transport.close();
+		}
+		ReplicaReport replica = this.report.replica();
+		if (ended && replica != null && replica.status() != Status.STOPPED) {
+			this.storage.finish(timeout);
+		}
+		this.storage.close();
+	}
+
+	/**
+	 * Stop the replica, also one that was never started: that has its directory locked.
+	 */
+	@Override
+	public void close() {
+		stop(CLOSE_TIMEOUT);
+	}
+
+	/**
+	 * Whether the loop runs.
+	 * @return {@code true} from the start until the replica stops
+	 */
+	public synchronized boolean isRunning() {
+		return this.started && this.loop.isRunning();
+	}
+
+	@Override
+	public NodeReport report() {
+		return this.report;
+	}
+
+	@Override
+	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
+		return this.client.submit(command, timeout);
+	}
+
+	@Override
+	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+			Duration timeout) {
+		return this.client.query(question, consistency, afterOpNumber, timeout);
+	}
+
+	@Override
+	public VrClient waiting() {
+		return this.client.waiting();
+	}
+
+	@Override
+	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			Duration timeout) {
+		return this.client.operate(command, expectedEpoch, members, timeout);
+	}
+
+}

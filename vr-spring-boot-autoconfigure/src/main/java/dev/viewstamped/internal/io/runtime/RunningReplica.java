@@ -1,0 +1,251 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Readers;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Event loop handler for one incarnation of a member or standby: feeds messages, calls
+ * and timer ticks to the replica and to the client in the same process.
+ */
+final class RunningReplica implements EventLoop.Handler<LoopEvent> {
+
+	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+
+	private final IncarnationContext context;
+
+	private final ReplicaLoop loop;
+
+	private final String ownAddress;
+
+	private final MembershipWatch place;
+
+	private final ReplicaNetwork exchange;
+
+	private final BackgroundThreads background;
+
+	private final Replica replica;
+
+	private final ClientSession session;
+
+	private boolean resting;
+
+	private boolean over;
+
+	/**
+	 * Create a replica that has not been started.
+	 * @param context what it takes over
+	 * @param loop begins the incarnation after it
+	 * @param options settings of the replica
+	 * @param clientOptions settings of the client
+	 * @param stateMachine the service
+	 * @param readers threads beside the loop that read the state
+	 * @param ownAddress where it is reached
+	 */
+	RunningReplica(IncarnationContext context, ReplicaLoop loop, ReplicaOptions options, ClientOptions clientOptions,
+			StateMachine stateMachine, Readers readers, String ownAddress) {
+		this.context = context;
+		this.loop = loop;
+		this.ownAddress = ownAddress;
+		this.place = new MembershipWatch(options.memberId(), ownAddress, loop.mayJoin());
+		this.exchange = new ReplicaNetwork(context.transport());
+		this.background = new BackgroundThreads(context.mailbox());
+		this.replica = new Replica(options, this.exchange, context.time(), context.random(), stateMachine,
+				this.background, readers, context.storage().storage());
+		this.session = new ClientSession(clientOptions, this.exchange, context.time(), context.random(),
+				new SplittableRandom(context.random().nextLong()));
+	}
+
+	@Override
+	public void start() {
+		NodePublisher publisher = this.context.publisher();
+		StorageReport stored = this.context.storage().report();
+		if (stored != null && publisher.last().status() == Status.RECOVERING) {
+			publisher.publish(publisher.last()
+				.withCondition(new Condition(Condition.RECOVERING, "Reading the state from " + stored.location())));
+		}
+		this.replica.start();
+		this.exchange.deliver(this.replica, this.session);
+		publish();
+	}
+
+	@Override
+	public void handle(LoopEvent event) {
+		if (event instanceof LoopEvent.ForReplica told) {
+			told.handle(this.replica);
+		}
+		else if (event instanceof LoopEvent.Call call) {
+			begin(call);
+		}
+		else if (event instanceof LoopEvent.StorageFailed failure) {
+			fail(new Condition(Condition.STORAGE_ERROR, failure.message()));
+		}
+		else if (event instanceof LoopEvent.Superseded superseded) {
+			fail(new Condition(Condition.SUPERSEDED, superseded.why()));
+		}
+		else if (event instanceof LoopEvent.Repair) {
+			repair();
+		}
+		deliver();
+	}
+
+	private void begin(LoopEvent.Call call) {
+		if (this.resting) {
+			call.refuse("This node has stopped");
+		}
+		else {
+			call.begin(this.session, this.replica);
+		}
+	}
+
+	/**
+	 * Stop for a reason that no repair can mend.
+	 */
+	private void fail(Condition condition) {
+		this.replica.stop(condition);
+		if (this.resting) {
+			this.context.publisher().stopped(condition);
+			this.context.stopRequest().run();
+		}
+	}
+
+	/**
+	 * Begin anew without the state, if the replica has stopped.
+	 */
+	private void repair() {
+		if (this.resting) {
+			logger.warn(this.context.publisher().name() + " is repaired: it gives up its state up to op "
+					+ this.context.publisher().last().executedNumber() + " and recovers from the other members");
+			this.over = true;
+			this.loop.startOver();
+		}
+	}
+
+	/**
+	 * Deliver what the replica and the client have said. The group may have gone to where
+	 * this replica cannot follow, but another incarnation can.
+	 */
+	private void deliver() {
+		this.exchange.deliver(this.replica, this.session);
+		GroupLocation location = this.replica.relocation();
+		if (location == null || this.resting || this.over) {
+			return;
+		}
+		int memberId = this.place.moved(location);
+		if (memberId != MemberLookup.NONE) {
+			leave("the group is in epoch " + location.membership().epoch() + ", in which another life of this "
+					+ "member has to begin", () -> this.loop.moveTo(location, memberId));
+		}
+		else if (this.loop.mayJoin()) {
+			leave("it has no place in epoch " + location.membership().epoch() + " of the group", this.loop::rejoin);
+		}
+	}
+
+	/**
+	 * End this incarnation, for one in another place.
+	 */
+	private void leave(String why, Runnable next) {
+		NodePublisher publisher = this.context.publisher();
+		logger.info(publisher.name() + " begins a new life: " + why);
+		this.replica.stop(new Condition(Condition.RECOVERING, why));
+		close();
+		publisher.publish(publisher.last()
+			.outOfGroup(Status.RECOVERING, publisher.last().quorum().reachable(),
+					new Condition(Condition.RECOVERING, "A new life of this replica begins, since " + why)));
+		this.over = true;
+		next.run();
+	}
+
+	@Override
+	public void tick() {
+		this.replica.tick();
+		if (!this.resting) {
+			this.session.tick();
+		}
+		deliver();
+		if (!this.over && this.context.publisher().isDue()) {
+			publish();
+		}
+	}
+
+	@Override
+	public boolean flush() {
+		boolean more = this.replica.flush();
+		deliver();
+		this.context.transport().flush();
+		return more || !this.exchange.isEmpty();
+	}
+
+	@Override
+	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+		logger.warn(this.context.publisher().name() + " did not run for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
+				+ " ms: its links are made anew. If this repeats, look for long garbage collections, "
+				+ "slow handlers or a machine that pauses");
+		this.context.transport().reset();
+		LoopEvent.dropOutdated(mailbox);
+		this.replica.onGap();
+		deliver();
+		if (!this.over) {
+			publish();
+		}
+	}
+
+	@Override
+	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+		if (failure != null) {
+			this.replica.stop(ReplicaReports.failure(failure));
+		}
+		close();
+	}
+
+	/**
+	 * End what is under way: the calls of this application fail, and nothing comes from
+	 * the background any more.
+	 */
+	private void close() {
+		this.replica.leave();
+		this.background.close();
+		this.session.close();
+	}
+
+	private void publish() {
+		ReplicaReport report = this.place.report(
+				ReplicaReports.withAddresses(this.replica.report(), this.ownAddress, this.context.transport().links()));
+		this.context.publisher().publish(report);
+		if (report.status() == Status.STOPPED) {
+			rest(report);
+		}
+		else if (this.place.isLost(report)) {
+			leave("the group has gone on without it", this.loop::rejoin);
+		}
+	}
+
+	/**
+	 * The loop goes on only for a replica that the operator may want to repair.
+	 */
+	private void rest(ReplicaReport report) {
+		if (!ReplicaReports.isRepairable(report)) {
+			this.context.stopRequest().run();
+		}
+		else if (!this.resting) {
+			this.resting = true;
+			close();
+			this.context.transport().reset();
+		}
+	}
+
+}

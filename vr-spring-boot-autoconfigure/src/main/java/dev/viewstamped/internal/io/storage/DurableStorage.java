@@ -1,0 +1,286 @@
+package dev.viewstamped.internal.io.storage;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.viewstamped.internal.io.storage.StorageLanes.Lane;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A replica's on-disk storage: a write-ahead journal with group commit, and checkpoint
+ * files that bound its length. It serves one life of a replica. All methods but
+ * {@link #report()} and {@link #close()} are called on the replica's loop.
+ */
+public final class DurableStorage implements Storage, AutoCloseable {
+
+	/** A checkpoint is written when the journal since the last has this part of it. */
+	private static final int LOG_SHARE = 2;
+
+	/** To write one then takes less time than to execute the log again. */
+	private static final int LOG_SHARE_AT_END = 8;
+
+	private final StorageDirectory directory;
+
+	private final StorageIdentity identity;
+
+	private final DurableOptions options;
+
+	private final StorageLanes lanes;
+
+	private final StorageListener listener;
+
+	private final JournalContext context;
+
+	private final StorageQueue queue = new StorageQueue();
+
+	private final AtomicBoolean failed = new AtomicBoolean();
+
+	private volatile boolean closed;
+
+	private volatile @Nullable StorageWorker worker;
+
+	private volatile @Nullable String lost;
+
+	private @Nullable StoredState found;
+
+	private boolean hasState;
+
+	private long handedBytes;
+
+	private long bytesAtOffer;
+
+	private @Nullable Checkpoint latest;
+
+	private long bytesAtLatest;
+
+	private DurableStorage(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
+			StorageLanes lanes, StorageListener listener) {
+		this.directory = directory;
+		this.identity = identity;
+		this.options = options;
+		this.lanes = lanes;
+		this.listener = listener;
+		this.context = JournalContext.of(directory, options, lanes);
+	}
+
+	/**
+	 * Open the storage of a replica.
+	 * @param directory where it is
+	 * @param identity whose it is
+	 * @param options sizes
+	 * @param lanes where the work is done; closed with the storage
+	 * @param listener told what becomes of it
+	 * @return the storage
+	 * @throws StorageException if the directory is another replica's, was written by
+	 * another version, or cannot be read; it is left as it was
+	 */
+	public static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
+			StorageLanes lanes, StorageListener listener) {
+		identity.check(directory);
+		return new DurableStorage(directory, identity, options, lanes, listener);
+	}
+
+	@Override
+	public boolean isDurable() {
+		return true;
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @throws StorageException as {@link #readAhead()} does
+	 */
+	@Override
+	public @Nullable StoredState load() {
+		StoredState state = readAhead();
+		this.found = null;
+		return state;
+	}
+
+	/**
+	 * Find out what {@link #load()} is going to return.
+	 * @return the state; {@code null} if there is none
+	 * @throws StorageException if what is there cannot be made durable, or another
+	 * version of this library has written it: the replica must not start then, and
+	 * nothing is lost
+	 */
+	public @Nullable StoredState readAhead() {
+		if (this.worker == null) {
+			try {
+				StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),
+						this.listener::noticed)
+					.load(this.identity);
+				this.found = loaded.state();
+				this.hasState = this.found != null;
+				this.lost = loaded.lost();
+				this.handedBytes = this.context.meter().bytes();
+				this.worker = new StorageWorker(this.queue, loaded.files(), this.listener, this::isOver, this::fail);
+			}
+			catch (IOException ex) {
+				throw StorageException.unwritable(this.directory, ex);
+			}
+		}
+		return this.found;
+	}
+
+	@Override
+	public @Nullable String whyStateLost() {
+		StorageWorker current = this.worker;
+		return (current != null && current.superblock().state() == Superblock.State.LOST) ? this.lost : null;
+	}
+
+	@Override
+	public void append(Entry entry) {
+		if (!this.hasState) {
+			throw new IllegalStateException("No entry can be kept before promises are");
+		}
+		add(new StorageQueue.Append(entry));
+	}
+
+	@Override
+	public void promise(PersistentState promises) {
+		this.hasState = true;
+		add(new StorageQueue.Promise(promises));
+	}
+
+	@Override
+	public void replace(long keep, List<Entry> suffix, PersistentState promises) {
+		if (!this.hasState && keep != 0) {
+			throw new IllegalStateException("There is no log of which %s entries could stay".formatted(keep));
+		}
+		this.hasState = true;
+		add(new StorageQueue.Replace(keep, null, suffix, promises));
+	}
+
+	@Override
+	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
+		this.hasState = true;
+		add(new StorageQueue.Replace(checkpoint.opNumber(), checkpoint, suffix, promises));
+		this.bytesAtOffer = this.handedBytes;
+		this.latest = null;
+	}
+
+	@Override
+	public void checkpoint(Checkpoint checkpoint) {
+		this.latest = checkpoint;
+		this.bytesAtLatest = this.handedBytes;
+		StorageWorker current = this.worker;
+		if (current != null && !isOver() && this.hasState && isWorthWriting(current, LOG_SHARE)
+				&& current.beginWriting(0)) {
+			offer(checkpoint);
+		}
+	}
+
+	private boolean isWorthWriting(StorageWorker current, int share) {
+		return this.bytesAtLatest - this.bytesAtOffer >= Math.max(this.options.checkpointBytes(),
+				current.latestFileBytes() / share);
+	}
+
+	private void offer(Checkpoint checkpoint) {
+		this.bytesAtOffer = this.bytesAtLatest;
+		this.queue.add(new StorageQueue.Offer(checkpoint));
+		work();
+	}
+
+	/**
+	 * Shorten the next start: write the latest checkpoint, unless there is little to
+	 * execute again after the one on disk. To be called before a planned end, when the
+	 * loop has ended.
+	 * @param timeout how long that may take. What is not complete then is given up, and
+	 * what is known to take longer is not begun
+	 */
+	public void finish(Duration timeout) {
+		StorageWorker current = this.worker;
+		Checkpoint last = this.latest;
+		if (current == null || last == null || !this.hasState || isOver()) {
+			return;
+		}
+		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
+		long mostBytes = current.hurry() * timeout.toMillis() / 1000;
+		this.directory.hurry();
+		if (current.beginWriting(timeout.toNanos()) && !isOver() && isWorthWriting(current, LOG_SHARE_AT_END)
+				&& current.latestFileBytes() <= mostBytes) {
+			offer(last);
+			current.beginWriting(endNanos - this.lanes.nanoTime());
+		}
+	}
+
+	@Override
+	public void commit(long commitNumber) {
+		this.queue.commit(commitNumber);
+	}
+
+	@Override
+	public long flush() {
+		long added = this.queue.added();
+		if (added > 0) {
+			work();
+		}
+		return added;
+	}
+
+	/**
+	 * What operators see. For any thread.
+	 * @return the report
+	 */
+	public StorageReport report() {
+		JournalMeter meter = this.context.meter();
+		StorageWorker current = this.worker;
+		List<CheckpointFile> files = (current != null) ? current.superblock().checkpoints() : List.of();
+		CheckpointFile latest = files.isEmpty() ? null : files.get(0);
+		long age = (latest != null) ? Math.max(0, this.lanes.currentTimeMillis() - latest.writtenAtMillis()) : -1;
+		return new StorageReport(this.directory.location(), whyStateLost() != null, this.failed.get(), meter.bytes(),
+				meter.segments(), meter.syncCount(), meter.lastSyncNanos(), (latest != null) ? latest.opNumber() : 0,
+				(latest != null) ? latest.bytes() : 0, age, (current != null) ? current.writingOpNumber() : 0,
+				(current != null) ? current.writtenBytes() : 0);
+	}
+
+	/**
+	 * End what is being written, and drop the rest. The directory stays open.
+	 */
+	@Override
+	public void close() {
+		this.closed = true;
+		this.lanes.close();
+	}
+
+	private void add(StorageQueue.Task task) {
+		// Also after a failure: until the replica has stopped, it must not take what
+		// it hands over for what was stored before
+		this.handedBytes += task.bytes();
+		this.queue.add(task);
+	}
+
+	private void work() {
+		StorageWorker current = this.worker;
+		if (current == null) {
+			throw new IllegalStateException("The state has not been read yet");
+		}
+		if (!isOver() && this.queue.want()) {
+			this.lanes.execute(Lane.COMMIT, current::write);
+		}
+	}
+
+	private boolean isOver() {
+		return this.closed || this.failed.get();
+	}
+
+	private void fail(Exception ex) {
+		if (!this.closed && this.failed.compareAndSet(false, true)) {
+			String problem = (ex instanceof IOException)
+					? "The directory %s cannot be written: %s. Make sure that the disk works and has space"
+					: "The state cannot be kept in the directory %s: %s. Correct the application or the library";
+			this.listener.failed((problem + ", then restart the application: until then this replica is stopped and "
+					+ "writes nothing")
+				.formatted(this.directory.location(), ex));
+		}
+	}
+
+}

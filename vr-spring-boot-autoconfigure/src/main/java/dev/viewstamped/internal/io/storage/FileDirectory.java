@@ -1,0 +1,312 @@
+package dev.viewstamped.internal.io.storage;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.StampedLock;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * File system implementation of a replica's storage directory, with a file lock that
+ * keeps other processes out.
+ */
+public final class FileDirectory implements StorageDirectory {
+
+	static final String LOCK = "lock";
+
+	private static final String PROPERTY = "vr.storage.directory";
+
+	/** After so long without progress on disk a replica stops by itself. */
+	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+	/**
+	 * The directories that this process has, by their real paths. Their lock files must
+	 * not be opened again: on POSIX systems, closing any channel to a file releases the
+	 * process's lock on it.
+	 */
+	private static final Map<Path, FileChannel> LOCKS = new ConcurrentHashMap<>();
+
+	private final Path path;
+
+	private final FileChannel lock;
+
+	private final ResourceShortage shortage;
+
+	private final Map<String, FileChannel> channels = new ConcurrentHashMap<>();
+
+	/**
+	 * Shared by the operations that are under way, and taken for good by the end: then
+	 * another process may have the directory.
+	 */
+	private final StampedLock use = new StampedLock();
+
+	private FileDirectory(Path path, FileChannel lock) {
+		this.path = path;
+		this.lock = lock;
+		this.shortage = new ResourceShortage(path.toString(), PATIENCE_NANOS);
+	}
+
+	/**
+	 * Open a directory, which is created if there is none, and lock it.
+	 * @param path where it is
+	 * @return the directory
+	 * @throws StorageException if it cannot be read and written, or another process has
+	 * it
+	 */
+	public static synchronized FileDirectory open(Path path) {
+		Path directory = path.toAbsolutePath().normalize();
+		FileChannel channel = null;
+		try {
+			Files.createDirectories(directory, OwnerOnly.DIRECTORY.attributes(directory));
+			if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
+				throw unusable(directory, "it may not be read and written by this process", null);
+			}
+			Path real = directory.toRealPath();
+			LOCKS.values().removeIf((lock) -> !lock.isOpen());
+			if (LOCKS.containsKey(real)) {
+				throw inUse(directory);
+			}
+			channel = FileChannel.open(directory.resolve(LOCK),
+					Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnly.FILE.attributes(directory));
+			if (!isLocked(channel)) {
+				close(channel);
+				throw inUse(directory);
+			}
+			LOCKS.put(real, channel);
+			OwnerOnly.DIRECTORY.apply(directory);
+			OwnerOnly.FILE.apply(directory.resolve(LOCK));
+			return new FileDirectory(directory, channel);
+		}
+		catch (IOException ex) {
+			close(channel);
+			throw unusable(directory, ex.toString(), ex);
+		}
+	}
+
+	private static boolean isLocked(FileChannel channel) throws IOException {
+		try {
+			FileLock lock = channel.tryLock();
+			return lock != null;
+		}
+		catch (OverlappingFileLockException ex) {
+			return false;
+		}
+	}
+
+	private static StorageException inUse(Path directory) {
+		return new StorageException("The directory %s (%s) is in use by another replica".formatted(directory, PROPERTY),
+				"Stop the other process, or give each replica a directory of its own: set " + PROPERTY
+						+ ". Tests have one with @EmbeddedVr",
+				null);
+	}
+
+	private static StorageException unusable(Path directory, String reason, @Nullable Throwable cause) {
+		return new StorageException("The directory %s (%s) cannot be used: %s".formatted(directory, PROPERTY, reason),
+				"Set " + PROPERTY + " to a directory that this process may create, read and write", cause);
+	}
+
+	private static void close(@Nullable FileChannel channel) {
+		if (channel != null) {
+			try {
+				channel.close();
+			}
+			catch (IOException ex) {
+				throw new StorageException("A file of the storage cannot be closed: " + ex, "Check the disk", ex);
+			}
+		}
+	}
+
+	@Override
+	public String location() {
+		return this.path.toString();
+	}
+
+	@Override
+	public List<String> list() throws IOException {
+		List<String> names = new ArrayList<>();
+		try (Stream<Path> files = this.shortage.sitOut(() -> Files.list(this.path))) {
+			files.forEach((file) -> names.add(String.valueOf(file.getFileName())));
+		}
+		names.remove(LOCK);
+		return names;
+	}
+
+	@Override
+	public long size(String name) throws IOException {
+		try {
+			return Files.size(this.path.resolve(name));
+		}
+		catch (NoSuchFileException ex) {
+			return -1;
+		}
+	}
+
+	@Override
+	public void read(String name, long position, ByteBuffer into) throws IOException {
+		use(() -> {
+			FileChannel channel = channel(name, false);
+			int count = 0;
+			for (long at = position; count >= 0 && into.hasRemaining(); at += count) {
+				count = channel.read(into, at);
+			}
+		});
+	}
+
+	@Override
+	public void write(String name, long position, ByteBuffer from) throws IOException {
+		use(() -> {
+			FileChannel channel = channel(name, true);
+			long at = position;
+			while (from.hasRemaining()) {
+				long next = at;
+				at += this.shortage.sitOut(() -> channel.write(from, next));
+			}
+		});
+	}
+
+	@Override
+	public void sync(String name) throws IOException {
+		use(() -> channel(name, false).force(false));
+	}
+
+	@Override
+	public void trim(String name, long size) throws IOException {
+		use(() -> channel(name, false).truncate(size));
+	}
+
+	@Override
+	public void rename(String from, String to) throws IOException {
+		use(() -> {
+			// Windows does not rename open files
+			letGo(from);
+			letGo(to);
+			Files.move(this.path.resolve(from), this.path.resolve(to), StandardCopyOption.ATOMIC_MOVE,
+					StandardCopyOption.REPLACE_EXISTING);
+		});
+	}
+
+	@Override
+	public void delete(String name) throws IOException {
+		use(() -> {
+			letGo(name);
+			Files.deleteIfExists(this.path.resolve(name));
+		});
+	}
+
+	@Override
+	public void syncDirectory() throws IOException {
+		if (File.separatorChar == '\\') {
+			// Windows has no such operation, and its file system logs changes of names
+			return;
+		}
+		use(() -> {
+			try (FileChannel channel = open(this.path, StandardOpenOption.READ)) {
+				channel.force(true);
+			}
+		});
+	}
+
+	@Override
+	public void hurry() {
+		this.shortage.hurry();
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @throws StorageException if an operation does not end; the directory stays locked
+	 * until this process ends
+	 */
+	@Override
+	public void close() {
+		if (this.use.isWriteLocked()) {
+			return;
+		}
+		if (!isUseOver()) {
+			throw new StorageException("The directory %s is still being used".formatted(this.path), "Check the disk",
+					null);
+		}
+		this.channels.values().forEach(FileDirectory::close);
+		this.channels.clear();
+		close(this.lock);
+	}
+
+	private boolean isUseOver() {
+		try {
+			return this.use.tryWriteLock() != 0 || this.use.tryWriteLock(PATIENCE_NANOS, TimeUnit.NANOSECONDS) != 0;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+	private void use(Operation operation) throws IOException {
+		long stamp = this.use.tryReadLock();
+		if (stamp == 0) {
+			throw new IOException("It is closed");
+		}
+		try {
+			operation.run();
+		}
+		finally {
+			this.use.unlockRead(stamp);
+		}
+	}
+
+	private FileChannel channel(String name, boolean create) throws IOException {
+		FileChannel channel = this.channels.get(name);
+		if (channel == null) {
+			Path file = this.path.resolve(name);
+			channel = create
+					? this.shortage.sitOut(
+							() -> FileChannel.open(file,
+									Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ,
+											StandardOpenOption.WRITE),
+									OwnerOnly.FILE.attributes(file)))
+					: open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+			this.channels.put(name, channel);
+			// An earlier release, or whoever has copied it, may have left it open
+			OwnerOnly.FILE.apply(file);
+		}
+		return channel;
+	}
+
+	private FileChannel open(Path file, OpenOption... options) throws IOException {
+		return this.shortage.sitOut(() -> FileChannel.open(file, options));
+	}
+
+	private void letGo(String name) throws IOException {
+		FileChannel channel = this.channels.remove(name);
+		if (channel != null) {
+			channel.close();
+		}
+	}
+
+	/**
+	 * An operation that only the owner of the directory may begin.
+	 */
+	@FunctionalInterface
+	private interface Operation {
+
+		void run() throws IOException;
+
+	}
+
+}

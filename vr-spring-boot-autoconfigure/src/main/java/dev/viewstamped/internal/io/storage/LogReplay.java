@@ -1,0 +1,170 @@
+package dev.viewstamped.internal.io.storage;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replays journal records at startup to rebuild the log, the commit-number and the
+ * persistent protocol state, such as the view-number.
+ */
+final class LogReplay {
+
+	private static final byte[] NO_PAYLOAD = {};
+
+	private final long checkpointOpNumber;
+
+	private List<Entry> entries = new ArrayList<>();
+
+	private @Nullable PersistentState promises;
+
+	private long commitNumber;
+
+	private @Nullable Replacement replacement;
+
+	/**
+	 * Create a replay.
+	 * @param checkpointOpNumber entries up to this one are in a checkpoint and lose their
+	 * payloads, which together can be larger than the state
+	 */
+	LogReplay(long checkpointOpNumber) {
+		this.checkpointOpNumber = checkpointOpNumber;
+	}
+
+	/**
+	 * Records that count only together.
+	 */
+	private static final class Replacement {
+
+		private final long begin;
+
+		private final long keep;
+
+		private final List<Entry> suffix = new ArrayList<>();
+
+		private @Nullable PersistentState promises;
+
+		private Replacement(long begin, long keep) {
+			this.begin = begin;
+			this.keep = keep;
+		}
+
+	}
+
+	List<Entry> entries() {
+		return this.entries;
+	}
+
+	@Nullable PersistentState promises() {
+		return this.promises;
+	}
+
+	long commitNumber() {
+		return this.commitNumber;
+	}
+
+	/**
+	 * Where the records begin that are not complete.
+	 * @param otherwise the answer if there are none
+	 * @return the position
+	 */
+	long incompleteFrom(long otherwise) {
+		return (this.replacement != null) ? this.replacement.begin : otherwise;
+	}
+
+	void dropIncomplete() {
+		this.replacement = null;
+	}
+
+	/**
+	 * Do again what a record says.
+	 * @param record the record
+	 * @param position where it begins
+	 * @return op-number of the entry that it holds, 0 if it holds none
+	 * @throws MalformedRecordException if it is none, or does not go with those before
+	 */
+	long apply(SegmentReader.Found record, long position) throws MalformedRecordException {
+		ByteReader body = record.body();
+		long opNumber = 0;
+		switch (record.type()) {
+			case ENTRY -> {
+				Entry entry = withoutObsoletePayload(Values.readEntry(body));
+				opNumber = entry.opNumber();
+				if (this.replacement != null) {
+					this.replacement.suffix.add(entry);
+				}
+				else {
+					append(entry);
+				}
+			}
+			case PROMISES -> {
+				PersistentState read = Values.readPromises(body);
+				if (this.replacement != null) {
+					this.replacement.promises = read;
+				}
+				else {
+					promise(read);
+				}
+			}
+			case COMMIT -> this.commitNumber = Math.max(this.commitNumber, body.readNumber());
+			case REPLACE_BEGIN -> {
+				if (this.replacement != null) {
+					throw new MalformedRecordException("A replacement within another");
+				}
+				this.replacement = new Replacement(position, body.readNumber());
+			}
+			case REPLACE_END -> replace();
+		}
+		body.expectEnd();
+		return opNumber;
+	}
+
+	private Entry withoutObsoletePayload(Entry entry) {
+		if (entry.opNumber() > this.checkpointOpNumber) {
+			return entry;
+		}
+		return new Entry(entry.epoch(), entry.view(), entry.opNumber(), entry.timestampNanos(), entry.operation(),
+				entry.client(), entry.session(), entry.requestNumber(), entry.acknowledged(), NO_PAYLOAD);
+	}
+
+	private void replace() throws MalformedRecordException {
+		Replacement complete = this.replacement;
+		if (complete == null || complete.promises == null) {
+			throw new MalformedRecordException("The end of a replacement that did not begin");
+		}
+		this.replacement = null;
+		truncate(complete.keep);
+		for (Entry entry : complete.suffix) {
+			append(entry);
+		}
+		promise(complete.promises);
+	}
+
+	private void promise(PersistentState read) {
+		this.promises = read;
+		this.commitNumber = Math.max(this.commitNumber, read.commitNumber());
+	}
+
+	private void append(Entry entry) throws MalformedRecordException {
+		truncate(entry.opNumber() - 1);
+		if (!this.entries.isEmpty() && entry.opNumber() != lastOpNumber() + 1) {
+			throw new MalformedRecordException("Op %s follows op %s".formatted(entry.opNumber(), lastOpNumber()));
+		}
+		this.entries.add(entry);
+	}
+
+	private void truncate(long keep) {
+		while (!this.entries.isEmpty() && lastOpNumber() > keep) {
+			this.entries.remove(this.entries.size() - 1);
+		}
+	}
+
+	private long lastOpNumber() {
+		return this.entries.get(this.entries.size() - 1).opNumber();
+	}
+
+}

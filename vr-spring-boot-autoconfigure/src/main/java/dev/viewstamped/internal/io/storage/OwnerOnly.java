@@ -1,0 +1,66 @@
+package dev.viewstamped.internal.io.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Restricts storage files and directories to their owner, where the file system supports
+ * POSIX permissions.
+ */
+final class OwnerOnly {
+
+	static final OwnerOnly DIRECTORY = new OwnerOnly("rwx------");
+
+	static final OwnerOnly FILE = new OwnerOnly("rw-------");
+
+	private static final Log logger = LogFactory.getLog(OwnerOnly.class);
+
+	private static final FileAttribute<?>[] NONE = {};
+
+	private final Set<PosixFilePermission> permissions;
+
+	private OwnerOnly(String permissions) {
+		this.permissions = PosixFilePermissions.fromString(permissions);
+	}
+
+	/**
+	 * What to create a file or a directory with.
+	 * @param path where
+	 * @return the attributes; none where the file system has no such permissions
+	 */
+	FileAttribute<?>[] attributes(Path path) {
+		return isSupported(path) ? new FileAttribute<?>[] { PosixFilePermissions.asFileAttribute(this.permissions) }
+				: NONE;
+	}
+
+	/**
+	 * Take away from others what they may do with something that exists. One that belongs
+	 * to another user, such as a mounted volume, stays as it is.
+	 * @param path the file or directory
+	 * @throws IOException if there is none
+	 */
+	void apply(Path path) throws IOException {
+		if (!isSupported(path) || this.permissions.equals(Files.getPosixFilePermissions(path))) {
+			return;
+		}
+		try {
+			Files.setPosixFilePermissions(path, this.permissions);
+		}
+		catch (IOException ex) {
+			logger.warn("Others may be able to read " + path + ", whose permissions cannot be changed: " + ex);
+		}
+	}
+
+	private static boolean isSupported(Path path) {
+		return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+	}
+
+}

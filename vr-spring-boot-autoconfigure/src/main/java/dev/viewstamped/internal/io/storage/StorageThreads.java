@@ -1,0 +1,83 @@
+package dev.viewstamped.internal.io.storage;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs a replica's disk I/O on two threads: one for journal commits, and one for
+ * background work such as writing checkpoints.
+ */
+public final class StorageThreads implements StorageLanes {
+
+	private final ExecutorService commit;
+
+	private final ExecutorService background;
+
+	private final CountDownLatch closing = new CountDownLatch(1);
+
+	/**
+	 * Start the threads.
+	 * @param name begin of the threads' names
+	 */
+	public StorageThreads(String name) {
+		this.commit = thread(name + "-storage");
+		this.background = thread(name + "-checkpoint");
+	}
+
+	private static ExecutorService thread(String name) {
+		return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
+			Thread thread = new Thread(task, name);
+			thread.setDaemon(true);
+			return thread;
+		}, new ThreadPoolExecutor.DiscardPolicy());
+	}
+
+	@Override
+	public void execute(Lane lane, Runnable task) {
+		((lane == Lane.COMMIT) ? this.commit : this.background).execute(task);
+	}
+
+	@Override
+	public void pause(long nanos) {
+		try {
+			boolean closed = this.closing.await(nanos, TimeUnit.NANOSECONDS);
+			if (closed) {
+				return;
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	@Override
+	public long nanoTime() {
+		return System.nanoTime();
+	}
+
+	@Override
+	public long currentTimeMillis() {
+		return System.currentTimeMillis();
+	}
+
+	@Override
+	public void close() {
+		this.closing.countDown();
+		// Not interrupted: that would close the files under the tasks
+		this.commit.shutdown();
+		this.background.shutdown();
+		try {
+			if (!this.commit.awaitTermination(1, TimeUnit.MINUTES)
+					|| !this.background.awaitTermination(1, TimeUnit.MINUTES)) {
+				throw new StorageException("A write to the disk does not end", "Check the disk", null);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

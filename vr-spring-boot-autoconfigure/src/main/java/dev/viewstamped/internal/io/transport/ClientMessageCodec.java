@@ -1,0 +1,196 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.util.List;
+import java.util.Set;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Evicted;
+import dev.viewstamped.internal.protocol.message.GroupFound;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.message.LocatePrimary;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.PrimaryLocation;
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRefused;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Refused;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Operation;
+
+import static dev.viewstamped.internal.io.transport.FieldCodec.readViewstamp;
+
+/**
+ * Wire formats of the messages between clients and replicas.
+ */
+final class ClientMessageCodec {
+
+	private static final EnumFormat<Reply.Outcome> OUTCOMES = EnumFormat.of(Reply.Outcome.class);
+
+	private static final EnumFormat<Refused.Reason> REASONS = EnumFormat.of(Refused.Reason.class);
+
+	private static final EnumFormat<Consistency> CONSISTENCIES = EnumFormat.of(Consistency.class);
+
+	private static final EnumFormat<OperatorCommand> OPERATOR_COMMANDS = EnumFormat.of(OperatorCommand.class)
+		.since(10, OperatorCommand.UPGRADE);
+
+	private static final EnumFormat<OperatorReply.Outcome> OPERATOR_OUTCOMES = EnumFormat
+		.of(OperatorReply.Outcome.class);
+
+	private static final Set<Operation> CLIENT_OPERATIONS = Set.of(Operation.REGISTER, Operation.COMMAND,
+			Operation.ACKNOWLEDGE);
+
+	private static final MessageCodec<ClientMessage> CODEC = new MessageCodec<>(types());
+
+	private ClientMessageCodec() {
+	}
+
+	static List<WireFormat<? extends ClientMessage>> types() {
+		return List.of(new WireFormat<>(64, Request.class, (out, request) -> {
+			out.writeUuid(request.groupId());
+			out.writeUuid(request.client());
+			out.writeNumber(request.session());
+			out.writeNumber(request.requestNumber());
+			out.writeNumber(request.acknowledged());
+			out.writeNumber(request.attempt());
+			FieldCodec.OPERATIONS.write(out, request.operation());
+			out.writeBytes(request.payload());
+			out.writeNumberOrNone(request.replier());
+		}, ClientMessageCodec::readRequest), new WireFormat<>(65, Reply.class, (out, reply) -> {
+			out.writeUuid(reply.groupId());
+			out.writeUuid(reply.client());
+			out.writeNumber(reply.epoch());
+			out.writeNumber(reply.view());
+			out.writeNumber(reply.requestNumber());
+			FieldCodec.write(out, reply.viewstamp());
+			OUTCOMES.write(out, reply.outcome());
+			out.writeBytes(reply.result());
+		}, (in) -> new Reply(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
+				readViewstamp(in), OUTCOMES.read(in), in.readBytes())),
+				new WireFormat<>(66, Refused.class, (out, refused) -> {
+					out.writeUuid(refused.client());
+					out.writeNumber(refused.requestNumber());
+					out.writeNumber(refused.attempt());
+					REASONS.write(out, refused.reason());
+				}, (in) -> new Refused(in.readUuid(), in.readNumber(), attempt(in), REASONS.read(in))),
+				new WireFormat<>(67, Evicted.class, (out, evicted) -> {
+					out.writeUuid(evicted.groupId());
+					out.writeUuid(evicted.client());
+					out.writeNumber(evicted.session());
+				}, (in) -> new Evicted(in.readUuid(), in.readUuid(), in.readNumber())),
+				new WireFormat<>(68, QueryRequest.class, (out, request) -> {
+					out.writeUuid(request.client());
+					out.writeNumber(request.queryNumber());
+					CONSISTENCIES.write(out, request.consistency());
+					out.writeNumber(request.afterOpNumber());
+					out.writeNumber(request.timeoutMillis());
+					out.writeBytes(request.payload());
+				}, (in) -> new QueryRequest(in.readUuid(), in.readNumber(), CONSISTENCIES.read(in), in.readNumber(),
+						in.readNumber(), in.readBytes())),
+				new WireFormat<>(69, QueryReply.class, (out, reply) -> {
+					out.writeUuid(reply.groupId());
+					out.writeUuid(reply.client());
+					out.writeNumber(reply.queryNumber());
+					out.writeNumber(reply.epoch());
+					out.writeNumber(reply.view());
+					out.writeNumber(reply.opNumber());
+					out.writeBytes(reply.result());
+				}, (in) -> new QueryReply(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(),
+						in.readNumber(), in.readNumber(), in.readBytes())),
+				new WireFormat<>(70, QueryRefused.class, (out, refused) -> {
+					out.writeUuid(refused.client());
+					out.writeNumber(refused.queryNumber());
+					REASONS.write(out, refused.reason());
+				}, (in) -> new QueryRefused(in.readUuid(), in.readNumber(), REASONS.read(in))),
+				new WireFormat<>(78, QueryInProgress.class, (out, query) -> {
+					out.writeUuid(query.client());
+					out.writeNumber(query.queryNumber());
+				}, (in) -> new QueryInProgress(in.readUuid(), in.readNumber())),
+				new WireFormat<>(71, LocatePrimary.class, (out, locate) -> out.writeUuid(locate.client()),
+						(in) -> new LocatePrimary(in.readUuid())),
+				new WireFormat<>(72, PrimaryLocation.class, (out, location) -> {
+					out.writeUuid(location.groupId());
+					out.writeUuid(location.client());
+					out.writeNumber(location.epoch());
+					out.writeNumber(location.view());
+					out.writeNumberOrNone(location.primary());
+				}, (in) -> new PrimaryLocation(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(),
+						FieldCodec.readMemberIdOrNone(in))),
+				new WireFormat<>(73, LocateGroup.class, (out, locate) -> out.writeUuid(locate.client()),
+						(in) -> new LocateGroup(in.readUuid())),
+				new WireFormat<>(74, GroupFound.class, (out, found) -> {
+					out.writeUuid(found.client());
+					GroupCodec.write(out, found.location());
+				}, (in) -> new GroupFound(in.readUuid(), GroupCodec.readLocation(in))),
+				new WireFormat<>(75, Join.class, (out, join) -> {
+					out.writeUuid(join.client());
+					out.writeString(join.address());
+					out.writeUuid(join.boot());
+					out.writeUuid(join.replaced());
+				}, (in) -> new Join(in.readUuid(), GroupCodec.readAddress(in), in.readUuid(), in.readUuid())),
+				new WireFormat<>(76, OperatorRequest.class, (out, request) -> {
+					out.writeUuid(request.client());
+					out.writeNumber(request.number());
+					OPERATOR_COMMANDS.write(out, request.command());
+					out.writeNumber(request.expectedEpoch());
+					out.writeList(request.members(), FrameWriter::writeString);
+				}, (in) -> new OperatorRequest(in.readUuid(), in.readNumber(), OPERATOR_COMMANDS.read(in),
+						in.readNumber(), GroupCodec.readAddresses(in))),
+				new WireFormat<>(77, OperatorReply.class, (out, reply) -> {
+					out.writeUuid(reply.client());
+					out.writeNumber(reply.number());
+					OPERATOR_OUTCOMES.write(out, reply.outcome());
+					GroupCodec.writeText(out, reply.message());
+					out.writeNumber(reply.opNumber());
+					GroupCodec.write(out, reply.change());
+				}, (in) -> new OperatorReply(in.readUuid(), in.readNumber(), OPERATOR_OUTCOMES.read(in),
+						GroupCodec.readText(in), in.readNumber(), GroupCodec.readChange(in))));
+	}
+
+	/**
+	 * What a member takes on a link that was dialled. Only newcomers ask for a place, and
+	 * operators ask members.
+	 */
+	static List<WireFormat<? extends ClientMessage>> typesFrom(ConnectionRole role) {
+		Set<Class<? extends ClientMessage>> taken = (role == ConnectionRole.NEWCOMER)
+				? Set.of(LocateGroup.class, Join.class)
+				: Set.of(Request.class, QueryRequest.class, LocatePrimary.class, LocateGroup.class);
+		return types().stream().filter((type) -> taken.contains(type.type())).toList();
+	}
+
+	static void write(FrameWriter out, ClientMessage message) {
+		CODEC.writeContent(out, message);
+	}
+
+	static ClientMessage read(FrameReader in) throws MalformedFrameException {
+		return CODEC.readContent(in);
+	}
+
+	/**
+	 * Only a command has a size that replicas check. Anything else that carried bytes
+	 * would get them into the log, and an entry that fits in no frame would hold up the
+	 * group. What changes the group is not a client's to ask for.
+	 */
+	private static Request readRequest(FrameReader in) throws MalformedFrameException {
+		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
+				attempt(in), FieldCodec.OPERATIONS.read(in), in.readBytes(), FieldCodec.readMemberIdOrNone(in));
+		if (!CLIENT_OPERATIONS.contains(request.operation())) {
+			throw new MalformedFrameException(request.operation() + " is made by the primary, not by a client");
+		}
+		if (request.operation() != Operation.COMMAND && request.payload().length > 0) {
+			throw new MalformedFrameException(
+					request.operation() + " with a payload of " + request.payload().length + " bytes");
+		}
+		return request;
+	}
+
+	private static int attempt(FrameReader in) throws MalformedFrameException {
+		return in.readNumber(Integer.MAX_VALUE);
+	}
+
+}

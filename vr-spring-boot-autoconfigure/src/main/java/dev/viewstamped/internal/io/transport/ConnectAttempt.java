@@ -1,0 +1,169 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A single outbound connection attempt to a replica: opens the socket, performs the TLS
+ * and WebSocket handshakes, then reads until the connection ends. The name in its address
+ * is resolved anew.
+ */
+final class ConnectAttempt {
+
+	private static final Log logger = LogFactory.getLog(ConnectAttempt.class);
+
+	private static final int DEFAULT_PORT = 80;
+
+	private static final int DEFAULT_TLS_PORT = 443;
+
+	private final TransportContext context;
+
+	private final OutboundConnection conversation;
+
+	private final URI endpoint;
+
+	private final boolean secure;
+
+	private final Socket socket;
+
+	ConnectAttempt(TransportContext context, OutboundConnection conversation, URI base) throws IOException {
+		this.context = context;
+		this.conversation = conversation;
+		String path = conversation.role().isMember() ? "peer" : "client";
+		this.endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + path);
+		this.secure = "wss".equals(base.getScheme());
+		// A channel knows neither TLS nor proxies
+		boolean simple = !this.secure && System.getProperty("socksProxyHost") == null;
+		this.socket = simple ? SocketChannel.open().socket() : new Socket();
+	}
+
+	/**
+	 * Dial, then read to the end. Blocks. The conversation learns what has failed.
+	 * @param timeoutMillis how long connecting may take
+	 */
+	void run(int timeoutMillis) {
+		try {
+			open(timeoutMillis).run();
+		}
+		catch (ConnectFailedException ex) {
+			this.conversation.fail(ex);
+		}
+		catch (IOException | RuntimeException ex) {
+			this.conversation.fail(explain(ex));
+		}
+	}
+
+	private DirectFrameSocket open(int timeoutMillis) throws IOException, ConnectFailedException {
+		ByteSocket socket = connect(timeoutMillis);
+		try {
+			WebSocketInput input = DirectFrameSocket.input(this.context, socket, false);
+			ProtocolRange offered = this.context.protocols(this.conversation.role());
+			WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, offered, this.context.random());
+			socket.write(upgrade.request());
+			this.conversation.selected(upgrade.readAnswer(input));
+			return new DirectFrameSocket(this.context, this.conversation, socket, input, this.context.random(),
+					this.endpoint.toString());
+		}
+		catch (IOException | ConnectFailedException | RuntimeException ex) {
+			socket.close();
+			throw ex;
+		}
+	}
+
+	private ByteSocket connect(int timeoutMillis) throws IOException {
+		HostAndPort address = HostAndPort.of(this.endpoint);
+		String host = address.host();
+		int port = (address.port() != -1) ? address.port() : this.secure ? DEFAULT_TLS_PORT : DEFAULT_PORT;
+		this.socket.setTcpNoDelay(true);
+		this.socket.setKeepAlive(true);
+		this.socket.connect(new InetSocketAddress(host, port), timeoutMillis);
+		SocketChannel channel = this.socket.getChannel();
+		// A link from a peer is there to be read, and a read that may block takes one
+		// call of the system instead of two
+		if (channel == null || this.conversation.role() == ConnectionRole.PEER) {
+			return new StreamSocket(this.socket, this.secure ? secured(host, port) : this.socket);
+		}
+		channel.configureBlocking(false);
+		return new ChannelSocket(channel, ChannelSocket.NOTHING, () -> {
+		});
+	}
+
+	private Socket secured(String host, int port) throws IOException {
+		SSLSocket secured = (SSLSocket) socketFactory().createSocket(this.socket, host, port, true);
+		SSLParameters parameters = secured.getSSLParameters();
+		parameters.setEndpointIdentificationAlgorithm("HTTPS");
+		secured.setSSLParameters(parameters);
+		secured.startHandshake();
+		return secured;
+	}
+
+	private SSLSocketFactory socketFactory() throws SSLException {
+		Supplier<SSLContext> sslContext = this.context.settings().sslContext();
+		if (sslContext == null) {
+			return (SSLSocketFactory) SSLSocketFactory.getDefault();
+		}
+		try {
+			return sslContext.get().getSocketFactory();
+		}
+		catch (RuntimeException ex) {
+			throw new SSLException(ex.getMessage(), ex);
+		}
+	}
+
+	/**
+	 * Give the attempt up, whatever is going on there. Does not block.
+	 */
+	void abandon() {
+		try {
+			this.socket.close();
+		}
+		catch (IOException ex) {
+			logger.debug("Closing a connection failed", ex);
+		}
+	}
+
+	private ConnectFailedException explain(Exception failure) {
+		if (failure instanceof SocketTimeoutException) {
+			return ConnectFailedException.noAnswer();
+		}
+		if (failure instanceof UnknownHostException) {
+			return ConnectFailedException.of("unknown host " + HostAndPort.of(this.endpoint).host());
+		}
+		if (failure instanceof SSLException) {
+			return ConnectFailedException.of("TLS failed: " + failure.getMessage(),
+					ConnectHints.ofTls(failure.getMessage()));
+		}
+		if (failure instanceof EOFException) {
+			return ConnectFailedException.of("connection closed by the other end");
+		}
+		if (failure instanceof ConnectException) {
+			return ConnectFailedException.nobodyListens(lowerCase(failure.getMessage(), "connection refused"));
+		}
+		return ConnectFailedException.of("no WebSocket: " + lowerCase(failure.getMessage(), failure.toString()));
+	}
+
+	private static String lowerCase(@Nullable String text, String otherwise) {
+		return (text == null || text.isEmpty()) ? otherwise
+				: text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+	}
+
+}

@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.socket.BinaryMessage;
+import org.springframework.web.socket.CloseStatus;
+import org.springframework.web.socket.PongMessage;
+import org.springframework.web.socket.SubProtocolCapable;
+import org.springframework.web.socket.WebSocketHandler;
+import org.springframework.web.socket.WebSocketMessage;
+import org.springframework.web.socket.WebSocketSession;
+
+/**
+ * Spring {@link WebSocketHandler} for a replica's inbound connections: creates the state
+ * of each one, and forwards its frames and close events to it. Takes messages in parts,
+ * so that no buffer of a whole message is set aside for a connection that has proven
+ * nothing.
+ */
+final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
+
+	private static final String ATTRIBUTE = Connection.class.getName();
+
+	private final TransportContext context;
+
+	private final Supplier<@Nullable Connection> conversations;
+
+	private final Runnable onRead;
+
+	ConnectionHandler(TransportContext context, Supplier<@Nullable Connection> conversations, Runnable onRead) {
+		this.context = context;
+		this.conversations = conversations;
+		this.onRead = onRead;
+	}
+
+	/**
+	 * The versions of the protocol, of which the web server selects the one that the
+	 * other end likes best.
+	 */
+	@Override
+	public List<String> getSubProtocols() {
+		return this.context.protocols(ConnectionRole.CLIENT).subprotocols();
+	}
+
+	/**
+	 * Begin a conversation on a connection to come.
+	 * @param attributes those of the session to come, if there will be one
+	 * @return the conversation; {@code null} where there is no room
+	 */
+	@Nullable Connection begin(Map<String, Object> attributes) {
+		Connection conversation = this.context.isFull() ? null : this.conversations.get();
+		if (conversation != null) {
+			attributes.put(ATTRIBUTE, conversation);
+		}
+		return conversation;
+	}
+
+	/**
+	 * Go on with a conversation on its connection, without the web server.
+	 */
+	void open(Connection conversation, ByteSocket socket) {
+		DirectFrameSocket wire = new DirectFrameSocket(this.context, conversation, socket,
+				DirectFrameSocket.input(this.context, socket, true), null, "a connection that was accepted");
+		try {
+			this.context.thread("vr-link-accepted", wire::run).start();
+		}
+		catch (OutOfMemoryError ex) {
+			socket.close();
+			conversation.cut(CloseStatus.SERVER_ERROR, "no thread");
+			throw ex;
+		}
+	}
+
+	@Override
+	public void afterConnectionEstablished(WebSocketSession session) {
+		conversation(session).opened(new SessionFrameSocket(session, this.context.settings().ioTimeout()));
+	}
+
+	@Override
+	public void handleMessage(WebSocketSession session, WebSocketMessage<?> message) {
+		if (message instanceof BinaryMessage binary) {
+			conversation(session).received(binary.getPayload(), binary.isLast());
+			this.onRead.run();
+		}
+		else if (!(message instanceof PongMessage)) {
+			conversation(session).malformed("not binary");
+		}
+	}
+
+	@Override
+	public void handleTransportError(WebSocketSession session, Throwable exception) {
+		conversation(session).cut(CloseStatus.SERVER_ERROR, "connection lost");
+	}
+
+	@Override
+	public void afterConnectionClosed(WebSocketSession session, CloseStatus status) {
+		if (isViolation(status)) {
+			conversation(session).malformed("no WebSocket frame (code " + status.getCode() + ")");
+		}
+		else {
+			conversation(session).cut(CloseStatus.NORMAL, describe(status));
+		}
+		this.context.remove(conversation(session));
+	}
+
+	private static boolean isViolation(CloseStatus status) {
+		// Not 1007, which the other end says of what it was sent
+		return status.equalsCode(CloseStatus.PROTOCOL_ERROR) || status.equalsCode(CloseStatus.TOO_BIG_TO_PROCESS);
+	}
+
+	static String describe(CloseStatus status) {
+		if (status.equalsCode(CloseStatus.NORMAL)) {
+			return "closed normally by the other end";
+		}
+		if (status.equalsCode(CloseStatus.GOING_AWAY)) {
+			return "closed by the other end, which stops";
+		}
+		return status.equalsCode(CloseStatus.NO_CLOSE_FRAME) ? "connection broke"
+				: "closed by the other end with code " + status.getCode();
+	}
+
+	@Override
+	public boolean supportsPartialMessages() {
+		return true;
+	}
+
+	private static Connection conversation(WebSocketSession session) {
+		return (Connection) Objects.requireNonNull(session.getAttributes().get(ATTRIBUTE));
+	}
+
+}

@@ -1,0 +1,73 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.time.Duration;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the latest error or silence of an outbound connection, and describes it for
+ * operators.
+ */
+final class ConnectionProblem {
+
+	private static final long SHORT_NANOS = Duration.ofSeconds(1).toNanos();
+
+	private static final long SILENCE_NANOS = Duration.ofSeconds(2).toNanos();
+
+	private final TransportContext context;
+
+	private @Nullable String text = "not dialled yet";
+
+	/** Whether an answer is waited for, or was not given. */
+	private boolean waiting;
+
+	private long waitingSince;
+
+	ConnectionProblem(TransportContext context) {
+		this.context = context;
+	}
+
+	synchronized void dialling() {
+		if (!this.waiting) {
+			this.waiting = true;
+			this.waitingSince = this.context.nanoTime();
+		}
+	}
+
+	synchronized void clear() {
+		this.text = null;
+		this.waiting = false;
+	}
+
+	synchronized void set(String problem) {
+		this.text = problem;
+		this.waiting = false;
+	}
+
+	/**
+	 * Note how a dial failed.
+	 * @return whether it is another one than before
+	 */
+	synchronized boolean set(ConnectFailedException failure) {
+		String before = this.text;
+		this.text = failure.getMessage();
+		this.waiting = failure.kind() == ConnectFailedException.Kind.NO_ANSWER;
+		return this.text != null && !this.text.equals(before);
+	}
+
+	synchronized @Nullable String describe(@Nullable OutboundConnection conversation) {
+		long now = this.context.nanoTime();
+		if (this.waiting && now - this.waitingSince > SHORT_NANOS) {
+			return noAnswerFor(now - this.waitingSince);
+		}
+		if (this.text == null && conversation != null && now - conversation.heardNanos() > SILENCE_NANOS) {
+			return noAnswerFor(now - conversation.heardNanos());
+		}
+		return this.text;
+	}
+
+	private static String noAnswerFor(long nanos) {
+		return "no answer for " + Duration.ofNanos(nanos).toSeconds() + " s";
+	}
+
+}

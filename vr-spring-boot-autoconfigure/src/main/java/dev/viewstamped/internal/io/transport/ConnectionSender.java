@@ -1,0 +1,138 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.io.IOException;
+
+import dev.viewstamped.internal.protocol.message.Message;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.web.socket.CloseStatus;
+
+/**
+ * The sending side of a link: a queue, and a thread that sends what would block the event
+ * loop.
+ */
+final class ConnectionSender<M extends Message> {
+
+	private static final Log logger = LogFactory.getLog(ConnectionSender.class);
+
+	private final Connection conversation;
+
+	private final FrameSocket wire;
+
+	private final OutgoingQueue<M> queue;
+
+	private final TransportContext context;
+
+	private final String name;
+
+	private boolean unflushed;
+
+	ConnectionSender(Connection conversation, MessageCodec<M> codec, int maxFrameBytes, String name) {
+		this.conversation = conversation;
+		this.wire = conversation.wire();
+		this.queue = new OutgoingQueue<>(codec, maxFrameBytes, conversation.context().settings().maxQueueBytes());
+		this.context = conversation.context();
+		this.name = name;
+	}
+
+	Connection conversation() {
+		return this.conversation;
+	}
+
+	void start() {
+		this.context.thread("vr-writer-" + this.name, this::run).start();
+	}
+
+	/**
+	 * Queue a message. Belongs to the loop, as {@link #flush()} does.
+	 */
+	boolean offer(M message) {
+		if (!this.queue.offer(message)) {
+			this.context.meter().dropped(1);
+			return false;
+		}
+		if (!this.unflushed) {
+			this.unflushed = true;
+			this.context.flushLater(this);
+		}
+		return true;
+	}
+
+	/**
+	 * Let what is queued go out. Does not block.
+	 */
+	void flush() {
+		this.unflushed = false;
+		FrameBatch<M> batch = this.queue.flush();
+		if (batch == null) {
+			return;
+		}
+		try {
+			switch ((batch.frames() == 1) ? this.wire.offer(batch.frame(0)) : FrameSocket.Offer.REFUSED) {
+				case SENT -> {
+					this.context.meter().sent(batch.messages());
+					this.queue.sent();
+				}
+				case TAKEN -> {
+					this.context.meter().sent(batch.messages());
+					batch.clear();
+					this.queue.passOn();
+				}
+				case REFUSED -> {
+					if (!this.queue.passOn()) {
+						this.context.meter().dropped(batch.messages());
+					}
+				}
+			}
+		}
+		catch (IOException | RuntimeException ex) {
+			this.context.meter().dropped(batch.messages());
+			failed(ex);
+		}
+	}
+
+	private void failed(Exception ex) {
+		if (ex instanceof RuntimeException) {
+			logger.warn("Sending to " + this.name + " failed unexpectedly; its link is made anew", ex);
+		}
+		this.conversation.cut(CloseStatus.SERVER_ERROR, "sending failed");
+	}
+
+	void close() {
+		this.context.meter().dropped(this.queue.close());
+	}
+
+	private void run() {
+		try {
+			FrameBatch<M> batch = this.queue.take();
+			while (batch != null) {
+				send(batch);
+				this.queue.sent();
+				batch = this.queue.take();
+			}
+		}
+		catch (IOException | RuntimeException ex) {
+			failed(ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			this.conversation.cut(CloseStatus.GOING_AWAY, "interrupted");
+		}
+	}
+
+	private void send(FrameBatch<M> batch) throws IOException {
+		try {
+			for (int i = 0; i < batch.frames(); i++) {
+				this.wire.send(batch.frame(i));
+			}
+			this.wire.flush();
+			this.context.meter().sent(batch.messages());
+		}
+		catch (IOException | RuntimeException ex) {
+			this.context.meter().dropped(batch.messages());
+			throw ex;
+		}
+	}
+
+}

@@ -1,0 +1,324 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+import org.springframework.web.socket.CloseStatus;
+
+/**
+ * Maintains an outbound connection to one replica on its own thread, reconnecting with
+ * exponential backoff.
+ */
+final class Connector {
+
+	private static final Log logger = LogFactory.getLog(Connector.class);
+
+	private static final long FIRST_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
+
+	private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
+
+	/**
+	 * A member that comes back without state may know of the group by being dialled only,
+	 * and does not wait for that for long.
+	 */
+	private static final long MAX_PEER_BACKOFF_NANOS = Duration.ofMillis(500).toNanos();
+
+	private static final long MAX_FORMER_BACKOFF_NANOS = Duration.ofSeconds(30).toNanos();
+
+	private final TransportContext context;
+
+	private final ConnectionRole role;
+
+	private final int memberId;
+
+	private final Supplier<@Nullable URI> base;
+
+	private final BiConsumer<OutboundConnection, Identity> opening;
+
+	private final Listener listener;
+
+	private final ConnectionProblem problem;
+
+	private volatile String address;
+
+	private @Nullable OutboundConnection current;
+
+	private @Nullable UUID boot;
+
+	/** Whether there was a link before, of which nothing was heard since. */
+	private boolean lost;
+
+	/** The other end of the link that was up last, and since when. */
+	private String other = "";
+
+	private long upSince;
+
+	private boolean hurry;
+
+	private boolean closed;
+
+	Connector(TransportContext context, ConnectionRole role, int memberId, Supplier<@Nullable URI> base,
+			BiConsumer<OutboundConnection, Identity> opening, Listener listener) {
+		this.context = context;
+		this.role = role;
+		this.memberId = memberId;
+		this.base = base;
+		this.opening = opening;
+		this.listener = listener;
+		this.problem = new ConnectionProblem(context);
+		this.address = context.roster().describeAddress(memberId);
+	}
+
+	void start() {
+		this.context.thread("vr-link-" + this.memberId, this::run).start();
+	}
+
+	int memberId() {
+		return this.memberId;
+	}
+
+	String address() {
+		return this.address;
+	}
+
+	@Nullable String problem() {
+		OutboundConnection conversation;
+		synchronized (this) {
+			conversation = (this.boot != null) ? this.current : null;
+		}
+		return this.problem.describe((this.role == ConnectionRole.PEER) ? conversation : null);
+	}
+
+	/**
+	 * Leave the link and dial at once. Does not block.
+	 */
+	void redial(String why) {
+		OutboundConnection conversation;
+		synchronized (this) {
+			this.hurry = true;
+			conversation = this.current;
+			notifyAll();
+		}
+		if (conversation != null) {
+			conversation.cut(CloseStatus.GOING_AWAY, why);
+		}
+	}
+
+	/**
+	 * Dial at once if there is no link. A dial that nobody has answered is given up: it
+	 * may go to where the member was before. Does not block.
+	 */
+	void hurry() {
+		OutboundConnection dial;
+		synchronized (this) {
+			if (this.boot != null) {
+				return;
+			}
+			this.hurry = true;
+			dial = this.current;
+			notifyAll();
+		}
+		if (dial != null && !dial.isOpen()) {
+			dial.fail(ConnectFailedException.noAnswer());
+		}
+	}
+
+	/**
+	 * Have a link to the given process: leave a link to another one, and dial at once if
+	 * there is none.
+	 */
+	void redialUnless(UUID process) {
+		boolean other;
+		synchronized (this) {
+			other = this.boot != null && !process.equals(this.boot);
+		}
+		if (other) {
+			redial("another process answers there");
+		}
+		else {
+			hurry();
+		}
+	}
+
+	void close() {
+		synchronized (this) {
+			this.closed = true;
+		}
+		redial("closed");
+		this.context.refusals().dialled(this.memberId, null);
+	}
+
+	private void run() {
+		long backoff = FIRST_BACKOFF_NANOS;
+		try {
+			while (!isClosed()) {
+				boolean lasted = dialSafely();
+				backoff = lasted ? FIRST_BACKOFF_NANOS : Math.min(backoff, maxBackoff());
+				boolean hurried = pause(backoff / 2 + this.context.random().nextLong(backoff / 2));
+				backoff = hurried ? FIRST_BACKOFF_NANOS : 2 * backoff;
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("Dialling member " + this.memberId + " has ended");
+		}
+	}
+
+	/**
+	 * A member that was replaced will stop, and dials if it still has to learn of that.
+	 */
+	private long maxBackoff() {
+		if (this.role != ConnectionRole.PEER) {
+			return MAX_BACKOFF_NANOS;
+		}
+		return this.context.roster().isFormer(this.memberId) ? MAX_FORMER_BACKOFF_NANOS : MAX_PEER_BACKOFF_NANOS;
+	}
+
+	/**
+	 * Dial, whatever the user's source of addresses throws.
+	 */
+	private boolean dialSafely() {
+		try {
+			return dial();
+		}
+		catch (RuntimeException | Error ex) {
+			if (this.problem.set(ConnectFailedException.of("cannot be dialled: " + ex.getMessage()))) {
+				logger.warn(StringUtils.capitalize(describeOther(expected())) + " cannot be dialled", ex);
+			}
+			return false;
+		}
+	}
+
+	/**
+	 * Dial once, and stay as long as the link lasts.
+	 * @return whether there was a link for longer than the longest backoff
+	 */
+	private boolean dial() {
+		URI base = this.base.get();
+		if (base == null) {
+			this.problem.set("address not known yet");
+			return true;
+		}
+		this.address = MemberAddresses.hostAndPort(base);
+		OutboundConnection conversation = new OutboundConnection(this.context, this.role, this.memberId, this.address,
+				this::open);
+		begin(conversation);
+		if (isClosed()) {
+			return false;
+		}
+		this.problem.dialling();
+		try {
+			conversation.dial(base, this.context.settings().dialTimeout());
+			conversation.outcome().join();
+			if (!isClosed()) {
+				logger.info("Link to " + this.other + " is down: " + conversation.end());
+			}
+			this.problem.set(conversation.end());
+			this.lost = true;
+			return this.context.nanoTime() - this.upSince > MAX_BACKOFF_NANOS;
+		}
+		catch (CompletionException ex) {
+			failed((ConnectFailedException) Objects.requireNonNull(ex.getCause()));
+			return false;
+		}
+		finally {
+			conversation.cut(CloseStatus.GOING_AWAY, "closed");
+			begin(null);
+		}
+	}
+
+	private void open(OutboundConnection conversation, Identity other) {
+		this.opening.accept(conversation, other);
+		this.upSince = this.context.nanoTime();
+		synchronized (this) {
+			this.boot = other.boot();
+		}
+		this.problem.clear();
+		this.context.refusals().dialled(this.memberId, null);
+		this.other = describeOther(other.memberId());
+		logger.info("Link to " + this.other + " is up");
+		this.listener.onAnswer(this.memberId, other.boot());
+	}
+
+	private void failed(ConnectFailedException failure) {
+		Refusal refusal = failure.refusal();
+		if (this.problem.set(failure) && failure.kind() == ConnectFailedException.Kind.CURABLE) {
+			logger.warn(StringUtils.capitalize(describeOther(expected())) + ": " + failure.getMessage());
+		}
+		this.context.refusals().dialled(this.memberId, refusal);
+		this.listener.onFailure(this.memberId, refusal);
+		if (this.lost && failure.kind() == ConnectFailedException.Kind.NOBODY_LISTENS) {
+			this.lost = false;
+			this.listener.onGone(this.memberId);
+		}
+	}
+
+	private int expected() {
+		return this.role.isMember() ? this.memberId : TransportSettings.NO_MEMBER;
+	}
+
+	private String describeOther(int otherId) {
+		return (otherId != TransportSettings.NO_MEMBER) ? "member " + otherId + " at " + this.address
+				: "the process at " + this.address;
+	}
+
+	private synchronized void begin(@Nullable OutboundConnection conversation) {
+		this.current = conversation;
+		this.boot = null;
+		if (conversation != null) {
+			this.hurry = false;
+		}
+	}
+
+	private synchronized boolean pause(long nanos) throws InterruptedException {
+		long deadline = this.context.nanoTime() + nanos;
+		long left = nanos;
+		while (!this.hurry && !this.closed && left > 0) {
+			wait(1 + left / 1_000_000);
+			left = deadline - this.context.nanoTime();
+		}
+		return this.hurry;
+	}
+
+	private synchronized boolean isClosed() {
+		return this.closed;
+	}
+
+	/**
+	 * Told how dials end.
+	 */
+	interface Listener {
+
+		/** Needs not be told. */
+		Listener NOBODY = new Listener() {
+		};
+
+		default void onAnswer(int memberId, UUID boot) {
+		}
+
+		/**
+		 * Called when a dial has led to no link.
+		 * @param refusal why one end refused the other; {@code null} if neither did
+		 */
+		default void onFailure(int memberId, @Nullable Refusal refusal) {
+		}
+
+		/**
+		 * Called when a link was lost and no process listens at the member's address any
+		 * more.
+		 */
+		default void onGone(int memberId) {
+		}
+
+	}
+
+}

@@ -1,0 +1,52 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.util.EnumSet;
+import java.util.List;
+
+/**
+ * Wire format of an enum: one byte, the ordinal of the constant. So new constants come
+ * last. They say since which version of the protocol there is {@linkplain #since one}.
+ */
+final class EnumFormat<E extends Enum<E>> {
+
+	private final List<E> constants;
+
+	private final int[] since;
+
+	private EnumFormat(List<E> constants, int[] since) {
+		this.constants = constants;
+		this.since = since;
+	}
+
+	static <E extends Enum<E>> EnumFormat<E> of(Class<E> type) {
+		List<E> constants = List.copyOf(EnumSet.allOf(type));
+		return new EnumFormat<>(constants, new int[constants.size()]);
+	}
+
+	/**
+	 * The same format with a constant that earlier versions do not know.
+	 * @param version the first version that knows it
+	 */
+	EnumFormat<E> since(int version, E constant) {
+		int[] changed = this.since.clone();
+		changed[constant.ordinal()] = version;
+		return new EnumFormat<>(this.constants, changed);
+	}
+
+	void write(FrameWriter out, E constant) {
+		int place = constant.ordinal();
+		if (this.since[place] > out.version()) {
+			throw new NotInVersionException(constant.toString(), out.version());
+		}
+		out.writeByte(place);
+	}
+
+	E read(FrameReader in) throws MalformedFrameException {
+		int place = in.readByte();
+		if (place >= this.since.length || this.since[place] > in.version()) {
+			throw new MalformedFrameException("Not one of " + this.constants + ": " + place);
+		}
+		return this.constants.get(place);
+	}
+
+}

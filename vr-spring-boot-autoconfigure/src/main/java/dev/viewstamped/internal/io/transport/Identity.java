@@ -1,0 +1,119 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * Identity of a process in the handshake: its group, member id and address.
+ *
+ * @param group the group's name
+ * @param memberId its member id, {@link TransportSettings#NO_MEMBER} in a client, and in
+ * a process that has not joined yet
+ * @param boot identity of the process
+ * @param memberCount the number of members in the first configuration; 0 in a process
+ * that joined a running group and was not given them
+ * @param members the member list as text
+ * @param address where others reach it, as the group knows it; empty if nobody does, or
+ * that is not known yet
+ */
+record Identity(String group, int memberId, UUID boot, int memberCount, String members, String address) {
+
+	private static final String UNKNOWN_PORT = ":0";
+
+	private static final int MAX_GROUP_BYTES = 1 << 10;
+
+	private static final int MAX_MEMBERS_BYTES = 1 << 13;
+
+	private static final int MAX_ADDRESS_BYTES = 1 << 10;
+
+	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID boot, String address) {
+		String members = (settings.memberCount() > 0) ? addresses.describe() : "";
+		return new Identity(settings.group(), memberId, boot, settings.memberCount(),
+				members.substring(0, Math.min(members.length(), MAX_MEMBERS_BYTES / 4)),
+				(address.length() <= MAX_ADDRESS_BYTES / 4) ? address : "");
+	}
+
+	static Identity read(FrameReader in) throws MalformedFrameException {
+		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(FieldCodec.MAX_MEMBER_ID) - 1, in.readUuid(),
+				in.readNumber(FieldCodec.MAX_MEMBER_ID), in.readString(MAX_MEMBERS_BYTES),
+				in.readString(MAX_ADDRESS_BYTES));
+	}
+
+	void write(FrameWriter out) {
+		out.writeString(this.group);
+		out.writeNumberOrNone(this.memberId);
+		out.writeUuid(this.boot);
+		out.writeNumber(this.memberCount);
+		out.writeString(this.members);
+		out.writeString(this.address);
+	}
+
+	/**
+	 * The process in a sentence.
+	 * @return for example {@code member 1} or {@code a client}
+	 */
+	String describe() {
+		return (this.memberId == TransportSettings.NO_MEMBER) ? "a client" : "member " + this.memberId;
+	}
+
+	/**
+	 * Compare the ends of a link.
+	 * @return why they must not talk; {@code null} if they may
+	 */
+	static @Nullable Refusal compare(Identity own, Identity other) {
+		if (!own.group().equals(other.group())) {
+			return new Refusal(Refusal.Reason.GROUP_MISMATCH,
+					StringUtils.capitalize(own.describe()) + " belongs to group '" + own.group() + "', "
+							+ other.describe() + " to group '" + other.group()
+							+ "'; set vr.group to the same name on all of them");
+		}
+		boolean members = hasList(own) && hasList(other);
+		if (members && (own.memberCount() != other.memberCount() || listsDiffer(own.members(), other.members()))) {
+			return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
+					StringUtils.capitalize(own.describe()) + " has vr.members=" + own.members() + ", "
+							+ other.describe() + " has vr.members=" + other.members()
+							+ "; make vr.members the same on all replicas");
+		}
+		return null;
+	}
+
+	/**
+	 * Compare the member that answered with the one that was dialled. Ids that the group
+	 * has assigned are never given to another process, so where a later one answers, the
+	 * member has gone.
+	 * @param first how many members the first configuration has
+	 * @return why they must not talk; {@code null} if they may
+	 */
+	static @Nullable Refusal compare(String dialled, int expected, int actual, int first) {
+		if (expected == actual) {
+			return null;
+		}
+		if (actual == TransportSettings.NO_MEMBER) {
+			return new Refusal(Refusal.Reason.NOT_THERE,
+					dialled + " was dialled as member " + expected + " and has no member id yet");
+		}
+		if (actual > expected && actual >= first) {
+			return new Refusal(Refusal.Reason.NOT_THERE,
+					dialled + " was dialled as member " + expected + " and is member " + actual + " now");
+		}
+		return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
+				dialled + " was dialled as member " + expected + " and is member " + actual
+						+ "; correct vr.member-id of the process there, or the order of vr.members");
+	}
+
+	private static boolean hasList(Identity identity) {
+		return identity.memberId() >= 0 && identity.memberCount() > 0;
+	}
+
+	private static boolean listsDiffer(String own, String other) {
+		return !own.equals(other) && !hasUnknownPort(own) && !hasUnknownPort(other);
+	}
+
+	private static boolean hasUnknownPort(String members) {
+		return (members + ",").contains(UNKNOWN_PORT + ",");
+	}
+
+}

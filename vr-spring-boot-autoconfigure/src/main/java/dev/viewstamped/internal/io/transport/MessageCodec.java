@@ -1,0 +1,138 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32C;
+
+import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.model.Versions;
+
+/**
+ * Encodes and decodes frames of messages. A frame is a version byte, a byte of flags
+ * (none yet), the CRC32C of all the rest, and messages: each a length of four bytes, a
+ * byte for its kind, and its fields. All of a link's messages are of one family, and
+ * written as in the version of the protocol that the link has.
+ */
+final class MessageCodec<M extends Message> {
+
+	static final int VERSION = 1;
+
+	static final int FRAME_HEADER_BYTES = 6;
+
+	private static final int CHECKSUM_AT = 2;
+
+	private static final int MIN_MESSAGE_BYTES = 5;
+
+	private final Map<Class<?>, WireFormat<? extends M>> byClass;
+
+	private final Map<Integer, WireFormat<? extends M>> byCode;
+
+	private final UuidCache uuids;
+
+	private final int version;
+
+	/**
+	 * A codec of the newest version of the protocol.
+	 */
+	MessageCodec(List<WireFormat<? extends M>> types) {
+		this(new HashMap<>(), new HashMap<>(), new UuidCache(), Versions.NEWEST_PROTOCOL);
+		for (WireFormat<? extends M> type : types) {
+			this.byClass.put(type.type(), type);
+			this.byCode.put(type.code(), type);
+		}
+	}
+
+	private MessageCodec(Map<Class<?>, WireFormat<? extends M>> byClass, Map<Integer, WireFormat<? extends M>> byCode,
+			UuidCache uuids, int version) {
+		this.byClass = byClass;
+		this.byCode = byCode;
+		this.uuids = uuids;
+		this.version = version;
+	}
+
+	/**
+	 * A codec of the same messages for a link of the given version of the protocol.
+	 */
+	MessageCodec<M> of(int linkVersion) {
+		return new MessageCodec<>(this.byClass, this.byCode, this.uuids, linkVersion);
+	}
+
+	FrameWriter writer(int maxBytes) {
+		return new FrameWriter(maxBytes, this.version);
+	}
+
+	void begin(FrameWriter out) {
+		out.writeByte(VERSION);
+		out.writeByte(0);
+		out.writeInt(0);
+	}
+
+	void write(FrameWriter out, M message) {
+		int start = out.position();
+		out.writeInt(0);
+		writeContent(out, message);
+		out.putInt(start, out.position() - start - Integer.BYTES);
+	}
+
+	/**
+	 * Write a message outside of a frame: its kind and its fields.
+	 */
+	void writeContent(FrameWriter out, M message) {
+		WireFormat<? extends M> type = this.byClass.get(message.getClass());
+		if (type == null) {
+			throw new IllegalArgumentException("No code for " + message.getClass());
+		}
+		out.writeByte(type.code());
+		type.write(out, message);
+	}
+
+	M readContent(FrameReader in) throws MalformedFrameException {
+		int code = in.readByte();
+		WireFormat<? extends M> type = this.byCode.get(code);
+		if (type == null) {
+			throw new MalformedFrameException("Unknown kind of message: " + code);
+		}
+		return type.read(in);
+	}
+
+	void seal(FrameWriter out, int start, int end) {
+		CRC32C checksum = new CRC32C();
+		checksum.update(out.buffer(), start, CHECKSUM_AT);
+		checksum.update(out.buffer(), start + FRAME_HEADER_BYTES, end - start - FRAME_HEADER_BYTES);
+		out.putInt(start + CHECKSUM_AT, (int) checksum.getValue());
+	}
+
+	List<M> read(ByteBuffer frame) throws MalformedFrameException {
+		check(frame);
+		FrameReader in = new FrameReader(
+				frame.slice(frame.position() + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES), this.uuids,
+				this.version);
+		List<M> messages = new ArrayList<>(Math.min(16, in.remaining() / MIN_MESSAGE_BYTES));
+		while (in.remaining() > 0) {
+			FrameReader message = in.slice(in.readInt());
+			messages.add(readContent(message));
+			message.expectEnd();
+		}
+		return messages;
+	}
+
+	private void check(ByteBuffer frame) throws MalformedFrameException {
+		if (frame.remaining() < FRAME_HEADER_BYTES) {
+			throw new MalformedFrameException("A frame of " + frame.remaining() + " bytes");
+		}
+		int start = frame.position();
+		if (frame.get(start) != VERSION || frame.get(start + 1) != 0) {
+			throw new MalformedFrameException("Version " + frame.get(start) + " and flags " + frame.get(start + 1));
+		}
+		CRC32C checksum = new CRC32C();
+		checksum.update(frame.slice(start, CHECKSUM_AT));
+		checksum.update(frame.slice(start + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES));
+		if ((int) checksum.getValue() != frame.getInt(start + CHECKSUM_AT)) {
+			throw new MalformedFrameException("The checksum differs");
+		}
+	}
+
+}

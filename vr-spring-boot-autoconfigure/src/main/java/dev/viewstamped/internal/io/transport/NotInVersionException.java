@@ -1,0 +1,16 @@
+package dev.viewstamped.internal.io.transport;
+
+/**
+ * Thrown when a message type or enum constant to be sent does not exist in the protocol
+ * version negotiated for the connection. Without a stack trace, since links to older
+ * processes meet it again and again.
+ */
+final class NotInVersionException extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+	NotInVersionException(String what, int version) {
+		super("Version " + version + " of the protocol has no " + what, null, false, false);
+	}
+
+}

@@ -1,0 +1,82 @@
+package dev.viewstamped.internal.io.transport;
+
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * The reason why a connection was rejected in the handshake, with a message for the
+ * operators of both ends.
+ *
+ * @param text what was found, and what to do about it
+ */
+record Refusal(Reason reason, String text) {
+
+	/**
+	 * Refuse a version of the protocol.
+	 * @param spoken what is spoken instead
+	 */
+	static Refusal version(int version, ProtocolRange spoken) {
+		return new Refusal(Reason.VERSION, "Protocol version " + version + " meets a group that speaks "
+				+ spoken.describe() + "; run the release that its other members run, or a later one");
+	}
+
+	static Refusal unauthorized(ConnectionRole role, String who) {
+		String cure = (role == ConnectionRole.CLIENT)
+				? "vr.client.secret; set the same vr.client.secret on all members and clients, or on none of them "
+						+ "to use vr.transport.secret instead"
+				: "vr.transport.secret; set the same vr.transport.secret on all members";
+		return new Refusal(Reason.UNAUTHORIZED, StringUtils.capitalize(who) + " does not have the same " + cure);
+	}
+
+	/**
+	 * Why one end of a link refuses the other.
+	 */
+	enum Reason {
+
+		/** A version of the protocol that the other end does not speak any more. */
+		VERSION(Condition.OUTDATED),
+
+		/** Another secret, or none. */
+		UNAUTHORIZED(Condition.UNAUTHORIZED),
+
+		/** Another group. */
+		GROUP_MISMATCH(Condition.GROUP_MISMATCH),
+
+		/** Another member list, or another member than expected. */
+		MEMBER_MISMATCH(Condition.MEMBER_MISMATCH),
+
+		/** The member id belongs to a process that is alive. */
+		DUPLICATE_MEMBER(Condition.MEMBER_MISMATCH),
+
+		/** No room for another link now. */
+		BUSY(null),
+
+		/** The member that was dialled is not at this address yet, or not any more. */
+		NOT_THERE(null);
+
+		private final @Nullable String conditionCode;
+
+		Reason(@Nullable String conditionCode) {
+			this.conditionCode = conditionCode;
+		}
+
+		/**
+		 * The condition that a member reports which is refused for this reason.
+		 * @return its code; {@code null} if the reason passes by itself
+		 */
+		@Nullable String conditionCode() {
+			return this.conditionCode;
+		}
+
+		/**
+		 * Whether only an end that has seen the other's proof gives this reason.
+		 */
+		boolean needsProof() {
+			return this == GROUP_MISMATCH || this == MEMBER_MISMATCH || this == DUPLICATE_MEMBER || this == NOT_THERE;
+		}
+
+	}
+
+}

@@ -1,0 +1,245 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.socket.CloseStatus;
+
+/**
+ * Resources shared by all connections of a transport (settings, secrets, timer and
+ * counters), and the registry through which they are flushed, timed out and closed.
+ */
+final class TransportContext {
+
+	private static final Log logger = LogFactory.getLog(TransportContext.class);
+
+	/** More than the links that can be established, and those that are about to be. */
+	private static final int MAX_CONNECTIONS = 640;
+
+	private static final long POLL_MILLIS = 10;
+
+	private final TransportSettings settings;
+
+	private final ProtocolRange protocols;
+
+	private final AddressBook roster;
+
+	private final SharedSecret secret;
+
+	private final SharedSecret clientSecret;
+
+	private final RandomGenerator random;
+
+	private final LongSupplier nanoTime;
+
+	private final ReadingListener listener;
+
+	private final TransportMeter meter = new TransportMeter();
+
+	private final Refusals refusals = new Refusals(this);
+
+	/** Those whose connections are not closed yet. */
+	private final Set<Connection> conversations = ConcurrentHashMap.newKeySet();
+
+	/** Those with something that waits for the end of the loop's batch. */
+	private final List<ConnectionSender<?>> unflushed = new ArrayList<>();
+
+	private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
+
+	private final Semaphore frames;
+
+	private final ScheduledThreadPoolExecutor timer;
+
+	/** The version of the protocol that the group has agreed on. */
+	private volatile int groupProtocol;
+
+	private volatile boolean closed;
+
+	TransportContext(TransportSettings settings, MemberAddresses addresses, RandomGenerator random,
+			LongSupplier nanoTime, ReadingListener listener) {
+		this(settings, ProtocolRange.SPOKEN, addresses, random, nanoTime, listener);
+	}
+
+	TransportContext(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
+			RandomGenerator random, LongSupplier nanoTime, ReadingListener listener) {
+		this.settings = settings;
+		this.protocols = protocols;
+		this.roster = new AddressBook(settings, addresses);
+		this.secret = new SharedSecret(settings.secret());
+		this.clientSecret = new SharedSecret(settings.clientSecret());
+		this.random = random;
+		this.nanoTime = nanoTime;
+		this.listener = listener;
+		this.frames = new Semaphore(settings.maxUnfinishedBytes());
+		this.timer = new ScheduledThreadPoolExecutor(1, daemons("vr-timer"));
+		this.timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		every(settings.ioTimeout().dividedBy(2), () -> this.conversations.forEach(Connection::endIfStuck));
+	}
+
+	TransportSettings settings() {
+		return this.settings;
+	}
+
+	/**
+	 * The versions of the protocol that links of a purpose may have. Clients take no part
+	 * in what the group has agreed on.
+	 */
+	ProtocolRange protocols(ConnectionRole role) {
+		return (role == ConnectionRole.CLIENT) ? this.protocols : this.protocols.from(this.groupProtocol);
+	}
+
+	/**
+	 * Speak no earlier version of the protocol than the group's with members from now on.
+	 */
+	void require(int protocol) {
+		this.groupProtocol = protocol;
+		this.conversations.forEach(Connection::cutIfOutdated);
+	}
+
+	SharedSecret secret(ConnectionRole role) {
+		return (role == ConnectionRole.CLIENT) ? this.clientSecret : this.secret;
+	}
+
+	TransportMeter meter() {
+		return this.meter;
+	}
+
+	Refusals refusals() {
+		return this.refusals;
+	}
+
+	Semaphore frames() {
+		return this.frames;
+	}
+
+	AddressBook roster() {
+		return this.roster;
+	}
+
+	RandomGenerator random() {
+		return this.random;
+	}
+
+	long nanoTime() {
+		return this.nanoTime.getAsLong();
+	}
+
+	/**
+	 * Say that the calling thread, a link's reader, waits for more to arrive.
+	 */
+	void read() {
+		this.listener.onRead();
+	}
+
+	byte[] nonce() {
+		byte[] nonce = new byte[HandshakeFrames.NONCE_BYTES];
+		this.random.nextBytes(nonce);
+		return nonce;
+	}
+
+	void after(Duration delay, Runnable task) {
+		this.timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	/**
+	 * Do something again and again, also after it has failed.
+	 * @param period the time between the end of one run and the next
+	 */
+	void every(Duration period, Runnable task) {
+		this.timer.scheduleWithFixedDelay(() -> {
+			try {
+				task.run();
+			}
+			catch (RuntimeException ex) {
+				logger.warn("A task of the transport failed", ex);
+			}
+		}, 0, period.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	/**
+	 * A thread that may block for a link. It inherits nothing from whoever makes it.
+	 */
+	Thread thread(String name, Runnable task) {
+		return daemon(name, task, this.classLoader);
+	}
+
+	private static Thread daemon(String name, Runnable task, @Nullable ClassLoader classLoader) {
+		Thread thread = new Thread(null, task, name, 0, false);
+		thread.setDaemon(true);
+		thread.setContextClassLoader(classLoader);
+		return thread;
+	}
+
+	void add(Connection conversation) {
+		this.conversations.add(conversation);
+		if (this.closed) {
+			conversation.cut(CloseStatus.GOING_AWAY, "closed");
+		}
+	}
+
+	void remove(Connection conversation) {
+		this.conversations.remove(conversation);
+	}
+
+	void flushLater(ConnectionSender<?> link) {
+		this.unflushed.add(link);
+	}
+
+	void flush() {
+		this.unflushed.forEach(ConnectionSender::flush);
+		this.unflushed.clear();
+	}
+
+	boolean isFull() {
+		return this.conversations.size() >= MAX_CONNECTIONS;
+	}
+
+	void cutAll(String why) {
+		this.conversations.forEach((conversation) -> conversation.cut(CloseStatus.GOING_AWAY, why));
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	/**
+	 * Cut all links, and give up what is left of the connections after a while.
+	 */
+	void close() {
+		this.closed = true;
+		this.timer.shutdownNow();
+		cutAll("closed");
+		try {
+			for (long left = Connection.FAREWELL.toMillis(); left > 0
+					&& !this.conversations.isEmpty(); left -= POLL_MILLIS) {
+				Thread.sleep(POLL_MILLIS);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			this.conversations.forEach((conversation) -> conversation.abandon("closed"));
+		}
+	}
+
+	static ThreadFactory daemons(String name) {
+		ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
+		return (task) -> daemon(name, task, classLoader);
+	}
+
+}

@@ -1,0 +1,181 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Parser for the frames of a WebSocket (RFC 6455 §5). What a client sends is masked, what
+ * a server sends is not.
+ */
+final class WebSocketInput {
+
+	private static final int PART_BYTES = 1 << 15;
+
+	private static final int MAX_CONTROL_BYTES = 125;
+
+	private static final int MIN_CODE = 1000;
+
+	private static final int MAX_CODE = 4999;
+
+	private static final int CONTINUATION = 0;
+
+	private static final int TEXT = 1;
+
+	private static final int BINARY = 2;
+
+	private static final int CLOSE = 8;
+
+	private static final int PING = 9;
+
+	private static final int PONG = 10;
+
+	private final InputBuffer in;
+
+	private final boolean masked;
+
+	/** Whether the last part of a message is still to come. */
+	private boolean unfinished;
+
+	/**
+	 * Create an input.
+	 * @param masked whether the other end is a client
+	 */
+	WebSocketInput(InputBuffer.Source source, boolean masked) {
+		this.in = new InputBuffer(source);
+		this.masked = masked;
+	}
+
+	/**
+	 * Read a line of the opening handshake.
+	 */
+	String readLine(int maxBytes) throws IOException {
+		StringBuilder line = new StringBuilder();
+		for (int i = 0; i < maxBytes; i++) {
+			char character = (char) this.in.readByte();
+			if (character == '\n') {
+				int length = line.length();
+				return (length > 0 && line.charAt(length - 1) == '\r') ? line.substring(0, length - 1)
+						: line.toString();
+			}
+			line.append(character);
+		}
+		throw new IOException("a line of its answer is longer than " + maxBytes + " bytes");
+	}
+
+	void readFrame(Receiver receiver) throws IOException, MalformedFrameException {
+		int first = this.in.readByte();
+		boolean last = (first & 0x80) != 0;
+		int code = first & 0x0f;
+		if (code < CLOSE) {
+			receiver.begun();
+		}
+		int second = this.in.readByte();
+		if ((first & 0x70) != 0 || ((second & 0x80) != 0) != this.masked) {
+			throw new MalformedFrameException("WebSocket header " + Integer.toHexString(first << 8 | second));
+		}
+		long length = readLength(second & 0x7f);
+		int key = this.masked ? (int) this.in.readNumber(Integer.BYTES) : 0;
+		if (code >= CLOSE) {
+			readControl(code, last, length, key, receiver);
+		}
+		else {
+			readData(code, last, length, key, receiver);
+		}
+	}
+
+	private long readLength(int shortLength) throws IOException, MalformedFrameException {
+		if (shortLength < 126) {
+			return shortLength;
+		}
+		if (shortLength == 126) {
+			return this.in.readNumber(Short.BYTES);
+		}
+		long length = this.in.readNumber(Long.BYTES);
+		if (length < 0) {
+			throw new MalformedFrameException("WebSocket length " + length);
+		}
+		return length;
+	}
+
+	private void readControl(int code, boolean last, long length, int key, Receiver receiver)
+			throws IOException, MalformedFrameException {
+		if (!last || length > MAX_CONTROL_BYTES || code > PONG) {
+			throw new MalformedFrameException("WebSocket control frame " + code + " of " + length + " bytes");
+		}
+		ByteBuffer content = this.in.readBytes((int) length, key);
+		if (code == CLOSE) {
+			receiver.closed(readCode(content));
+		}
+		else if (code == PING) {
+			receiver.pinged(content);
+		}
+	}
+
+	private static int readCode(ByteBuffer content) throws MalformedFrameException {
+		if (!content.hasRemaining()) {
+			return WebSocketOutput.NO_CODE;
+		}
+		int code = (content.remaining() >= Short.BYTES) ? content.getShort() & 0xffff : 0;
+		if (code < MIN_CODE || code > MAX_CODE) {
+			throw new MalformedFrameException("WebSocket close code " + code);
+		}
+		return code;
+	}
+
+	private void readData(int code, boolean last, long length, int key, Receiver receiver)
+			throws IOException, MalformedFrameException {
+		if (code == TEXT) {
+			throw new MalformedFrameException("not binary");
+		}
+		if (code != (this.unfinished ? CONTINUATION : BINARY)) {
+			throw new MalformedFrameException("WebSocket frame " + code + " out of turn");
+		}
+		this.unfinished = !last;
+		// What is long comes in parts. Each begins with the key's first byte, since those
+		// before hold a multiple of four bytes
+		long partBytes = (length <= receiver.maxFrameBytes()) ? length : PART_BYTES;
+		long left = length;
+		do {
+			int part = (int) Math.min(left, partBytes);
+			left -= part;
+			receiver.received(this.in.readBytes(part, key), last && left == 0);
+		}
+		while (left > 0);
+	}
+
+	/**
+	 * Takes what frames hold.
+	 */
+	interface Receiver {
+
+		/**
+		 * How large a frame may be that comes as a whole.
+		 */
+		int maxFrameBytes();
+
+		/**
+		 * Called with the first byte of a part of a binary message.
+		 */
+		default void begun() {
+		}
+
+		/**
+		 * Called with a part of a binary message, which most often is all of it.
+		 * @param part the part, valid during the call
+		 */
+		void received(ByteBuffer part, boolean last);
+
+		/**
+		 * Called when the other end wants to know whether this end lives.
+		 * @param content what it wants to get back
+		 */
+		void pinged(ByteBuffer content) throws IOException;
+
+		/**
+		 * Called when the other end has said that it closes the connection.
+		 */
+		void closed(int code);
+
+	}
+
+}

@@ -1,0 +1,119 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * The opening handshake of a WebSocket client (RFC 6455 §4.1).
+ */
+final class WebSocketUpgrade {
+
+	private static final String SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+	private static final int KEY_BYTES = 16;
+
+	private static final int MAX_LINE_BYTES = 8192;
+
+	private static final int MAX_LINES = 100;
+
+	private static final String SWITCHING_PROTOCOLS = "101";
+
+	private final URI endpoint;
+
+	private final ProtocolRange offered;
+
+	private final String key;
+
+	/**
+	 * A handshake to be.
+	 * @param offered the versions of the protocol that the other end may select from
+	 */
+	WebSocketUpgrade(URI endpoint, ProtocolRange offered, RandomGenerator random) {
+		this.endpoint = endpoint;
+		this.offered = offered;
+		byte[] nonce = new byte[KEY_BYTES];
+		random.nextBytes(nonce);
+		this.key = Base64.getEncoder().encodeToString(nonce);
+	}
+
+	ByteBuffer request() {
+		String request = """
+				GET %s HTTP/1.1
+				Host: %s
+				Upgrade: websocket
+				Connection: Upgrade
+				Sec-WebSocket-Key: %s
+				Sec-WebSocket-Version: 13
+				Sec-WebSocket-Protocol: %s
+
+				""".formatted(path(), host(), this.key, String.join(", ", this.offered.subprotocols()));
+		return ByteBuffer.wrap(request.replace("\n", "\r\n").getBytes(StandardCharsets.US_ASCII));
+	}
+
+	/**
+	 * Tomcat refuses names with underscores, by which machines can be reached.
+	 */
+	private String host() {
+		return this.endpoint.getRawAuthority().replace('_', '-');
+	}
+
+	private String path() {
+		String path = StringUtils.hasLength(this.endpoint.getRawPath()) ? this.endpoint.getRawPath() : "/";
+		return (this.endpoint.getRawQuery() != null) ? path + "?" + this.endpoint.getRawQuery() : path;
+	}
+
+	/**
+	 * Read the other end's answer.
+	 * @return the version of the protocol that it has selected
+	 */
+	int readAnswer(WebSocketInput in) throws IOException, ConnectFailedException {
+		String[] status = in.readLine(MAX_LINE_BYTES).split(" ", 3);
+		if (status.length < 2 || !status[0].startsWith("HTTP/1.")) {
+			throw ConnectFailedException.of("no WebSocket: no HTTP");
+		}
+		Map<String, String> headers = readHeaders(in);
+		if (!status[1].equals(SWITCHING_PROTOCOLS)) {
+			throw ConnectFailedException.of("no WebSocket: HTTP status " + status[1],
+					ConnectHints.ofStatus(this.endpoint, status[1], headers.get("Location")));
+		}
+		if (!accept(this.key).equals(headers.get("Sec-WebSocket-Accept"))) {
+			throw ConnectFailedException.of("no WebSocket: the answer is not one to the request");
+		}
+		return this.offered.selected(headers.get("Sec-WebSocket-Protocol"));
+	}
+
+	private static Map<String, String> readHeaders(WebSocketInput in) throws IOException, ConnectFailedException {
+		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		for (int i = 0; i < MAX_LINES; i++) {
+			String line = in.readLine(MAX_LINE_BYTES);
+			if (line.isEmpty()) {
+				return headers;
+			}
+			int colon = line.indexOf(':');
+			headers.put(line.substring(0, Math.max(0, colon)).trim(), line.substring(colon + 1).trim());
+		}
+		throw ConnectFailedException.of("no WebSocket: an answer of more than " + MAX_LINES + " lines");
+	}
+
+	static String accept(String key) {
+		try {
+			byte[] digest = MessageDigest.getInstance("SHA-1")
+				.digest((key + SUFFIX).getBytes(StandardCharsets.US_ASCII));
+			return Base64.getEncoder().encodeToString(digest);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform has SHA-1", ex);
+		}
+	}
+
+}

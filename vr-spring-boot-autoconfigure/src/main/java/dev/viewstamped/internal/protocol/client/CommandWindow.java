@@ -1,0 +1,280 @@
+package dev.viewstamped.internal.protocol.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.protocol.message.Refused;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.message.Reply;
+
+/**
+ * Client-side sliding window of commands: numbers, sends and completes those in flight,
+ * and queues the rest until the window has room. VR Revisited §4.1 with a window of one
+ * is the paper's client.
+ */
+final class CommandWindow {
+
+	/**
+	 * Refusals as busy after which a command is rejected, if nothing but refusals came:
+	 * enough to ride out a burst, few enough that an overloaded group says so quickly.
+	 */
+	static final int MAX_BUSY_REFUSALS = 3;
+
+	private final ClientOptions options;
+
+	private final Registration registration;
+
+	private final Backoff backoff;
+
+	private final IdleAcknowledgement idle;
+
+	private final PendingTable<PendingRequest> inFlight;
+
+	/** Those that wait for a session and a place in its window. */
+	private final ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
+
+	/** Made once, and not again for each command. */
+	private final LongSupplier finished = this::acknowledged;
+
+	private long lastNumber;
+
+	private long acknowledged;
+
+	private long repliedNanos;
+
+	private boolean dispatching;
+
+	CommandWindow(ClientOptions options, Routing routing, Registration registration, Backoff backoff, long now) {
+		this.options = options;
+		this.registration = registration;
+		this.backoff = backoff;
+		this.idle = new IdleAcknowledgement(options.acknowledgeAfterIdleNanos(), routing, registration, now);
+		this.repliedNanos = now;
+		this.inFlight = new PendingTable<>(options.window(), routing, backoff);
+		this.inFlight.ensureRoomFor(options.window());
+	}
+
+	int size() {
+		return this.inFlight.size() + this.queue.size();
+	}
+
+	boolean hasQueued() {
+		return !this.queue.isEmpty();
+	}
+
+	void submit(PendingRequest request, long now) {
+		if (this.queue.size() >= this.options.maxQueued()) {
+			request.completion()
+				.failed(new CommandRejectedException("The client is busy: " + this.queue.size()
+						+ " commands wait already, as many as may; the command was not sent and did not happen,"
+						+ " try later", true));
+			return;
+		}
+		this.queue.add(request);
+		dispatch(now);
+	}
+
+	/**
+	 * Send what waits, as far as session, window and network allow.
+	 * @param now the time
+	 */
+	void dispatch(long now) {
+		if (this.dispatching) {
+			// Called from within a transmission below: the loop there goes on
+			return;
+		}
+		this.dispatching = true;
+		try {
+			boolean sent = true;
+			while (sent && this.registration.isOpen() && !isWindowFull()) {
+				PendingRequest request = this.queue.poll();
+				if (request == null) {
+					return;
+				}
+				if (request.isExpired(now)) {
+					request.completion().failed(endQueued(request, now));
+				}
+				else {
+					sent = begin(request, now);
+				}
+			}
+		}
+		finally {
+			this.dispatching = false;
+		}
+	}
+
+	void onReply(Reply reply, long now) {
+		PendingRequest request = this.inFlight.get(reply.requestNumber());
+		if (request == null) {
+			return;
+		}
+		this.inFlight.remove(request);
+		this.repliedNanos = now;
+		this.idle.active(now);
+		this.idle.acknowledged(request.acknowledgedAtFirst());
+		dispatch(now);
+		switch (reply.outcome()) {
+			case EXECUTED -> request.completion().succeeded(reply);
+			case RESULT_TOO_LARGE -> request.completion()
+				.failed(new CommandFailedException("result-too-large", "The command at op-number "
+						+ reply.viewstamp().opNumber()
+						+ " was executed, and its result is larger than the group keeps; return less from its handler"));
+			case TOO_MANY_SESSIONS -> request.completion().failed(notExecuted(request, reply));
+		}
+	}
+
+	void onRefused(Refused refused, long now) {
+		if (refused.requestNumber() == 0) {
+			this.idle.forget();
+			return;
+		}
+		PendingRequest request = this.inFlight.get(refused.requestNumber());
+		if (request == null || !request.refused(refused.attempt(), refused.reason())) {
+			return;
+		}
+		if (request.isCertainlyNotLogged() && isFinal(request, refused.reason())) {
+			this.inFlight.remove(request);
+			dispatch(now);
+			request.completion().failed(request.end("Gave up", now));
+		}
+		else if (refused.attempt() == request.attempts()) {
+			int patience = (refused.reason() == Reason.NO_PRIMARY) ? 0 : Math.max(0, request.busyRefusals() - 1);
+			request.latestRefused(refused.reason(), now + this.backoff.afterRefusal(patience));
+		}
+	}
+
+	void tick(long now) {
+		this.inFlight.tick(now);
+		List<PendingRequest> expired = new ArrayList<>(0);
+		this.queue.removeIf((request) -> request.isExpired(now) && expired.add(request));
+		for (PendingRequest request : expired) {
+			request.completion().failed(endQueued(request, now));
+		}
+		dispatch(now);
+		if (size() == 0) {
+			this.idle.tick(acknowledged(), now);
+		}
+		else {
+			this.idle.active(now);
+		}
+	}
+
+	/**
+	 * Send again at the next tick what is in flight: another replica is the primary now.
+	 * @param now the time
+	 */
+	void sendAgain(long now) {
+		this.inFlight.sendAgain(now);
+	}
+
+	/**
+	 * Forget the session. Commands that are certainly not logged wait for the next one.
+	 * @param now the time
+	 * @return the commands that may be logged
+	 */
+	List<PendingRequest> leaveSession(long now) {
+		List<PendingRequest> unknown = new ArrayList<>();
+		List<PendingRequest> waiting = List.copyOf(this.queue);
+		this.queue.clear();
+		for (PendingRequest request : this.inFlight.removeAll()) {
+			if (request.isCertainlyNotLogged()) {
+				request.moveToNewSession(now);
+				this.queue.add(request);
+			}
+			else {
+				unknown.add(request);
+			}
+		}
+		this.queue.addAll(waiting);
+		this.lastNumber = 0;
+		this.acknowledged = 0;
+		this.idle.forget();
+		return unknown;
+	}
+
+	/**
+	 * Fail everything.
+	 * @param why the reason
+	 * @param now the time
+	 */
+	void failAll(String why, long now) {
+		this.inFlight.failAll(why, now);
+		for (PendingRequest request = this.queue.poll(); request != null; request = this.queue.poll()) {
+			request.completion().failed(request.end(why, now));
+		}
+	}
+
+	private boolean begin(PendingRequest request, long now) {
+		request.begin(this.lastNumber + 1, this.finished);
+		this.lastNumber++;
+		this.inFlight.put(request);
+		if (this.inFlight.transmit(request, now)) {
+			return true;
+		}
+		// Nothing left this process, so the number is still unused
+		this.inFlight.remove(request);
+		this.lastNumber--;
+		this.queue.addFirst(request);
+		return false;
+	}
+
+	/**
+	 * Number up to which all requests are finished.
+	 */
+	private long acknowledged() {
+		while (this.acknowledged < this.lastNumber && this.inFlight.get(this.acknowledged + 1) == null) {
+			this.acknowledged++;
+		}
+		return this.acknowledged;
+	}
+
+	private boolean isWindowFull() {
+		return this.lastNumber - acknowledged() >= this.options.window();
+	}
+
+	private boolean isFinal(PendingRequest request, Reason reason) {
+		return switch (reason) {
+			case TOO_LARGE, UNKNOWN_COMMAND -> true;
+			case BUSY -> request.busyRefusals() >= MAX_BUSY_REFUSALS;
+			case NO_PRIMARY -> false;
+		};
+	}
+
+	private VrException endQueued(PendingRequest request, long now) {
+		String waited = "Timed out after " + request.waitedMillis(now) + " ms: the command waited ";
+		if (!this.registration.isOpen()) {
+			return (this.registration.isBusy())
+					? new CommandRejectedException(waited + "for a session, and the group has no room for another one;"
+							+ " it was not sent and did not happen, try later", true)
+					: new ReplicaUnavailableException(
+							waited + "for a session, and no primary answered;" + " it was not sent and did not happen");
+		}
+		if (isWindowFull() && this.repliedNanos - request.submittedNanos() > 0) {
+			return new CommandRejectedException(
+					waited + "behind the " + this.options.window()
+							+ " commands that may be in flight together; it was not sent and did not happen, try later",
+					true);
+		}
+		return new ReplicaUnavailableException(waited + "for a replica that takes it, and none was connected or"
+				+ " answered the " + this.inFlight.size() + " commands in flight; it was not sent and did not happen");
+	}
+
+	private static VrException notExecuted(PendingRequest request, Reply reply) {
+		// Another transmission may get into the log yet, and be executed
+		return (request.isLoggedAtMostOnce())
+				? new CommandRejectedException("The group answered " + reply.outcome() + " to request "
+						+ request.number() + "; the command did not happen", true)
+				: new CommandOutcomeUnknownException(
+						"The group answered " + reply.outcome() + " to one of " + request.attempts()
+								+ " transmissions of request " + request.number() + "; the command may have happened");
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.viewstamped.internal.protocol.client;
+
+import dev.viewstamped.VrException;
+
+/**
+ * Base class for a client's outstanding command, query or administrative request, which
+ * is retried until it is answered or times out.
+ *
+ * @param <R> the type of the reply
+ */
+abstract class PendingOperation<R> extends RetransmittedMessage {
+
+	/**
+	 * Longest time-out. Keeps differences of two times within a {@code long}.
+	 */
+	static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
+
+	private static final long NANOS_PER_MILLI = 1_000_000;
+
+	private final long submittedNanos;
+
+	private final long deadlineNanos;
+
+	private final Completion<R> completion;
+
+	private long number;
+
+	PendingOperation(long timeoutNanos, long now, Completion<R> completion) {
+		super(now);
+		this.submittedNanos = now;
+		this.deadlineNanos = now + Math.max(0, Math.min(timeoutNanos, MAX_TIMEOUT_NANOS));
+		this.completion = completion;
+	}
+
+	/**
+	 * Say how this ends without a reply.
+	 * @param why what ended it
+	 * @param now the time
+	 * @return the exception, which tells whether anything may have been done
+	 */
+	abstract VrException end(String why, long now);
+
+	Completion<R> completion() {
+		return this.completion;
+	}
+
+	long number() {
+		return this.number;
+	}
+
+	void number(long number) {
+		this.number = number;
+	}
+
+	long submittedNanos() {
+		return this.submittedNanos;
+	}
+
+	boolean isExpired(long now) {
+		return now - this.deadlineNanos >= 0;
+	}
+
+	long leftMillis(long now) {
+		return Math.max(1, (this.deadlineNanos - now) / NANOS_PER_MILLI);
+	}
+
+	long waitedMillis(long now) {
+		return (now - this.submittedNanos) / NANOS_PER_MILLI;
+	}
+
+}

@@ -1,0 +1,77 @@
+package dev.viewstamped.internal.protocol.client;
+
+import java.util.List;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+
+/**
+ * Client-side state of an unanswered administrative request to the primary, such as a
+ * reconfiguration (VR Revisited §7.1). It needs no session: a change is fenced by the
+ * epoch that it expects, so it is asked again until a primary answers.
+ */
+final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
+
+	private final UUID client;
+
+	private final OperatorCommand command;
+
+	private final long expectedEpoch;
+
+	private final List<String> members;
+
+	private @Nullable String lastRefusal;
+
+	PendingOperatorRequest(UUID client, OperatorCommand command, long expectedEpoch, List<String> members,
+			long timeoutNanos, long now, Completion<OperatorReply> completion) {
+		super(timeoutNanos, now, completion);
+		this.client = client;
+		this.command = command;
+		this.expectedEpoch = expectedEpoch;
+		this.members = members;
+	}
+
+	@Override
+	OperatorRequest message(long now) {
+		return new OperatorRequest(this.client, number(), this.command, this.expectedEpoch, this.members);
+	}
+
+	/**
+	 * To ask twice to hand over is to ask the next primary too, so that is not sent again
+	 * unless it certainly was not done.
+	 */
+	@Override
+	boolean isRetryDue(long now) {
+		return super.isRetryDue(now) && (this.command != OperatorCommand.HAND_OVER || !isOutstanding());
+	}
+
+	/**
+	 * Record that a replica knew no primary.
+	 * @param why what it said
+	 * @param retryAtNanos when to ask again
+	 */
+	void refused(String why, long retryAtNanos) {
+		this.lastRefusal = why;
+		latestRefused(Reason.NO_PRIMARY, retryAtNanos);
+	}
+
+	@Override
+	ReplicaUnavailableException end(String why, long now) {
+		String waited = why + " after " + waitedMillis(now) + " ms without an answer of a primary to " + this.command
+				+ "; ";
+		if (attempts() == 0) {
+			return new ReplicaUnavailableException(waited + "no replica was connected, so nothing was done");
+		}
+		String last = (this.lastRefusal != null) ? ". The last word was: " + this.lastRefusal : "";
+		String doubt = (this.command != OperatorCommand.REPORT)
+				? ". It may be under way nevertheless: look before asking again" : "";
+		return new ReplicaUnavailableException(waited + "it was sent " + attempts() + " time(s)" + doubt + last);
+	}
+
+}

@@ -1,0 +1,95 @@
+package dev.viewstamped.internal.protocol.client;
+
+import org.jspecify.annotations.Nullable;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+
+/**
+ * Client-side state of an unanswered read-only query. It may be sent any number of times.
+ */
+final class PendingQuery extends PendingOperation<QueryReply> {
+
+	private final Registration registration;
+
+	private final byte[] payload;
+
+	private final Consistency consistency;
+
+	private final long afterOpNumber;
+
+	private int refusals;
+
+	private int busyRefusals;
+
+	private @Nullable Reason lastRefusal;
+
+	PendingQuery(Registration registration, byte[] payload, Consistency consistency, long afterOpNumber,
+			long timeoutNanos, long now, Completion<QueryReply> completion) {
+		super(timeoutNanos, now, completion);
+		this.registration = registration;
+		this.payload = payload;
+		this.consistency = consistency;
+		this.afterOpNumber = afterOpNumber;
+	}
+
+	@Override
+	QueryRequest message(long now) {
+		return new QueryRequest(this.registration.client(), number(), this.consistency, this.afterOpNumber,
+				leftMillis(now), this.payload);
+	}
+
+	byte[] payload() {
+		return this.payload;
+	}
+
+	/**
+	 * Whether only the primary can answer, as it takes a quorum to know that it is one.
+	 * @return {@code false} if any replica may answer
+	 */
+	boolean isForPrimary() {
+		return this.consistency == Consistency.LINEARIZABLE || this.consistency == Consistency.LEASE;
+	}
+
+	/**
+	 * Record that the query was refused.
+	 * @param reason why
+	 * @return number of refusals before this one
+	 */
+	int refused(Reason reason) {
+		this.lastRefusal = reason;
+		if (reason == Reason.BUSY) {
+			this.busyRefusals++;
+		}
+		return this.refusals++;
+	}
+
+	int busyRefusals() {
+		return this.busyRefusals;
+	}
+
+	@Override
+	int nextTarget(Routing routing) {
+		if (isForPrimary()) {
+			return super.nextTarget(routing);
+		}
+		return (target() < 0) ? routing.any() : routing.anyAfter(target());
+	}
+
+	@Override
+	ReplicaUnavailableException end(String why, long now) {
+		String waited = why + " after " + waitedMillis(now) + " ms without an answer to the " + this.consistency
+				+ " query; ";
+		if (attempts() == 0) {
+			return new ReplicaUnavailableException(waited + "no replica was connected");
+		}
+		String last = (this.lastRefusal == null) ? "nobody refused it either, as when the group has no quorum"
+				: (this.lastRefusal == Reason.BUSY) ? "the last word was that the replica is busy"
+						: "the last word was that the replica knows no primary or cannot answer";
+		return new ReplicaUnavailableException(waited + "it was sent " + attempts() + " time(s), " + last);
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.viewstamped.internal.protocol.client;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRefused;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+
+/**
+ * A client's table of outstanding read-only queries (VR Revisited §6.3), which retries or
+ * fails those that a replica refuses. They need no session and no window: a query that is
+ * sent twice is answered twice, and the first answer counts.
+ */
+final class QueryTable extends PendingTable<PendingQuery> {
+
+	private final Backoff backoff;
+
+	QueryTable(int maxPending, Routing routing, Backoff backoff) {
+		super(maxPending, routing, backoff);
+		this.backoff = backoff;
+	}
+
+	void onRefused(QueryRefused refused, long now) {
+		PendingQuery query = get(refused.queryNumber());
+		if (query == null) {
+			return;
+		}
+		switch (refused.reason()) {
+			case BUSY, NO_PRIMARY -> {
+				askAgain(query, refused.reason(), now);
+				if (query.busyRefusals() >= CommandWindow.MAX_BUSY_REFUSALS) {
+					reject(query, CommandRejectedException.Reason.BUSY,
+							"the replica has more to answer than it can in time; try later");
+				}
+			}
+			case TOO_LARGE -> reject(query, CommandRejectedException.Reason.TOO_LARGE,
+					"its own " + query.payload().length
+							+ " bytes are more than the replica accepts, or its result is larger than "
+							+ QueryReply.MAX_RESULT_BYTES + " bytes. Ask for less at once");
+			case UNKNOWN_COMMAND -> reject(query, CommandRejectedException.Reason.UNKNOWN_COMMAND,
+					"the replica has no handler for it, add one to every replica");
+		}
+	}
+
+	/**
+	 * A replica works at the answer: to ask again would only make more work.
+	 */
+	void onUnderWay(QueryInProgress underWay, long now) {
+		PendingQuery query = get(underWay.queryNumber());
+		if (query != null) {
+			query.underWay(now + this.backoff.afterSilence(0));
+		}
+	}
+
+	/**
+	 * Ask another replica soon, since the answer of this one is of no use.
+	 * @param query the query
+	 * @param reason what was wrong with the answer
+	 * @param now the time
+	 */
+	void askAgain(PendingQuery query, Reason reason, long now) {
+		int refusals = query.refused(reason);
+		query.latestRefused(reason, now + this.backoff.afterRefusal(refusals));
+	}
+
+	private void reject(PendingQuery query, CommandRejectedException.Reason reason, String why) {
+		remove(query);
+		query.completion().failed(new CommandRejectedException("The query was refused: " + why, reason));
+	}
+
+}

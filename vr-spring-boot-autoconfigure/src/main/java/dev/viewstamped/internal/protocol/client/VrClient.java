@@ -1,0 +1,46 @@
+package dev.viewstamped.internal.protocol.client;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.Reply;
+
+/**
+ * Asynchronous client of a replica group, for use by any thread. Futures fail with the
+ * exceptions of {@link dev.viewstamped.VrException} and never complete on the replica's
+ * loop, but for those of {@link #waiting()}.
+ */
+public interface VrClient {
+
+	/**
+	 * Execute a command exactly once.
+	 * @param command the command
+	 * @param timeout how long to wait before the outcome is unknown
+	 * @return the reply to come, with outcome {@code EXECUTED}
+	 */
+	CompletableFuture<Reply> submit(byte[] command, Duration timeout);
+
+	/**
+	 * Answer a query.
+	 * @param <A> the type of the answer
+	 * @param question the query
+	 * @param consistency how fresh the answer must be
+	 * @param afterOpNumber op-number that must have been executed, 0 for none
+	 * @param timeout how long to wait
+	 * @return the answer to come
+	 */
+	<A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+			Duration timeout);
+
+	/**
+	 * The same client for callers that do nothing with a future but wait for it, which is
+	 * quicker: nothing must depend on its futures, as that might run on the replica's
+	 * loop or on the thread of another caller.
+	 * @return the client
+	 */
+	default VrClient waiting() {
+		return this;
+	}
+
+}

@@ -1,0 +1,20 @@
+package dev.viewstamped.internal.protocol.message;
+
+import java.util.UUID;
+
+/**
+ * Bootstrap probe: a replica that starts without state asks another member whether the
+ * group already exists.
+ *
+ * @param header the sender
+ * @param boot identity of the sender's process
+ * @param nonce marks the answer
+ */
+public record Hello(Header header, UUID boot, UUID nonce) implements PeerMessage {
+
+	@Override
+	public Kind kind() {
+		return Kind.OUTSIDE_GROUP;
+	}
+
+}

@@ -1,0 +1,22 @@
+package dev.viewstamped.internal.protocol.message;
+
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.model.CrashVector;
+
+/**
+ * Answer to {@link IncarnationRequest}: the sender's crash vector, from which a
+ * recovering replica picks its next incarnation number.
+ *
+ * @param header the sender
+ * @param nonce the nonce of the request
+ * @param crashVector the incarnations that the sender knows
+ */
+public record IncarnationResponse(Header header, UUID nonce, CrashVector crashVector) implements PeerMessage {
+
+	@Override
+	public Kind kind() {
+		return Kind.OTHER;
+	}
+
+}

@@ -1,0 +1,17 @@
+package dev.viewstamped.internal.protocol.message;
+
+/**
+ * Answer to the heartbeat {@link Ping}, used to measure round-trip time and clock skew.
+ *
+ * @param header the sender
+ * @param sentAtNanos the value of the ping
+ * @param wallClockNanos the sender's wall clock, nanoseconds of the Unix epoch
+ */
+public record Pong(Header header, long sentAtNanos, long wallClockNanos) implements PeerMessage {
+
+	@Override
+	public Kind kind() {
+		return Kind.SIGN_OF_LIFE;
+	}
+
+}

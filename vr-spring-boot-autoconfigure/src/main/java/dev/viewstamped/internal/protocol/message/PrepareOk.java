@@ -1,0 +1,18 @@
+package dev.viewstamped.internal.protocol.message;
+
+/**
+ * PREPAREOK (§4.1 step 4): a backup's acknowledgement that it has all log entries of the
+ * current view up to an op-number. Also the answer to {@link Commit}, so that a lost one
+ * is made good.
+ *
+ * @param header the backup
+ * @param opNumber the backup's op-number
+ */
+public record PrepareOk(Header header, long opNumber) implements PeerMessage {
+
+	@Override
+	public Kind kind() {
+		return Kind.PROMISE;
+	}
+
+}

@@ -1,0 +1,16 @@
+package dev.viewstamped.internal.protocol.message;
+
+/**
+ * Bootstrap message by which the coordinator aborts its proposal to form a new group,
+ * releasing the members that accepted it.
+ *
+ * @param header the coordinator, with the withdrawn group's identity
+ */
+public record Withdraw(Header header) implements PeerMessage {
+
+	@Override
+	public Kind kind() {
+		return Kind.OUTSIDE_GROUP;
+	}
+
+}

@@ -1,0 +1,11 @@
+package dev.viewstamped.internal.protocol.model;
+
+/**
+ * A member of the group: its id and its address.
+ *
+ * @param memberId a small number, assigned by the group and never reused
+ * @param address where the member is reached; an attribute, not its identity
+ */
+public record Member(int memberId, String address) {
+
+}

@@ -1,0 +1,78 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.transfer.CheckpointTransfer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the report of a replica for operators, health and metrics.
+ */
+final class ReportBuilder {
+
+	private final ReplicaState state;
+
+	private final SubProtocols protocols;
+
+	ReportBuilder(ReplicaState state, SubProtocols protocols) {
+		this.state = state;
+		this.protocols = protocols;
+	}
+
+	/**
+	 * The replica at this moment.
+	 * @param condition what keeps it from serving, if anything
+	 */
+	ReplicaReport report(@Nullable Condition condition) {
+		List<PeerReport> peers = new ArrayList<>();
+		for (Member member : this.state.configuration().members()) {
+			int id = member.memberId();
+			if (id != this.state.self()) {
+				peers.add(this.protocols.liveness.report(id,
+						this.state.isPrimary() ? this.protocols.normalCase.lag(id) : -1));
+			}
+		}
+		Status status = this.state.isStandby() ? Status.RECOVERING : this.state.status();
+		QuorumReport quorum = new QuorumReport(this.state.quorums().needed(), this.protocols.liveness.reachable());
+		return new ReplicaReport(this.state.groupId(), this.state.self(), role(), status, this.state.view(),
+				this.state.isNormal() ? this.state.primary() : -1, this.state.log().opNumber(),
+				this.state.commitNumber(), this.protocols.execution.executedNumber(), this.state.configuration(),
+				quorum, condition, peers, figures(), membership());
+	}
+
+	private ReplicaStatistics figures() {
+		CheckpointTransfer transfer = this.protocols.stateTransfer.checkpoint();
+		return new ReplicaStatistics(this.state.viewChanges(), this.state.log().opNumber() - this.state.commitNumber(),
+				this.protocols.execution.clientTable().size(), this.state.log().firstOpNumber(),
+				this.state.log().bytes(), this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(),
+				transfer.receivedPages(), transfer.receivedBytes(), this.state.clocks().correctionNanos(),
+				this.protocols.execution.quota(this.protocols.liveness.stateQuotaBytes()));
+	}
+
+	private MembershipReport membership() {
+		Membership membership = this.state.participants().membership();
+		return new MembershipReport(this.protocols.genesis.hasFormed(), this.protocols.changeReport.current(),
+				membership.oldConfiguration(), membership.standbys(), membership.versions(),
+				this.protocols.upgrade.report());
+	}
+
+	private Role role() {
+		if (!this.state.isNormal() || this.state.isStandby()) {
+			return Role.NONE;
+		}
+		return this.state.isPrimary() ? Role.PRIMARY : Role.BACKUP;
+	}
+
+}

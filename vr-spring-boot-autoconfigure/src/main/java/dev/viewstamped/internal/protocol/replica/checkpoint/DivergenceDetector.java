@@ -1,0 +1,121 @@
+package dev.viewstamped.internal.protocol.replica.checkpoint;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Remedy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects replicas whose states have diverged, by the digests of their checkpoints.
+ * Entries carry what they change, as bytes, so the same entries lead to the same bytes at
+ * every member: a difference is a defect of memory, disk or this library. A replica whose
+ * state differs from that of a quorum stops; who is wrong otherwise, nobody can tell.
+ */
+final class DivergenceDetector {
+
+	/** More than one member can take while another takes one. */
+	private static final int REMEMBERED = 64;
+
+	private final ReplicaState state;
+
+	/** The latest checkpoints of each member, this one included. */
+	private final Map<Integer, Deque<CheckpointId>> checkpoints = new HashMap<>();
+
+	private long count;
+
+	DivergenceDetector(ReplicaState state) {
+		this.state = state;
+	}
+
+	/**
+	 * How often the state of another member was found to differ.
+	 */
+	long count() {
+		return this.count;
+	}
+
+	/**
+	 * This replica has come to a state, or taken it from elsewhere.
+	 */
+	void reached(CheckpointId own) {
+		remember(this.state.self(), own);
+		for (Member member : this.state.configuration().members()) {
+			countIfDifferent(own, find(member.memberId(), own.viewstamp()));
+		}
+		compare(own);
+	}
+
+	/**
+	 * Another member has come to a state.
+	 */
+	void reached(int memberId, CheckpointId theirs) {
+		if (theirs.equals(find(memberId, theirs.viewstamp()))) {
+			return;
+		}
+		remember(memberId, theirs);
+		CheckpointId own = find(this.state.self(), theirs.viewstamp());
+		if (own != null) {
+			countIfDifferent(own, theirs);
+			compare(own);
+		}
+	}
+
+	private void countIfDifferent(CheckpointId own, @Nullable CheckpointId theirs) {
+		if (theirs != null && !theirs.equals(own)) {
+			this.count++;
+		}
+	}
+
+	private void compare(CheckpointId own) {
+		Map<Digest, List<Integer>> others = new HashMap<>();
+		for (Member member : this.state.configuration().members()) {
+			CheckpointId theirs = find(member.memberId(), own.viewstamp());
+			if (theirs != null && !theirs.equals(own)) {
+				others.computeIfAbsent(theirs.digest(), (digest) -> new ArrayList<>()).add(member.memberId());
+			}
+		}
+		others.forEach((digest, members) -> {
+			if (members.size() >= this.state.quorums().needed()) {
+				stop(own, digest, members);
+			}
+		});
+	}
+
+	private void stop(CheckpointId own, Digest digest, List<Integer> members) {
+		this.state.stop(new Condition(Condition.DIVERGED, "After op " + own.opNumber()
+				+ " the state of this replica has digest " + own.digest() + ", and that of members " + members
+				+ ", a quorum, has " + digest + ". This replica serves nothing any more. No application can cause "
+				+ "that: the same entries give the same bytes everywhere, unless memory or disk of this machine or "
+				+ "vr-spring-boot itself is at fault. " + this.state.advice(Remedy.REPAIR)));
+	}
+
+	private void remember(int memberId, CheckpointId id) {
+		Deque<CheckpointId> latest = this.checkpoints.computeIfAbsent(memberId, (member) -> new ArrayDeque<>());
+		latest.removeIf((known) -> known.viewstamp().equals(id.viewstamp()));
+		latest.addLast(id);
+		if (latest.size() > REMEMBERED) {
+			latest.removeFirst();
+		}
+	}
+
+	private @Nullable CheckpointId find(int memberId, Viewstamp viewstamp) {
+		for (CheckpointId known : this.checkpoints.getOrDefault(memberId, new ArrayDeque<>())) {
+			if (known.viewstamp().equals(viewstamp)) {
+				return known;
+			}
+		}
+		return null;
+	}
+
+}

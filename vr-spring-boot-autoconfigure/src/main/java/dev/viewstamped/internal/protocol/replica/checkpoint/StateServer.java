@@ -1,0 +1,138 @@
+package dev.viewstamped.internal.protocol.replica.checkpoint;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.message.GetPages;
+import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.PageRange;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.log.Log;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The serving side of state transfer: sends entries to members that lack them (§5.2), or
+ * pages of a checkpoint where the log begins later (§5.1), a bounded message at a time.
+ * Pages are at hand as they travel, so an answer costs no more than sending it.
+ */
+public final class StateServer {
+
+	private static final int MAX_ENTRIES = 4096;
+
+	private final ReplicaState state;
+
+	private final Checkpoints checkpoints;
+
+	private final FetchingMembers fetching;
+
+	public StateServer(ReplicaState state, Checkpoints checkpoints, FetchingMembers fetching) {
+		this.state = state;
+		this.checkpoints = checkpoints;
+		this.fetching = fetching;
+	}
+
+	/**
+	 * Answer another member that asks for a part of the log. If that is no longer here,
+	 * it is told of the checkpoint that has it; so is one that has nothing at all, which
+	 * then need not execute again what the group has executed, nor, after a repair, come
+	 * to another state again.
+	 */
+	public void on(GetState message) {
+		Log log = this.state.log();
+		long from = message.fromOpNumber();
+		if (from < log.firstOpNumber() || (from == 1 && this.checkpoints.latest() != null)) {
+			offerLatest(message.header().from());
+			return;
+		}
+		List<Entry> entries = log.slice(from, MAX_ENTRIES, this.state.limits().maxBatchBytes());
+		if (this.checkpoints.latest() != null) {
+			this.fetching.asksFor(message.header().from(), from);
+		}
+		long parent = Math.min(from - 1, log.opNumber());
+		this.state.send(message.header().from(),
+				new NewState(headerOfLog(), log.viewstamp(parent), entries, this.state.commitNumber()));
+	}
+
+	/**
+	 * Answer another member that asks for pages.
+	 */
+	public void on(GetPages message) {
+		int from = message.header().from();
+		Checkpoint checkpoint = find(message.checkpoint());
+		if (checkpoint == null) {
+			this.fetching.forget(from);
+			offerLatest(from);
+			return;
+		}
+		this.fetching.asksFor(from, checkpoint);
+		NewPages answer = answer(checkpoint, message);
+		if (answer.pages().isEmpty()) {
+			this.state.network().ignored(message, "the checkpoint has no such pages");
+		}
+		else {
+			this.state.send(from, answer);
+		}
+	}
+
+	/**
+	 * The header that names the view whose log this replica has. During a view change it
+	 * is not yet that of the view.
+	 */
+	private Header headerOfLog() {
+		return new Header(this.state.groupId(), this.state.epoch(), this.state.lastNormalView(), this.state.self(),
+				this.state.incarnation());
+	}
+
+	/**
+	 * As many of the pages as fit into a message, from the first one on. One that is
+	 * larger than that goes out in parts.
+	 */
+	private NewPages answer(Checkpoint checkpoint, GetPages question) {
+		List<byte[]> pages = new ArrayList<>();
+		int most = this.state.options().checkpoints().maxPageBytes();
+		int room = most;
+		int rest = 0;
+		for (PageRange range : question.pages()) {
+			for (int child = range.from(); child < range.to() && room > 0; child++) {
+				byte[] page = checkpoint.page(range.path(), child);
+				int offset = pages.isEmpty() ? question.offset() : 0;
+				if (page == null || offset >= page.length || (page.length - offset > room && !pages.isEmpty())) {
+					room = 0;
+				}
+				else {
+					int length = Math.min(room, page.length - offset);
+					pages.add((length == page.length) ? page : Arrays.copyOfRange(page, offset, offset + length));
+					rest = page.length - offset - length;
+					room -= length;
+				}
+			}
+		}
+		return new NewPages(this.state.header(), question.checkpoint(), question.question(), pages, rest);
+	}
+
+	private void offerLatest(int memberId) {
+		Checkpoint latest = this.checkpoints.latest();
+		if (latest != null) {
+			this.state.send(memberId, new NewCheckpoint(headerOfLog(), Checkpoints.idOf(latest)));
+		}
+	}
+
+	public void tick() {
+		this.fetching.tick();
+	}
+
+	private @Nullable Checkpoint find(CheckpointId id) {
+		Checkpoint asked = this.fetching.find(id);
+		return (asked != null) ? asked : this.checkpoints.find(id);
+	}
+
+}

@@ -1,0 +1,377 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import java.util.UUID;
+import java.util.function.Consumer;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Evicted;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Reply.Outcome;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.session.CachedReply;
+import dev.viewstamped.internal.protocol.replica.session.ClientTable;
+import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
+import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies committed log entries to the state machine in order, on every replica (§4.1
+ * steps 5 and 7), updates the client table and replies to clients. The reply comes from
+ * the primary, or from the backup that answers in its place.
+ */
+public final class LogApplier {
+
+	/** After so long the loop has to see to its other work. */
+	public static final long MAX_NANOS = 20_000_000;
+
+	private static final byte[] NOTHING = {};
+
+	private final ReplicaState state;
+
+	private final StateMachine stateMachine;
+
+	private final ReplyRoutes routes;
+
+	private final ClientTable clientTable;
+
+	private final InFlightRequests inFlight;
+
+	private final Consumer<Entry> whenExecuted;
+
+	private long executedNumber;
+
+	private long firstCommitNumber = Long.MAX_VALUE;
+
+	/**
+	 * @param whenExecuted told of each entry after it was executed
+	 */
+	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> whenExecuted) {
+		this.state = state;
+		this.stateMachine = stateMachine;
+		this.routes = routes;
+		this.whenExecuted = whenExecuted;
+		this.inFlight = new InFlightRequests();
+		this.clientTable = new ClientTable(state.options(), this.inFlight::evicted);
+	}
+
+	public long executedNumber() {
+		return this.executedNumber;
+	}
+
+	/**
+	 * Whether this life has executed what was committed when it recovered. Until then its
+	 * state is one that the member had left behind long before it restarted.
+	 */
+	public boolean hasCaughtUp() {
+		return this.executedNumber >= this.firstCommitNumber;
+	}
+
+	/**
+	 * What was committed when this life first became normal; the largest number before.
+	 */
+	public long firstCommitNumber() {
+		return this.firstCommitNumber;
+	}
+
+	public ClientTable clientTable() {
+		return this.clientTable;
+	}
+
+	public InFlightRequests inFlight() {
+		return this.inFlight;
+	}
+
+	/**
+	 * The replica became normal: its log was replaced after what is committed.
+	 */
+	public void becameNormal() {
+		if (this.firstCommitNumber == Long.MAX_VALUE) {
+			this.firstCommitNumber = this.state.commitNumber();
+		}
+		this.inFlight.rebuild(this.state.log(), this.executedNumber);
+	}
+
+	/**
+	 * The state became that of a checkpoint, in place of executing what led to it.
+	 * @param opNumber the last op-number in it
+	 * @param clients the client table
+	 * @param membership who takes part then
+	 */
+	public void install(long opNumber, ClientTableSnapshot clients, Membership membership) {
+		this.executedNumber = opNumber;
+		executed(membership);
+		this.clientTable.restore(clients);
+		this.inFlight.rebuild(this.state.log(), opNumber);
+	}
+
+	/**
+	 * Execute committed entries, until it has taken so long that the loop has to see to
+	 * its other work.
+	 * @param budget how many at most
+	 * @return whether there are more
+	 */
+	public boolean execute(int budget) {
+		if (this.state.commitNumber() > this.executedNumber) {
+			// The others can go on meanwhile
+			this.state.network().flush();
+		}
+		int left = budget;
+		long beginNanos = this.state.time().monotonicNanos();
+		while (this.executedNumber < this.state.commitNumber() && this.state.status() != Status.STOPPED) {
+			boolean longEnough = left < budget && this.state.time().monotonicNanos() - beginNanos > MAX_NANOS;
+			if (left-- == 0 || longEnough) {
+				return true;
+			}
+			if (this.executedNumber == 0) {
+				this.state.participants().executed(executedMembership());
+			}
+			Entry entry = this.state.log().get(this.executedNumber + 1);
+			execute(entry);
+			if (this.state.status() != Status.STOPPED) {
+				this.executedNumber++;
+				this.inFlight.applied(entry);
+				this.whenExecuted.accept(entry);
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Answer a query from the state as it is now.
+	 * @return {@code null} if that stopped the replica
+	 */
+	public @Nullable HandlerResult query(byte[] query) {
+		try {
+			return this.stateMachine.answer(query);
+		}
+		catch (Throwable ex) {
+			stop("A query could not be answered", ex);
+			return null;
+		}
+	}
+
+	/**
+	 * The state as it is now, for other threads to read.
+	 * @return {@code null} if the service has nothing for them, or that stopped the
+	 * replica
+	 */
+	public @Nullable StateReader reader() {
+		try {
+			return this.stateMachine.reader();
+		}
+		catch (Throwable ex) {
+			stop("The state could not be opened", ex);
+			return null;
+		}
+	}
+
+	public StateQuota quota(long quotaBytes) {
+		return this.stateMachine.quota(quotaBytes);
+	}
+
+	public boolean knows(byte[] command) {
+		return this.stateMachine.knows(command);
+	}
+
+	/**
+	 * Whether the service can read all that is in a command that it knows.
+	 */
+	public boolean readsAll(byte[] command) {
+		return this.stateMachine.readsAll(command);
+	}
+
+	/**
+	 * Whether the service has a handler for a query.
+	 */
+	public boolean answers(byte[] query) {
+		return this.stateMachine.answers(query);
+	}
+
+	private void execute(Entry entry) {
+		switch (entry.operation()) {
+			case REGISTER -> register(entry);
+			case COMMAND, ACKNOWLEDGE -> request(entry);
+			case ADMIT, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
+		}
+	}
+
+	private void request(Entry entry) {
+		byte[] result = null;
+		if (entry.operation() == Operation.COMMAND) {
+			// Later entries build on this one, whatever has become of its session
+			result = apply(entry);
+			if (result == null) {
+				return;
+			}
+		}
+		ClientTableEntry session = this.clientTable.find(entry.client(), entry.session());
+		if (session == null) {
+			this.inFlight.evicted(entry.session());
+			reply(new Evicted(this.state.groupId(), entry.client(), entry.session()));
+			return;
+		}
+		this.clientTable.acknowledge(session, entry);
+		if (result != null && !session.isFinished(entry.requestNumber())) {
+			CachedReply stored = this.clientTable.store(session, entry, result);
+			if (answers(entry)) {
+				reply(entry.client(), stored);
+			}
+		}
+	}
+
+	/**
+	 * Who takes part after the entry that was executed last.
+	 */
+	public Membership executedMembership() {
+		return (this.executedNumber == 0) ? Membership.first(firstConfiguration())
+				: this.state.participants().executedMembership();
+	}
+
+	/**
+	 * Who takes part once the whole log is executed.
+	 */
+	public Membership lastMembership() {
+		Membership membership = executedMembership();
+		for (long op = this.executedNumber + 1; op <= this.state.log().opNumber(); op++) {
+			membership = membershipAfter(membership, this.state.log().get(op));
+		}
+		return membership;
+	}
+
+	/**
+	 * The configuration before the first entry: a replica that came to the group in a
+	 * later epoch learns it from the reconfiguration that ended it. One that was replaced
+	 * may not have that entry, but has been there from the beginning.
+	 */
+	private Configuration firstConfiguration() {
+		for (long op = 1; this.state.epoch() > 0 && op <= this.state.log().opNumber(); op++) {
+			Entry entry = this.state.log().get(op);
+			if (entry.operation() == Operation.RECONFIGURE) {
+				return MembershipPayload.Change.decode(entry.payload()).replaced();
+			}
+		}
+		return (this.state.epoch() == 0) ? this.state.configuration()
+				: this.state.participants().executedMembership().configuration();
+	}
+
+	private void change(Entry entry) {
+		try {
+			executed(membershipAfter(this.state.participants().executedMembership(), entry));
+		}
+		catch (IllegalArgumentException ex) {
+			stop("Committed op " + entry.opNumber() + " could not be read", ex);
+		}
+	}
+
+	private void executed(Membership membership) {
+		this.state.participants().executed(membership);
+		Versions able = this.state.options().upgrades().build().newest();
+		if (!able.cover(membership.versions())) {
+			this.state.stop(Condition.outdated(membership.versions(), able));
+		}
+	}
+
+	/**
+	 * Who takes part after an entry. No up-call to the service (§7.1).
+	 */
+	public static Membership membershipAfter(Membership before, Entry entry) {
+		if (entry.operation() == Operation.ADMIT) {
+			return MembershipPayload.Admission.decode(entry.payload()).applyTo(before);
+		}
+		if (entry.operation() == Operation.RECONFIGURE) {
+			MembershipPayload.Change change = MembershipPayload.Change.decode(entry.payload());
+			return (change.next().epoch() == before.epoch() + 1) ? change.applyTo(before, entry.viewstamp()) : before;
+		}
+		if (entry.operation() == Operation.UPGRADE) {
+			return MembershipPayload.NewVersions.decode(entry.payload()).applyTo(before);
+		}
+		return (entry.operation() != Operation.CHECK_EPOCH) ? before
+				: new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
+						before.epochStart(), before.standbys(), before.nextMemberId(),
+						Math.max(before.checkedEpoch(), entry.epoch()), before.versions());
+	}
+
+	/**
+	 * Reply to a command that was executed, in the place of whoever should have.
+	 */
+	public void replyAgain(Entry entry) {
+		ClientTableEntry session = this.clientTable.find(entry.client(), entry.session());
+		CachedReply stored = (session != null && entry.operation() == Operation.COMMAND)
+				? session.find(entry.requestNumber()) : null;
+		if (stored != null) {
+			reply(entry.client(), stored);
+		}
+	}
+
+	private boolean answers(Entry entry) {
+		boolean leftToBackup = this.inFlight.isLeftToBackup(entry.session(), entry.requestNumber());
+		return leftToBackup ? this.state.isBackup() : this.state.isPrimary();
+	}
+
+	private byte @Nullable [] apply(Entry entry) {
+		try {
+			return this.stateMachine.apply(entry.viewstamp(), entry.timestampNanos(), entry.payload());
+		}
+		catch (Throwable ex) {
+			stop("Committed op " + entry.opNumber() + " could not be applied", ex);
+			return null;
+		}
+	}
+
+	private void register(Entry entry) {
+		ClientTableEntry session;
+		try {
+			session = this.clientTable.register(entry);
+		}
+		catch (IllegalArgumentException ex) {
+			stop("Committed op " + entry.opNumber() + " could not be read", ex);
+			return;
+		}
+		if (this.state.isPrimary()) {
+			Viewstamp opened = (session != null) ? session.opened() : entry.viewstamp();
+			reply(entry.client(), 0, opened, (session != null) ? Outcome.EXECUTED : Outcome.TOO_MANY_SESSIONS, NOTHING);
+		}
+	}
+
+	/**
+	 * Send a stored reply, also to a request that came again.
+	 */
+	public void reply(UUID client, CachedReply stored) {
+		reply(client, stored.requestNumber(), stored.viewstamp(), stored.outcome(), stored.result());
+	}
+
+	/**
+	 * Tell a client that registers again of the session that it has.
+	 */
+	public void replyRegistered(ClientTableEntry session) {
+		reply(session.client(), 0, session.opened(), Outcome.EXECUTED, NOTHING);
+	}
+
+	private void reply(UUID client, long requestNumber, Viewstamp viewstamp, Outcome outcome, byte[] result) {
+		this.routes.reply(new Reply(this.state.groupId(), client, this.state.epoch(), this.state.view(), requestNumber,
+				viewstamp, outcome, result));
+	}
+
+	private void reply(Evicted evicted) {
+		if (this.state.isPrimary()) {
+			this.routes.reply(evicted);
+		}
+	}
+
+	private void stop(String what, Throwable ex) {
+		this.state.stop(new Condition(Condition.HANDLER_ERROR, what + ": " + ex
+				+ ". This replica has stopped so that its state does not differ from the others'. "
+				+ "Restart it: it takes the state from the others. If it stops again, report what its log shows.", ex));
+	}
+
+}

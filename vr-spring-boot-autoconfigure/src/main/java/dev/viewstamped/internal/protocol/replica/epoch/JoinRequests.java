@@ -1,0 +1,157 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.regex.Pattern;
+
+import dev.viewstamped.internal.protocol.message.GroupFound;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
+import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
+import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replica side of joining a group: answers discovery requests (§7.4) and, at the primary,
+ * admits new processes as non-voting standbys (§7.5). Who is a standby is decided in the
+ * log, so that all replicas give it the same id. What cannot be done now is not answered:
+ * the process asks again.
+ */
+public final class JoinRequests {
+
+	private static final Pattern ADDRESS = Pattern
+		.compile("(?:wss?://)?(?:\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+):\\d{1,5}(?:/\\S*)?");
+
+	private final ReplicaState state;
+
+	private final FailureDetector liveness;
+
+	private final ClientRequests requests;
+
+	private final LogApplier execution;
+
+	private final NormalCase normalCase;
+
+	private final CommandSequencer admission;
+
+	private final Reconfiguration reconfiguration;
+
+	public JoinRequests(ReplicaState state, FailureDetector liveness, ClientRequests requests, LogApplier execution,
+			NormalCase normalCase, CommandSequencer admission, Reconfiguration reconfiguration) {
+		this.state = state;
+		this.liveness = liveness;
+		this.requests = requests;
+		this.execution = execution;
+		this.normalCase = normalCase;
+		this.admission = admission;
+		this.reconfiguration = reconfiguration;
+	}
+
+	/**
+	 * Whether a text can be the address of a member.
+	 */
+	static boolean isAddress(String text) {
+		return text.length() <= MembershipPayload.MAX_ADDRESS_CHARS && ADDRESS.matcher(text).matches();
+	}
+
+	/**
+	 * Say where the group is. A replica that has no state knows no better than its
+	 * settings.
+	 */
+	public void on(long origin, LocateGroup message) {
+		if (this.state.hasGroup() && this.state.status() != Status.RECOVERING) {
+			this.requests.reply(origin, new GroupFound(message.client(), location()));
+		}
+	}
+
+	public void on(long origin, Join message) {
+		if (!this.state.hasGroup() || this.state.status() == Status.RECOVERING || !isAddress(message.address())) {
+			return;
+		}
+		if (isKnown(message)) {
+			this.requests.reply(origin, new GroupFound(message.client(), location()));
+		}
+		else if (this.state.isPrimary()) {
+			if (!this.admission.mustWait()) {
+				admit(origin, message);
+			}
+			else {
+				// If too much waits, the process asks again
+				this.admission.await(message.boot(), 0, () -> on(origin, message));
+			}
+		}
+		else if (this.requests.canForward(origin)) {
+			this.requests.forward(origin, message);
+		}
+	}
+
+	private boolean isKnown(Join message) {
+		Membership membership = this.state.participants().membership();
+		Standby standby = membership.standbyAt(message.address());
+		if (standby != null) {
+			return standby.boot().equals(message.boot());
+		}
+		return membership.configuration()
+			.members()
+			.stream()
+			.anyMatch((member) -> member.address().equals(message.address()));
+	}
+
+	private void admit(long origin, Join message) {
+		Membership membership = this.execution.lastMembership();
+		Standby before = membership.standbyAt(message.address());
+		boolean isAdmitting = before != null && before.boot().equals(message.boot());
+		if (!this.requests.takesMore() || !this.normalCase.hasRoom() || isAdmitting) {
+			return;
+		}
+		if (before != null) {
+			if (!before.boot().equals(message.replaced())) {
+				// A request that came late, or a process that has yet to hear of this one
+				this.requests.reply(origin, new GroupFound(message.client(), location()));
+			}
+			else if (this.liveness.isSilent(before.memberId())) {
+				// The silence was that of the earlier process
+				this.liveness.heardAlive(before.memberId());
+				propose(message, -1);
+			}
+			return;
+		}
+		boolean full = membership.standbys().size() >= MembershipPayload.MAX_STANDBYS;
+		Standby displaced = full ? mostSilent(membership) : null;
+		if (membership.nextMemberId() <= MembershipPayload.MAX_MEMBER_ID && (!full || displaced != null)) {
+			propose(message, (displaced != null) ? displaced.memberId() : -1);
+		}
+	}
+
+	private void propose(Join message, int displaced) {
+		this.normalCase.propose(Operation.ADMIT,
+				new MembershipPayload.Admission(message.address(), message.boot(), displaced).encode());
+	}
+
+	/** The standby that has been silent for longest, if any is. */
+	private @Nullable Standby mostSilent(Membership membership) {
+		Standby silent = null;
+		for (Standby standby : membership.standbys()) {
+			int id = standby.memberId();
+			if (this.liveness.isSilent(id) && !this.reconfiguration.isAwaited(standby.address()) && (silent == null
+					|| this.liveness.silentNanos(id) > this.liveness.silentNanos(silent.memberId()))) {
+				silent = standby;
+			}
+		}
+		return silent;
+	}
+
+	private GroupLocation location() {
+		return new GroupLocation(this.state.groupId(), this.state.participants().membership(), this.state.view());
+	}
+
+}

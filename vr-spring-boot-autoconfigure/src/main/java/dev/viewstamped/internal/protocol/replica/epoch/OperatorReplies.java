@@ -1,0 +1,62 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+
+/**
+ * Sends a replica's replies to administrative requests, and limits how many such requests
+ * may wait for their outcome.
+ */
+public final class OperatorReplies {
+
+	private static final int MAX_WAITING = 64;
+
+	private final ReplyRoutes routes;
+
+	private final Supplier<GroupChange> change;
+
+	/**
+	 * @param change tells how far the latest change is
+	 */
+	public OperatorReplies(ReplyRoutes routes, Supplier<GroupChange> change) {
+		this.routes = routes;
+		this.change = change;
+	}
+
+	/**
+	 * A request, and where its answer goes.
+	 */
+	record Asked(long origin, OperatorRequest request) {
+
+		boolean isSame(Asked other) {
+			return this.request.client().equals(other.request.client())
+					&& this.request.number() == other.request.number();
+		}
+
+	}
+
+	/**
+	 * Have a request wait, in place of an earlier transmission of it, and of the oldest
+	 * one if there are too many.
+	 */
+	void add(List<Asked> waiting, Asked asked) {
+		waiting.removeIf(asked::isSame);
+		if (waiting.size() >= MAX_WAITING) {
+			waiting.remove(0);
+		}
+		waiting.add(asked);
+	}
+
+	void send(Asked asked, Outcome outcome, String message, long opNumber) {
+		OperatorRequest request = asked.request();
+		this.routes.reply(asked.origin(),
+				new OperatorReply(request.client(), request.number(), outcome, message, opNumber, this.change.get()));
+	}
+
+}

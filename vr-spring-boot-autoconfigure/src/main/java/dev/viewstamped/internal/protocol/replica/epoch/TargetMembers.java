@@ -1,0 +1,187 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.Quorums;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.Remedy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The target configuration of a requested reconfiguration (§7.1): validates the member
+ * addresses at the primary, and builds the payload of the log entry.
+ */
+public final class TargetMembers {
+
+	/** The smallest group that survives a failure (§7.1). */
+	private static final int MIN_MEMBERS = 3;
+
+	private final ReplicaState state;
+
+	private final FailureDetector liveness;
+
+	private final List<String> addresses;
+
+	TargetMembers(ReplicaState state, FailureDetector liveness, List<String> addresses) {
+		this.state = state;
+		this.liveness = liveness;
+		this.addresses = List.copyOf(addresses);
+	}
+
+	List<String> addresses() {
+		return this.addresses;
+	}
+
+	boolean isNamed(String address) {
+		return this.addresses.contains(address);
+	}
+
+	/**
+	 * Whether these are the members of a configuration, in whatever order.
+	 */
+	boolean isOf(Configuration configuration) {
+		return new HashSet<>(this.addresses).equals(addresses(configuration));
+	}
+
+	/**
+	 * Whether the same members are asked for, in whatever order.
+	 */
+	boolean isSame(List<String> others) {
+		return new HashSet<>(this.addresses).equals(new HashSet<>(others));
+	}
+
+	/**
+	 * Why there cannot be such a group, however long one waits.
+	 * @return {@code null} if nothing is against it
+	 */
+	@Nullable String whyImpossible() {
+		if (this.addresses.size() < MIN_MEMBERS) {
+			return "A group needs at least " + MIN_MEMBERS + " members to survive a failure, and "
+					+ this.addresses.size() + " are named: " + list(this.addresses)
+					+ ". Name all members of the new group, those that stay among them.";
+		}
+		if (this.addresses.size() > MembershipPayload.MAX_MEMBERS) {
+			return "A group has at most " + MembershipPayload.MAX_MEMBERS + " members, and " + this.addresses.size()
+					+ " are named.";
+		}
+		Set<String> seen = new HashSet<>();
+		for (String address : this.addresses) {
+			if (!JoinRequests.isAddress(address)) {
+				return "'" + address + "' is not the address of a member: write host:port, as in 'localhost:8080'.";
+			}
+			if (!seen.add(address)) {
+				return "The address " + address + " is named more than once: name each member once.";
+			}
+		}
+		Membership membership = this.state.participants().membership();
+		if (isOf(membership.configuration())) {
+			return "The members of epoch " + membership.epoch() + " are " + list(this.addresses)
+					+ " already: there is nothing to change.";
+		}
+		List<String> unknown = new ArrayList<>();
+		for (String address : this.addresses) {
+			if (idOf(address) < 0) {
+				unknown.add(address);
+			}
+		}
+		return unknown.isEmpty() ? null : whyUnknown(unknown, membership);
+	}
+
+	private String whyUnknown(List<String> unknown, Membership membership) {
+		List<String> standbys = membership.standbys().stream().map(Standby::address).toList();
+		return "No process of the group is known at " + list(unknown) + "; "
+				+ (standbys.isEmpty() ? "there are no standbys" : "the standbys are at " + list(standbys)) + ". "
+				+ this.state.advice(Remedy.JOIN);
+	}
+
+	/**
+	 * Why the new group could not serve now: a quorum of it must be in contact.
+	 * @return {@code null} if it could
+	 */
+	@Nullable String whyUnavailable() {
+		List<String> silent = new ArrayList<>();
+		for (String address : this.addresses) {
+			int id = idOf(address);
+			if (id != this.state.self() && !this.liveness.isInContact(id)) {
+				silent.add(address);
+			}
+		}
+		int needed = new Quorums(this.addresses.size()).needed();
+		int present = this.addresses.size() - silent.size();
+		return (present >= needed) ? null : "Only " + present + " of the " + this.addresses.size()
+				+ " members of the new group are in contact, and " + needed + " are needed: nothing is heard of "
+				+ list(silent) + ". See that these run and are reached, or name others.";
+	}
+
+	/**
+	 * The standbys that are to become members.
+	 */
+	List<Standby> newcomers() {
+		Membership membership = this.state.participants().membership();
+		List<Standby> newcomers = new ArrayList<>();
+		for (Standby standby : membership.standbys()) {
+			if (isNamed(standby.address())) {
+				newcomers.add(standby);
+			}
+		}
+		return newcomers;
+	}
+
+	/**
+	 * The entry that makes this the group. Of each member it names the life that is known
+	 * here: only that one may begin the epoch without recovery.
+	 */
+	MembershipPayload.Change change() {
+		Configuration before = this.state.participants().membership().configuration();
+		List<Member> members = new ArrayList<>();
+		for (String address : this.addresses) {
+			members.add(new Member(idOf(address), address));
+		}
+		members.sort(Comparator.comparingInt(Member::memberId));
+		List<Long> incarnations = members.stream().map((member) -> incarnation(member.memberId())).toList();
+		return new MembershipPayload.Change(new Configuration(before.epoch() + 1, members), incarnations, before);
+	}
+
+	private long incarnation(int memberId) {
+		Standby standby = this.state.participants().membership().standby(memberId);
+		long known = this.state.crashVector().get(memberId);
+		return (standby != null) ? Math.max(known, standby.incarnation()) : known;
+	}
+
+	/** Id of the member or standby at an address; -1 if there is none. */
+	private int idOf(String address) {
+		Membership membership = this.state.participants().membership();
+		for (Member member : membership.configuration().members()) {
+			if (member.address().equals(address)) {
+				return member.memberId();
+			}
+		}
+		Standby standby = membership.standbyAt(address);
+		return (standby != null) ? standby.memberId() : -1;
+	}
+
+	public static String list(Configuration configuration) {
+		return list(configuration.members().stream().map(Member::address).toList());
+	}
+
+	public static String list(List<String> addresses) {
+		return addresses.stream().collect(Collectors.joining(","));
+	}
+
+	private static Set<String> addresses(Configuration configuration) {
+		return configuration.members().stream().map(Member::address).collect(Collectors.toCollection(TreeSet::new));
+	}
+
+}

@@ -1,0 +1,277 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
+import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
+import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.Remedy;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finalizes a rolling upgrade at the primary: raises the group's protocol and application
+ * versions through the log once all replicas support them. Until then every copy can be
+ * replaced by the old release again, as all that is written is what that one can read.
+ * Afterwards it cannot. So the primary waits until all members and standbys have been
+ * able to do more for a while, and then appends an entry that says so. It takes effect
+ * where it is executed. Not in the paper.
+ * <p>
+ * A new group has nothing to roll back to. Its first entry sets the versions that all its
+ * founders support, and requests wait for that entry.
+ */
+public final class Upgrade {
+
+	private final ReplicaState state;
+
+	private final FailureDetector liveness;
+
+	private final LogApplier execution;
+
+	private final NormalCase normalCase;
+
+	private final CommandSequencer admission;
+
+	private final ClientRequests requests;
+
+	private final OperatorReplies replies;
+
+	/** Operators who do not want to wait. */
+	private final List<OperatorReplies.Asked> waiting = new ArrayList<>();
+
+	/** What all have been able to do for some time. */
+	private Versions possible = Versions.FIRST;
+
+	private long sinceNanos;
+
+	/** Where this replica was primary then. */
+	private long epoch = -1;
+
+	private long view;
+
+	/** Whether nothing but a place in the log is waited for. */
+	private boolean due;
+
+	/** The versions for the first entry of a new group, until it is appended. */
+	private @Nullable Versions founding;
+
+	public Upgrade(ReplicaState state, FailureDetector liveness, LogApplier execution, NormalCase normalCase,
+			CommandSequencer admission, ClientRequests requests, OperatorReplies replies) {
+		this.state = state;
+		this.liveness = liveness;
+		this.execution = execution;
+		this.normalCase = normalCase;
+		this.admission = admission;
+		this.requests = requests;
+		this.replies = replies;
+	}
+
+	/**
+	 * Look at what the others can do. Whoever goes back to an older release or is away,
+	 * be it to start anew, and each new primary, begins the time anew: a release that
+	 * does not stay up is one that operators want to go back from.
+	 */
+	public void tick() {
+		this.due = false;
+		if (!this.state.isPrimary()) {
+			this.epoch = -1;
+			return;
+		}
+		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
+		Versions common = builds.common();
+		boolean allStay = builds.silent() == null && builds.stopping() == null;
+		boolean same = this.epoch == this.state.epoch() && this.view == this.state.view();
+		if (!same || !allStay || !common.equals(this.possible)) {
+			this.epoch = this.state.epoch();
+			this.view = this.state.view();
+			this.possible = common;
+			this.sinceNanos = this.state.nowNanos();
+		}
+		boolean longEnough = !this.waiting.isEmpty() || leftNanos() == 0;
+		this.due = longEnough && !agreed().cover(common) && allStay;
+	}
+
+	/**
+	 * Start a view. If the log is empty, the primary holds requests back until the
+	 * versions of the founders are in effect.
+	 * @param foundingVersions the newest versions that all founders support
+	 */
+	public void enteredView(Versions foundingVersions) {
+		this.founding = null;
+		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && !Versions.FIRST.cover(foundingVersions)) {
+			this.founding = foundingVersions;
+			this.admission.awaitUpgrade(1);
+		}
+	}
+
+	/**
+	 * Append the first entry of a new group. It waits for the clocks of a quorum, because
+	 * its timestamp is the lower bound of all fencing tokens.
+	 */
+	private void appendFoundingVersions() {
+		Versions versions = this.founding;
+		if (versions != null && this.state.isPrimary() && this.state.clocks().wallClockNanos() != 0) {
+			this.founding = null;
+			append(versions);
+		}
+	}
+
+	private void append(Versions versions) {
+		this.normalCase.propose(Operation.UPGRADE, new MembershipPayload.NewVersions(versions).encode());
+		this.admission.awaitUpgrade(this.state.log().opNumber());
+	}
+
+	/**
+	 * Go on if nothing is against it, and tell those who have asked for it. To be called
+	 * before what is committed is executed.
+	 */
+	void proceed() {
+		appendFoundingVersions();
+		if (this.due && mayAppend()) {
+			// There may be a standby more than at the last tick
+			tick();
+		}
+		if (this.due && mayAppend()) {
+			this.due = false;
+			append(this.possible);
+		}
+		if (!this.waiting.isEmpty()) {
+			answerWaiting();
+		}
+	}
+
+	/**
+	 * Nothing may be on its way that changes who reads the log.
+	 */
+	private boolean mayAppend() {
+		return this.state.isPrimary() && this.requests.takesMore() && !this.admission.isRunning()
+				&& !this.admission.awaitsUpgrade() && this.normalCase.hasRoom()
+				&& this.state.participants().membership().checkedEpoch() == this.state.epoch()
+				&& this.execution.lastMembership().standbys().equals(agreedMembership().standbys());
+	}
+
+	/**
+	 * An operator wants the group to go on at once.
+	 */
+	void on(OperatorReplies.Asked asked) {
+		tick();
+		String refusal = whyImpossible();
+		if (refusal != null) {
+			this.replies.send(asked, Outcome.INVALID, refusal, 0);
+			return;
+		}
+		this.replies.add(this.waiting, asked);
+		tick();
+		proceed();
+	}
+
+	/**
+	 * Why it would be of no use to ask the primary of this backup.
+	 * @return {@code null} if the primary understands the request
+	 */
+	@Nullable String whyPrimaryCannot() {
+		int primary = this.state.primary();
+		Versions newest = this.liveness.build(primary).newest();
+		return (newest.protocol() > Versions.OLDEST_PROTOCOL) ? null
+				: "The group stays with " + agreed() + ": its primary, member " + primary
+						+ ", runs a release that can do no more. Replace it by the newer release, and ask again.";
+	}
+
+	private @Nullable String whyImpossible() {
+		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
+		String behind = builds.behind();
+		if (agreed().cover(builds.common())) {
+			return (behind != null) ? "The group stays with " + agreed() + ": " + behind
+					+ ". Replace these by the newer release, and ask again." : null;
+		}
+		String silent = builds.silent();
+		return (silent != null)
+				? "Nothing is heard of " + silent
+						+ ", which could not come back with an older release any more. See that it runs, and ask again."
+				: null;
+	}
+
+	private void answerWaiting() {
+		if (!this.state.isPrimary()) {
+			answer(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. Ask again.");
+		}
+		else if (agreed().cover(new VersionSurvey(this.state, this.liveness).common())) {
+			answer(Outcome.ACCEPTED, "The group has agreed on " + agreed() + ".");
+		}
+		else if (!this.admission.awaitsUpgrade()) {
+			String refusal = whyImpossible();
+			if (refusal != null) {
+				answer(Outcome.INVALID, refusal);
+			}
+		}
+	}
+
+	private void answer(Outcome outcome, String message) {
+		this.waiting.forEach((asked) -> this.replies.send(asked, outcome, message, 0));
+		this.waiting.clear();
+	}
+
+	/**
+	 * No answer can reach the origin any more. The upgrade goes on.
+	 */
+	void forget(long origin) {
+		this.waiting.removeIf((asked) -> asked.origin() == origin);
+	}
+
+	private Versions agreed() {
+		return agreedMembership().versions();
+	}
+
+	private Membership agreedMembership() {
+		return this.state.participants().membership();
+	}
+
+	/** How long the primary still waits; {@link UpgradeOptions#NEVER} for an operator. */
+	private long leftNanos() {
+		long soakNanos = this.state.options().upgrades().soakNanos();
+		return (soakNanos == UpgradeOptions.NEVER) ? UpgradeOptions.NEVER
+				: Math.max(0, soakNanos - (this.state.nowNanos() - this.sinceNanos));
+	}
+
+	public UpgradeReport report() {
+		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
+		Versions common = builds.common();
+		return new UpgradeReport(this.state.options().upgrades().build(), common,
+				agreed().cover(common) ? builds.behind() : waitingFor(common, builds));
+	}
+
+	private String waitingFor(Versions next, VersionSurvey builds) {
+		String silent = builds.silent();
+		if (silent != null) {
+			return "all members and standbys to be there: nothing is heard of " + silent;
+		}
+		String stopping = builds.stopping();
+		if (stopping != null) {
+			return "all members and standbys to stay: about to stop is " + stopping;
+		}
+		if (!this.state.isPrimary()) {
+			return "the primary to go on to " + next;
+		}
+		if (this.admission.awaitsUpgrade()) {
+			return "a quorum of the members to have op " + this.state.log().opNumber();
+		}
+		long leftNanos = leftNanos();
+		if (leftNanos == UpgradeOptions.NEVER) {
+			return "an operator to have the group go on to " + next + " " + this.state.advice(Remedy.UPGRADE);
+		}
+		long seconds = leftNanos / 1_000_000_000;
+		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass until the group goes on to "
+				+ next + "; until then each copy can be replaced by the release before";
+	}
+
+}

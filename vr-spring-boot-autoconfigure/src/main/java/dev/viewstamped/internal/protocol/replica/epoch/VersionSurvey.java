@@ -1,0 +1,130 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Survey of the versions that all members and standbys support, which tells how far the
+ * group can upgrade and who is holding it back.
+ */
+final class VersionSurvey {
+
+	private final ReplicaState state;
+
+	private final FailureDetector liveness;
+
+	private final List<Copy> copies = new ArrayList<>();
+
+	private Versions common;
+
+	private Versions newest;
+
+	VersionSurvey(ReplicaState state, FailureDetector liveness) {
+		this.state = state;
+		this.liveness = liveness;
+		this.common = state.options().upgrades().build().newest();
+		this.newest = this.common;
+		Membership membership = state.participants().membership();
+		for (Member member : membership.configuration().members()) {
+			add(member, false);
+		}
+		// After so long a standby that hears nobody has given its place up
+		long goneNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
+		for (Standby standby : membership.standbys()) {
+			if (standby.memberId() == state.self() || liveness.silentNanos(standby.memberId()) <= goneNanos) {
+				add(new Member(standby.memberId(), standby.address()), true);
+			}
+		}
+	}
+
+	private void add(Member process, boolean isStandby) {
+		int id = process.memberId();
+		boolean self = id == this.state.self();
+		Versions able = (self ? this.state.options().upgrades().build() : this.liveness.build(id)).newest();
+		this.copies.add(new Copy(process, isStandby, self || this.liveness.isBuildKnown(id),
+				!self && this.liveness.isStopping(id), able));
+		this.common = this.common.common(able);
+		this.newest = this.newest.union(able);
+	}
+
+	/**
+	 * What all can do, as they said last.
+	 */
+	Versions common() {
+		return this.common;
+	}
+
+	/**
+	 * Those that have not said of late what they can do.
+	 * @return {@code null} if there are none
+	 */
+	@Nullable String silent() {
+		return names((copy) -> !copy.isHeard());
+	}
+
+	/**
+	 * Those that are about to stop, perhaps to come back with an older release.
+	 * @return {@code null} if there are none
+	 */
+	@Nullable String stopping() {
+		return names(Copy::isStopping);
+	}
+
+	private @Nullable String names(Predicate<Copy> which) {
+		String names = null;
+		for (Copy copy : this.copies) {
+			if (which.test(copy)) {
+				names = (names != null) ? names + ", " + copy.name() : copy.name();
+			}
+		}
+		return names;
+	}
+
+	/**
+	 * Those that can do less than others.
+	 * @return {@code null} if there are none
+	 */
+	@Nullable String behind() {
+		if (this.common.cover(this.newest)) {
+			return null;
+		}
+		List<String> behind = this.copies.stream()
+			.filter((copy) -> !copy.newest().cover(this.newest))
+			.map((copy) -> copy.name() + " runs a release that can do no more than " + copy.newest())
+			.toList();
+		return String.join("; ", behind) + ". Others can do " + this.newest;
+	}
+
+	/**
+	 * A process that reads the log.
+	 *
+	 * @param process its id and address
+	 * @param isStandby whether it has no vote
+	 * @param isHeard whether it has said of late what it can do
+	 * @param isStopping whether it said last that it is about to stop
+	 * @param newest what it can do, as it said last
+	 */
+	private record Copy(Member process, boolean isStandby, boolean isHeard, boolean isStopping, Versions newest) {
+
+		/**
+		 * What operators call it. Made when it is asked for: builds are compared all the
+		 * time.
+		 */
+		String name() {
+			return this.isStandby ? "the standby at " + this.process.address()
+					: "member " + this.process.memberId() + " at " + this.process.address();
+		}
+
+	}
+
+}

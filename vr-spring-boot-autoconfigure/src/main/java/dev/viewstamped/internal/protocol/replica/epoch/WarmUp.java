@@ -1,0 +1,120 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Catch-up phase of a reconfiguration (§7.5): the primary waits until the standbys to be
+ * promoted are nearly up to date, so that the group hardly pauses. It gives up when that
+ * makes no progress.
+ */
+public final class WarmUp {
+
+	/** A standby may have been admitted only just now. */
+	private static final int SILENT_TIMEOUTS = 2;
+
+	private static final int STALLED_TIMEOUTS = 45;
+
+	private final ReplicaState state;
+
+	private final FailureDetector liveness;
+
+	private final NormalCase normalCase;
+
+	private final TargetMembers group;
+
+	private final long sinceNanos;
+
+	private long progressNanos;
+
+	private long leastLag = Long.MAX_VALUE;
+
+	WarmUp(ReplicaState state, FailureDetector liveness, NormalCase normalCase, TargetMembers group) {
+		this.state = state;
+		this.liveness = liveness;
+		this.normalCase = normalCase;
+		this.group = group;
+		this.sinceNanos = state.nowNanos();
+		this.progressNanos = state.nowNanos();
+	}
+
+	TargetMembers group() {
+		return this.group;
+	}
+
+	/**
+	 * Whether a standby has nearly all of the state.
+	 */
+	boolean isWarm(Standby standby) {
+		return this.liveness.isInContact(standby.memberId()) && this.normalCase.lag(standby.memberId()) <= smallLag();
+	}
+
+	/**
+	 * What is waited for.
+	 * @return {@code null} if for nothing any more
+	 */
+	public @Nullable String waitingFor() {
+		List<String> waits = new ArrayList<>();
+		for (Standby standby : this.group.newcomers()) {
+			if (!this.liveness.isInContact(standby.memberId())) {
+				waits.add("the standby at " + standby.address() + ", of which nothing is heard");
+			}
+			else if (!isWarm(standby)) {
+				waits.add("the standby at " + standby.address() + ", which lacks "
+						+ this.normalCase.lag(standby.memberId()) + " ops");
+			}
+		}
+		return waits.isEmpty() ? null : String.join("; ", waits);
+	}
+
+	/**
+	 * Why waiting is of no use any more.
+	 * @return {@code null} while it may be
+	 */
+	@Nullable String whyGivenUp() {
+		String impossible = this.group.whyImpossible();
+		if (impossible != null) {
+			return impossible;
+		}
+		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
+		List<String> silent = new ArrayList<>();
+		List<String> lagging = new ArrayList<>();
+		long lag = 0;
+		for (Standby standby : this.group.newcomers()) {
+			if (this.liveness.isSilent(standby.memberId())) {
+				silent.add(standby.address());
+			}
+			else if (this.liveness.isInContact(standby.memberId()) && !isWarm(standby)) {
+				long behind = this.normalCase.lag(standby.memberId());
+				lag += behind;
+				lagging.add(standby.address() + " (" + behind + " ops)");
+			}
+		}
+		if (!silent.isEmpty() && this.state.nowNanos() - this.sinceNanos > SILENT_TIMEOUTS * timeoutNanos) {
+			return "Nothing is heard of the standby at " + TargetMembers.list(silent)
+					+ ". See that the process runs and that its links to the members are open, and ask again.";
+		}
+		if (lag < this.leastLag) {
+			this.leastLag = lag;
+			this.progressNanos = this.state.nowNanos();
+		}
+		if (!lagging.isEmpty() && this.state.nowNanos() - this.progressNanos > STALLED_TIMEOUTS * timeoutNanos) {
+			return "Standbys are behind and do not catch up: " + String.join(", ", lagging)
+					+ ". Wait until they say that they are up to date, or find out what slows them, and ask again.";
+		}
+		return null;
+	}
+
+	/** As much as may be on its way to a backup that keeps up. */
+	private long smallLag() {
+		return this.state.limits().maxRequestsInFlight();
+	}
+
+}

@@ -1,0 +1,392 @@
+package dev.viewstamped.internal.protocol.replica.normal;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.log.Log;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Remedy;
+import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
+
+/**
+ * The normal-case protocol (§4.1): the primary sends batches of entries in Prepare
+ * messages (§6.2), and commits those that a quorum has acknowledged. Lost messages are
+ * made good by the backups, which learn from the next Prepare or Commit that they lack
+ * something.
+ */
+public final class NormalCase {
+
+	private final ReplicaState state;
+
+	private final StateTransfer stateTransfer;
+
+	private final CommitAnnouncements announcements;
+
+	private final BackupReplies backupReplies;
+
+	/** What each member has acknowledged in this view, by member id. */
+	private final Map<Integer, Long> acknowledged = new HashMap<>();
+
+	private long lastSentNanos;
+
+	private long lastProgressNanos;
+
+	private long lastHeardPrimaryNanos;
+
+	/** What this backup knows its primary to have. */
+	private long primaryOpNumber;
+
+	/** What is committed as soon as this backup has it on its disk. */
+	private long committedOnceStored;
+
+	private boolean acknowledgementDue;
+
+	/** Whether there is something to acknowledge that nobody waits for. */
+	private boolean acknowledgementDueWithTick;
+
+	private boolean silent;
+
+	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier execution) {
+		this.state = state;
+		this.stateTransfer = stateTransfer;
+		this.announcements = new CommitAnnouncements(state, execution);
+		this.backupReplies = new BackupReplies(state, execution);
+	}
+
+	/**
+	 * The replica has become normal in a view.
+	 */
+	public void enteredView() {
+		long now = this.state.nowNanos();
+		this.acknowledged.clear();
+		this.announcements.enteredView();
+		this.backupReplies.enteredView();
+		this.lastSentNanos = now;
+		this.lastProgressNanos = now;
+		this.lastHeardPrimaryNanos = now;
+		this.silent = false;
+		this.primaryOpNumber = 0;
+		this.committedOnceStored = 0;
+		this.acknowledgementDueWithTick = false;
+		this.acknowledgementDue = this.state.isBackup();
+		advanceCommit();
+	}
+
+	/**
+	 * What the others hear of commits while this replica is the primary.
+	 */
+	public CommitAnnouncements announcements() {
+		return this.announcements;
+	}
+
+	/**
+	 * Who replies to clients while this replica is the primary.
+	 */
+	BackupReplies backupReplies() {
+		return this.backupReplies;
+	}
+
+	public long lastHeardPrimaryNanos() {
+		return this.lastHeardPrimaryNanos;
+	}
+
+	/**
+	 * Whether this backup has not heard its primary for too long. All backups find that
+	 * at the same time: their votes agree, and a quorum would wait for the most patient
+	 * one.
+	 */
+	public boolean isPrimarySilent() {
+		return this.state.nowNanos() - this.lastHeardPrimaryNanos > this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	/**
+	 * Count the time from now on as if the primary had just been heard.
+	 */
+	public void restartSilence() {
+		this.lastHeardPrimaryNanos = this.state.nowNanos();
+		this.lastProgressNanos = this.state.nowNanos();
+	}
+
+	/**
+	 * When a quorum acknowledged something last, or began to be waited for.
+	 */
+	public long lastProgressNanos() {
+		return this.lastProgressNanos;
+	}
+
+	/**
+	 * How long the primary has waited for a quorum to acknowledge something.
+	 */
+	public long stalledNanos() {
+		return (this.state.log().opNumber() > this.state.commitNumber())
+				? this.state.nowNanos() - this.lastProgressNanos : 0;
+	}
+
+	/**
+	 * Say nothing more as the primary of this view, so that backups come to suspect it.
+	 */
+	public void fallSilent() {
+		this.silent = true;
+	}
+
+	public boolean isSilent() {
+		return this.silent;
+	}
+
+	/**
+	 * Speak again as the primary of this view.
+	 */
+	public void speakAgain() {
+		this.silent = false;
+		this.lastProgressNanos = this.state.nowNanos();
+		sendCommit();
+	}
+
+	/**
+	 * Ops that this backup lacks, as far as it knows.
+	 */
+	public long ownLag() {
+		return Math.max(0, this.primaryOpNumber - this.state.log().opNumber());
+	}
+
+	/**
+	 * Ops that a member has not acknowledged, as far as the primary knows.
+	 */
+	public long lag(int memberId) {
+		return this.state.log().opNumber() - acknowledged(memberId);
+	}
+
+	/**
+	 * Tell the members what is committed, if one of them waits for it and no Prepare has
+	 * told.
+	 */
+	public void announceCommit() {
+		if (this.state.isPrimary() && !this.silent && this.announcements.areAwaited()) {
+			sendCommit();
+		}
+	}
+
+	/**
+	 * A member has lost what it acknowledged.
+	 */
+	public void forget(int memberId) {
+		this.acknowledged.remove(memberId);
+	}
+
+	public boolean hasRoom() {
+		return this.state.log().opNumber() - this.state.commitNumber() < this.state.limits().maxRequestsInFlight();
+	}
+
+	/**
+	 * Append an operation on the group itself, as its primary.
+	 */
+	public void propose(Operation operation, byte[] payload) {
+		this.state.durability()
+			.append(new Entry(this.state.epoch(), this.state.view(), this.state.log().opNumber() + 1,
+					nextTimestampNanos(), operation, MembershipPayload.PRIMARY, 0, 0, 0, payload));
+		appended();
+	}
+
+	/**
+	 * The time that the primary predicts for the next entry (§4.4). A clock that a quorum
+	 * contradicts would take the group's time along, and it never goes back.
+	 */
+	long nextTimestampNanos() {
+		return Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos());
+	}
+
+	/**
+	 * An entry was appended by this primary.
+	 */
+	void appended() {
+		if (this.state.log().opNumber() == this.state.commitNumber() + 1) {
+			this.lastProgressNanos = this.state.nowNanos();
+		}
+		if (this.state.log().opNumber() - this.announcements.preparedNumber() >= this.state.limits().maxBatch()) {
+			sendPrepares();
+		}
+	}
+
+	/**
+	 * The primary of this backup's view asks for entries to be appended.
+	 */
+	public void on(Prepare prepare) {
+		this.lastHeardPrimaryNanos = this.state.nowNanos();
+		append(prepare.parent(), prepare.entries());
+		learnCommit(prepare.crashVector(), prepare.commitNumber());
+		if (prepare.replier() == this.state.self()) {
+			this.backupReplies.accept(prepare);
+		}
+		if (prepare.replier() == Request.PRIMARY || prepare.replier() == this.state.self()) {
+			this.acknowledgementDue = true;
+		}
+		else {
+			this.acknowledgementDueWithTick = true;
+		}
+	}
+
+	/**
+	 * The primary of this backup's view tells what is committed.
+	 */
+	public void on(Commit commit) {
+		this.lastHeardPrimaryNanos = this.state.nowNanos();
+		this.primaryOpNumber = Math.max(this.primaryOpNumber, commit.opNumber());
+		learnCommit(commit.crashVector(), commit.commitNumber());
+		if (commit.opNumber() > this.state.log().opNumber()) {
+			this.stateTransfer.fillGap();
+		}
+		this.acknowledgementDue = true;
+	}
+
+	/**
+	 * The primary has said what is committed for a backup that has it, if it has told
+	 * lives too. A durable backup can have a primary in memory mode while the mode of the
+	 * group is changed.
+	 */
+	private void learnCommit(CrashVector lives, long commitNumber) {
+		if (lives.length() > 0 && this.state.durability().isDurable()) {
+			this.committedOnceStored = Math.max(this.committedOnceStored, commitNumber);
+			advanceCommit();
+		}
+		else {
+			this.state.commit(commitNumber);
+		}
+	}
+
+	/**
+	 * A backup has acknowledged entries of this primary's view.
+	 */
+	public void on(PrepareOk prepareOk) {
+		int from = prepareOk.header().from();
+		if (prepareOk.opNumber() > acknowledged(from) && prepareOk.opNumber() <= this.state.log().opNumber()) {
+			this.acknowledged.put(from, prepareOk.opNumber());
+			advanceCommit();
+		}
+	}
+
+	/**
+	 * Append what follows this backup's log in its own view, where both logs are the same
+	 * as far as they go.
+	 * @return whether there was something to append
+	 */
+	public boolean append(Viewstamp parent, List<Entry> entries) {
+		Log log = this.state.log();
+		if (parent.opNumber() > log.opNumber()) {
+			this.stateTransfer.fillGap();
+			return false;
+		}
+		// What is before the base is committed, and so it is in the log of every later
+		// view
+		boolean known = parent.opNumber() >= log.base().opNumber();
+		if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {
+			this.state.stop(new Condition(Condition.DIVERGED,
+					"The log of this replica has " + log.viewstamp(parent.opNumber()) + " where the primary of view "
+							+ this.state.view() + " has " + parent + ". " + this.state.advice(Remedy.START_OVER)));
+			return false;
+		}
+		long opNumberBefore = log.opNumber();
+		for (Entry entry : entries) {
+			boolean possible = entry.epoch() < this.state.epoch() || entry.view() <= this.state.view();
+			if (log.isFollowedBy(entry) && possible) {
+				this.state.durability().append(entry);
+			}
+		}
+		return log.opNumber() > opNumberBefore;
+	}
+
+	public void acknowledgementDue() {
+		this.acknowledgementDue = true;
+	}
+
+	public void tick() {
+		if (this.state.isPrimary() && !this.silent) {
+			boolean due = this.state.nowNanos() - this.lastSentNanos >= this.state.timing().heartbeatIntervalNanos();
+			if (due || this.announcements.areThere()) {
+				sendCommit();
+			}
+			this.backupReplies.tick(this::acknowledged);
+		}
+		if (this.acknowledgementDueWithTick) {
+			this.acknowledgementDueWithTick = false;
+			this.acknowledgementDue = true;
+		}
+	}
+
+	public void flush() {
+		if (this.state.isPrimary()) {
+			if (!this.silent) {
+				sendPrepares();
+			}
+		}
+		else if (this.acknowledgementDue && this.state.isBackup()) {
+			this.acknowledgementDue = false;
+			this.state.send(this.state.primary(), new PrepareOk(this.state.header(), this.state.log().opNumber()));
+		}
+	}
+
+	/**
+	 * Commit what a quorum has. What others have acknowledged is durable there, and this
+	 * primary counts itself only as far as its own log is; so does a backup that is told
+	 * to count itself.
+	 */
+	public void advanceCommit() {
+		if (this.state.isBackup()) {
+			this.state.commit(Math.min(this.committedOnceStored, this.state.durability().durableOpNumber()));
+		}
+		if (!this.state.isPrimary()) {
+			return;
+		}
+		List<Member> members = this.state.configuration().members();
+		long[] reached = new long[members.size()];
+		for (int i = 0; i < reached.length; i++) {
+			int memberId = members.get(i).memberId();
+			reached[i] = (memberId == this.state.self()) ? this.state.durability().durableOpNumber()
+					: acknowledged(memberId);
+		}
+		long committed = this.state.quorums().reachedByQuorum(reached);
+		if (committed > this.state.commitNumber()) {
+			this.state.commit(committed);
+			this.lastProgressNanos = this.state.nowNanos();
+		}
+	}
+
+	private long acknowledged(int memberId) {
+		return this.acknowledged.getOrDefault(memberId, 0L);
+	}
+
+	private void sendPrepares() {
+		Log log = this.state.log();
+		while (this.announcements.preparedNumber() < log.opNumber()) {
+			Viewstamp parent = log.viewstamp(this.announcements.preparedNumber());
+			List<Entry> entries = log.slice(this.announcements.preparedNumber() + 1, this.state.limits().maxBatch(),
+					this.state.limits().maxBatchBytes());
+			this.announcements.prepared(entries.size());
+			long toldNumber = this.announcements.tell();
+			this.state.participants()
+				.broadcastToFollowers(new Prepare(this.state.header(), this.announcements.crashVector(), parent,
+						toldNumber, entries, this.backupReplies.choose(entries, toldNumber)));
+			this.lastSentNanos = this.state.nowNanos();
+		}
+	}
+
+	private void sendCommit() {
+		this.lastSentNanos = this.state.nowNanos();
+		this.state.participants()
+			.broadcastToFollowers(new Commit(this.state.header(), this.announcements.crashVector(),
+					this.announcements.preparedNumber(), this.announcements.tell()));
+	}
+
+}

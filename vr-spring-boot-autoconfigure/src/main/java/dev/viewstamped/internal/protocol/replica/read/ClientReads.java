@@ -1,0 +1,180 @@
+package dev.viewstamped.internal.protocol.replica.read;
+
+import java.util.function.Supplier;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRefused;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.Releases;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+
+/**
+ * Answers the queries that clients send to this replica. What a query sees is fixed on
+ * the loop, between two commands; what takes long is worked out elsewhere from that.
+ */
+public final class ClientReads {
+
+	private static final long NANOS_PER_MILLI = 1_000_000;
+
+	private final ReplicaState state;
+
+	private final LogApplier execution;
+
+	private final ReplyRoutes routes;
+
+	private final ClientRequests requests;
+
+	private final Reads reads;
+
+	private final Releases releases;
+
+	private final SlowQueries slowQueries;
+
+	public ClientReads(ReplicaState state, LogApplier execution, ReplyRoutes routes, ClientRequests requests,
+			Reads reads, Releases releases, BackgroundExecutor background) {
+		this.state = state;
+		this.execution = execution;
+		this.routes = routes;
+		this.requests = requests;
+		this.reads = reads;
+		this.releases = releases;
+		this.slowQueries = new SlowQueries(state, routes, background);
+	}
+
+	public void on(long origin, QueryRequest request) {
+		this.reads.on(new ClientRead(origin, request));
+	}
+
+	/**
+	 * The link of a client was closed.
+	 */
+	public void forget(long origin) {
+		this.reads.forget(origin);
+		this.slowQueries.forget(origin);
+	}
+
+	public void tick() {
+		this.slowQueries.tick();
+	}
+
+	private void reply(long origin, QueryRequest request, long epoch, long view, long opNumber, byte[] result) {
+		if (result.length > QueryReply.MAX_RESULT_BYTES) {
+			refuse(origin, request, Reason.TOO_LARGE);
+		}
+		else {
+			this.routes.reply(origin, new QueryReply(this.state.groupId(), request.client(), request.queryNumber(),
+					epoch, view, opNumber, result));
+		}
+	}
+
+	private void refuse(long origin, QueryRequest request, Reason reason) {
+		this.routes.reply(origin, new QueryRefused(request.client(), request.queryNumber(), reason));
+	}
+
+	/**
+	 * A client that waits for the answer to one query.
+	 */
+	private final class ClientRead implements PendingRead {
+
+		private final long origin;
+
+		private final QueryRequest request;
+
+		private final long sinceNanos = ClientReads.this.state.nowNanos();
+
+		ClientRead(long origin, QueryRequest request) {
+			this.origin = origin;
+			this.request = request;
+		}
+
+		@Override
+		public Consistency consistency() {
+			return this.request.consistency();
+		}
+
+		@Override
+		public long afterOpNumber() {
+			return this.request.afterOpNumber();
+		}
+
+		@Override
+		public boolean isPatient() {
+			return consistency() == Consistency.LINEARIZABLE || consistency() == Consistency.LEASE;
+		}
+
+		@Override
+		public boolean isFrom(long other) {
+			return this.origin == other;
+		}
+
+		@Override
+		public void answer() {
+			if (!ClientReads.this.execution.answers(this.request.payload())
+					&& ClientReads.this.releases.mayBeNewerElsewhere()) {
+				refuse(Reason.NO_PRIMARY);
+				return;
+			}
+			HandlerResult answer = ClientReads.this.execution.query(this.request.payload());
+			if (answer == null) {
+				refuse(Reason.NO_PRIMARY);
+				return;
+			}
+			long epoch = ClientReads.this.state.epoch();
+			long view = ClientReads.this.state.view();
+			long opNumber = ClientReads.this.execution.executedNumber();
+			byte[] present = answer.result();
+			Supplier<byte[]> work = answer.work();
+			ChangeSignal news = answer.news();
+			long untilNanos = this.sinceNanos + NANOS_PER_MILLI * waitMillis(answer);
+			if (news != null && untilNanos - ClientReads.this.state.nowNanos() > 0) {
+				ClientReads.this.reads.hold(this, news, untilNanos);
+			}
+			else if (present != null) {
+				reply(this.origin, this.request, epoch, view, opNumber, present);
+			}
+			else if (work != null) {
+				ClientReads.this.slowQueries.add(this.origin, this.request, work,
+						(to, result) -> reply(to, this.request, epoch, view, opNumber, result),
+						(to, reason) -> ClientReads.this.refuse(to, this.request, reason));
+			}
+		}
+
+		/** The answer must come before the client gives up. */
+		private long waitMillis(HandlerResult answer) {
+			return Math.min(answer.waitMillis(), this.request.timeoutMillis() / 2);
+		}
+
+		@Override
+		public void giveSign() {
+			ClientReads.this.routes.reply(this.origin,
+					new QueryInProgress(this.request.client(), this.request.queryNumber()));
+		}
+
+		/** Answers to stale queries never go back while the same replica gives them. */
+		@Override
+		public void leaveToPrimary() {
+			if (consistency() != Consistency.STALE && ClientReads.this.requests.canForward(this.origin)) {
+				ClientReads.this.requests.forward(this.origin, this.request);
+			}
+			else {
+				refuse(Reason.NO_PRIMARY);
+			}
+		}
+
+		@Override
+		public void refuse(Reason reason) {
+			ClientReads.this.refuse(this.origin, this.request, reason);
+		}
+
+	}
+
+}

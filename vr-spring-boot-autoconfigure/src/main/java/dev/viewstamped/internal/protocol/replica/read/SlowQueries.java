@@ -1,0 +1,220 @@
+package dev.viewstamped.internal.protocol.replica.read;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+
+/**
+ * Queue of queries that take too long for the event loop and run on other threads. Other
+ * threads answer a few at a time, in the order in which they came. The others wait here,
+ * where a query that is sent again does not count twice, one whose client has gone costs
+ * nothing more, and one that cannot have its turn in time is refused early.
+ */
+final class SlowQueries {
+
+	/** So much work is handed over that no thread has to wait for the loop. */
+	private static final long AHEAD_NANOS = 10_000_000;
+
+	private static final int WEIGHT = 8;
+
+	private static final long NANOS_PER_MILLI = 1_000_000;
+
+	private static final long LEAST_NANOS = 1000;
+
+	private final ReplicaState state;
+
+	private final ReplyRoutes routes;
+
+	private final BackgroundExecutor background;
+
+	private final Map<Key, SlowQuery> waiting = new LinkedHashMap<>();
+
+	private final Map<Key, SlowQuery> running = new LinkedHashMap<>();
+
+	/** Moving average of the time between the ends of two queries while others wait. */
+	private long intervalNanos = AHEAD_NANOS;
+
+	private long lastEndNanos;
+
+	private long lastSignNanos;
+
+	SlowQueries(ReplicaState state, ReplyRoutes routes, BackgroundExecutor background) {
+		this.state = state;
+		this.routes = routes;
+		this.background = background;
+		this.lastSignNanos = state.nowNanos();
+	}
+
+	/**
+	 * Have a query answered. If it is under way already, only its answer goes elsewhere.
+	 * @param origin where the answer goes
+	 * @param request the query
+	 * @param work gives the result
+	 * @param done takes where the answer goes by then, and the result
+	 * @param refused takes the same, and the reason if there is none
+	 */
+	void add(long origin, QueryRequest request, Supplier<byte[]> work, BiConsumer<Long, byte[]> done,
+			BiConsumer<Long, Reason> refused) {
+		Key key = new Key(request.client(), request.queryNumber());
+		SlowQuery known = this.waiting.getOrDefault(key, this.running.get(key));
+		if (known != null) {
+			known.origin = origin;
+			known.abandoned = false;
+			return;
+		}
+		if (this.waiting.size() >= this.state.limits().maxRequestsInFlight()) {
+			refused.accept(origin, Reason.BUSY);
+			return;
+		}
+		this.waiting.put(key, new SlowQuery(origin, work, done, refused, this.state.time().inputNanos(),
+				NANOS_PER_MILLI * request.timeoutMillis()));
+		begin();
+	}
+
+	/**
+	 * The link of a client was closed.
+	 */
+	void forget(long origin) {
+		this.waiting.values().removeIf((query) -> query.origin == origin);
+		this.running.values().forEach((query) -> query.abandoned |= query.origin == origin);
+	}
+
+	/**
+	 * Tell the clients of those that are under way that they need not ask again, and of
+	 * those that come too late that they ask for too much.
+	 */
+	void tick() {
+		long now = this.state.nowNanos();
+		if (now - this.lastSignNanos < this.state.timing().heartbeatIntervalNanos()) {
+			return;
+		}
+		this.lastSignNanos = now;
+		this.running.forEach((key, query) -> {
+			query.abandoned |= query.leftNanos(now) <= 0;
+			giveSign(key, query);
+		});
+		// Where nothing gets on, the client had better ask elsewhere
+		boolean getsOn = now - this.lastEndNanos < this.state.timing().viewChangeTimeoutNanos();
+		long turnNanos = 0;
+		Iterator<Map.Entry<Key, SlowQuery>> queries = this.waiting.entrySet().iterator();
+		while (queries.hasNext()) {
+			Map.Entry<Key, SlowQuery> next = queries.next();
+			if (next.getValue().leftNanos(now) <= turnNanos + this.intervalNanos) {
+				queries.remove();
+				next.getValue().refuse(Reason.BUSY);
+			}
+			else {
+				turnNanos += this.intervalNanos;
+				if (getsOn) {
+					giveSign(next.getKey(), next.getValue());
+				}
+			}
+		}
+	}
+
+	private void giveSign(Key key, SlowQuery query) {
+		if (!query.abandoned) {
+			this.routes.reply(query.origin, new QueryInProgress(key.client, key.queryNumber));
+		}
+	}
+
+	private void begin() {
+		while (!this.waiting.isEmpty() && (this.running.size() <= this.background.parallelism()
+				|| this.running.size() * this.intervalNanos < AHEAD_NANOS)) {
+			Key key = this.waiting.keySet().iterator().next();
+			SlowQuery query = Objects.requireNonNull(this.waiting.remove(key));
+			long now = this.state.time().inputNanos();
+			if (query.leftNanos(now) > 0) {
+				if (this.running.isEmpty()) {
+					this.lastEndNanos = now;
+					// What comes now need not be as quick as what came before
+					this.intervalNanos = Math.max(this.intervalNanos, AHEAD_NANOS);
+				}
+				begin(key, query);
+			}
+		}
+	}
+
+	private void begin(Key key, SlowQuery query) {
+		this.running.put(key, query);
+		this.background.run(query.work, (result) -> {
+			ended(key);
+			if (!query.abandoned) {
+				query.done.accept(query.origin, result);
+			}
+		}, (failure) -> {
+			ended(key);
+			query.refuse(Reason.NO_PRIMARY);
+		});
+	}
+
+	private void ended(Key key) {
+		long now = this.state.time().inputNanos();
+		if (!this.waiting.isEmpty()) {
+			// One that takes long, or a pause of the process, says little of the others
+			long nanos = Math.min(now - this.lastEndNanos, 2 * this.intervalNanos);
+			this.intervalNanos = Math.max(LEAST_NANOS, this.intervalNanos + (nanos - this.intervalNanos) / WEIGHT);
+		}
+		this.lastEndNanos = now;
+		this.running.remove(key);
+		begin();
+	}
+
+	private record Key(UUID client, long queryNumber) {
+
+	}
+
+	/**
+	 * A query, and who waits for its answer.
+	 */
+	private static final class SlowQuery {
+
+		private final Supplier<byte[]> work;
+
+		private final BiConsumer<Long, byte[]> done;
+
+		private final BiConsumer<Long, Reason> refused;
+
+		private final long sinceNanos;
+
+		private final long timeoutNanos;
+
+		private long origin;
+
+		/** Whether nobody waits for it. */
+		private boolean abandoned;
+
+		private SlowQuery(long origin, Supplier<byte[]> work, BiConsumer<Long, byte[]> done,
+				BiConsumer<Long, Reason> refused, long sinceNanos, long timeoutNanos) {
+			this.origin = origin;
+			this.work = work;
+			this.done = done;
+			this.refused = refused;
+			this.sinceNanos = sinceNanos;
+			this.timeoutNanos = timeoutNanos;
+		}
+
+		private long leftNanos(long now) {
+			return this.timeoutNanos - (now - this.sinceNanos);
+		}
+
+		private void refuse(Reason reason) {
+			if (!this.abandoned) {
+				this.refused.accept(this.origin, reason);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,149 @@
+package dev.viewstamped.internal.protocol.replica.session;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+
+import dev.viewstamped.internal.protocol.message.Reply.Outcome;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client table (§4): every replica's record of client sessions and their cached
+ * replies, so that a retried request is not executed twice. It is a function of the
+ * executed log alone. The paper's table holds one reply; a session here has a window of
+ * requests, and a window of one is the paper's.
+ */
+public final class ClientTable {
+
+	private static final byte[] NOTHING = {};
+
+	private final ReplicaOptions options;
+
+	private final LongConsumer onEvicted;
+
+	private final Map<UUID, ClientTableEntry> sessions = new HashMap<>();
+
+	private long replyBytes;
+
+	public ClientTable(ReplicaOptions options, LongConsumer onEvicted) {
+		this.options = options;
+		this.onEvicted = onEvicted;
+	}
+
+	public int size() {
+		return this.sessions.size();
+	}
+
+	public @Nullable ClientTableEntry find(UUID client) {
+		return this.sessions.get(client);
+	}
+
+	/**
+	 * The session of a client, if it is the one that a request names.
+	 */
+	public @Nullable ClientTableEntry find(UUID client, long session) {
+		ClientTableEntry found = this.sessions.get(client);
+		return (found != null && found.session() == session) ? found : null;
+	}
+
+	/**
+	 * Open a session, or find the one that the client has. The session idle for longest
+	 * gives way if the table is full.
+	 * @return {@code null} if there is no room
+	 * @throws IllegalArgumentException if the entry does not say the bounds of a session
+	 */
+	public @Nullable ClientTableEntry register(Entry entry) {
+		ClientTableEntry known = this.sessions.get(entry.client());
+		if (known != null) {
+			known.touch(entry);
+			return known;
+		}
+		SessionLimits terms = SessionLimits.decode(entry.payload());
+		if (this.sessions.size() >= terms.maxSessions()) {
+			ClientTableEntry oldest = leastRecentlyUsed(null);
+			if (oldest == null || entry.timestampNanos() - oldest.lastTimestampNanos() < this.options.limits()
+				.minSessionIdleNanos()) {
+				return null;
+			}
+			evict(oldest);
+		}
+		ClientTableEntry session = new ClientTableEntry(entry, terms.maxResultBytes());
+		this.sessions.put(entry.client(), session);
+		return session;
+	}
+
+	/**
+	 * Forget the replies that the client has seen.
+	 */
+	public void acknowledge(ClientTableEntry session, Entry entry) {
+		session.touch(entry);
+		this.replyBytes -= session.acknowledge(entry.acknowledged());
+	}
+
+	/**
+	 * Keep the reply to an entry of the session.
+	 */
+	public CachedReply store(ClientTableEntry session, Entry entry, byte[] result) {
+		boolean tooLarge = result.length > session.maxResultBytes();
+		CachedReply reply = new CachedReply(entry.requestNumber(), entry.viewstamp(),
+				tooLarge ? Outcome.RESULT_TOO_LARGE : Outcome.EXECUTED, tooLarge ? NOTHING : result);
+		session.store(reply);
+		this.replyBytes += reply.result().length;
+		while (this.replyBytes > this.options.limits().maxReplyBytes()) {
+			ClientTableEntry oldest = leastRecentlyUsed(session);
+			if (oldest == null) {
+				break;
+			}
+			evict(oldest);
+		}
+		return reply;
+	}
+
+	/**
+	 * The table as it is now.
+	 */
+	public ClientTableSnapshot snapshot() {
+		List<SessionSnapshot> snapshots = new ArrayList<>(this.sessions.size());
+		this.sessions.values().forEach((session) -> snapshots.add(session.snapshot()));
+		return new ClientTableSnapshot(snapshots);
+	}
+
+	/**
+	 * Become the table of another replica at its moment.
+	 */
+	public void restore(ClientTableSnapshot snapshot) {
+		this.sessions.clear();
+		this.replyBytes = 0;
+		for (SessionSnapshot sessionSnapshot : snapshot.sessions()) {
+			ClientTableEntry session = new ClientTableEntry(sessionSnapshot);
+			this.sessions.put(session.client(), session);
+			this.replyBytes += session.replyBytes();
+		}
+	}
+
+	private void evict(ClientTableEntry session) {
+		this.sessions.remove(session.client());
+		this.replyBytes -= session.replyBytes();
+		this.onEvicted.accept(session.session());
+	}
+
+	/**
+	 * The last op-numbers differ, so the choice does not depend on the order of the map.
+	 */
+	private @Nullable ClientTableEntry leastRecentlyUsed(@Nullable ClientTableEntry except) {
+		ClientTableEntry oldest = null;
+		for (ClientTableEntry session : this.sessions.values()) {
+			if (session != except && (oldest == null || session.lastOpNumber() < oldest.lastOpNumber())) {
+				oldest = session;
+			}
+		}
+		return oldest;
+	}
+
+}

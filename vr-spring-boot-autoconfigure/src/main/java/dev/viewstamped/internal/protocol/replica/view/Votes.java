@@ -1,0 +1,57 @@
+package dev.viewstamped.internal.protocol.replica.view;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+
+/**
+ * Tally of STARTVIEWCHANGE votes, which tells when a quorum wants to leave the view. A
+ * vote counts for a view-change time-out, and only a replica that has voted itself counts
+ * the votes of others.
+ */
+final class Votes {
+
+	private final ReplicaState state;
+
+	/** When each member voted last, by member id. */
+	private final Map<Integer, Long> votedNanos = new HashMap<>();
+
+	Votes(ReplicaState state) {
+		this.state = state;
+	}
+
+	void add(int memberId) {
+		this.votedNanos.put(memberId, this.state.nowNanos());
+	}
+
+	void clear() {
+		this.votedNanos.clear();
+	}
+
+	/**
+	 * Whether it is time for this replica to vote, or to repeat its vote.
+	 */
+	boolean isOwnDue() {
+		Long own = this.votedNanos.get(this.state.self());
+		return own == null || this.state.nowNanos() - own >= this.state.timing().heartbeatIntervalNanos();
+	}
+
+	/**
+	 * Whether a quorum has voted, this replica included.
+	 */
+	boolean suffice() {
+		long votes = this.state.configuration()
+			.members()
+			.stream()
+			.filter((member) -> isRecent(member.memberId()))
+			.count();
+		return isRecent(this.state.self()) && votes >= this.state.quorums().needed();
+	}
+
+	private boolean isRecent(int memberId) {
+		Long voted = this.votedNanos.get(memberId);
+		return voted != null && this.state.nowNanos() - voted <= this.state.timing().viewChangeTimeoutNanos();
+	}
+
+}

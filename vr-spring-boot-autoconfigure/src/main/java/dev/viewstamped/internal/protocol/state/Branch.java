@@ -1,0 +1,205 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.util.Arrays;
+
+import dev.viewstamped.internal.protocol.model.Digest;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An inner page of a B+tree, whose children are all of the same height. The key of each
+ * separates it from the one before: it is greater than all keys there, and not greater
+ * than any below the page itself. When the branch is sealed, the value of each key is the
+ * digest of the page (Merkle tree).
+ */
+final class Branch extends Page {
+
+	private static final byte[] NO_DIGEST = new byte[Digester.LENGTH];
+
+	private final Page[] children;
+
+	/**
+	 * Create a branch.
+	 * @param digest its digest, if that is known
+	 * @param owner who may change it in place
+	 */
+	Branch(byte[] bytes, @Nullable Digest digest, Page[] children, @Nullable PageOwner owner) {
+		super(bytes, digest, owner);
+		this.children = children;
+	}
+
+	/**
+	 * A branch of two neighbours.
+	 */
+	static Branch of(Page left, byte[] separator, Page right, PageOwner edits) {
+		byte[][] keys = { new byte[0], separator };
+		return new Branch(PageBytes.of(PageBytes.height(left.bytes()) + 1, keys, noDigests(2)), null,
+				new Page[] { left, right }, edits);
+	}
+
+	/**
+	 * Digests of the pages below an encoded branch.
+	 */
+	static Digest[] digests(byte[] page) {
+		Digest[] digests = new Digest[PageBytes.width(page)];
+		for (int i = 0; i < digests.length; i++) {
+			digests[i] = Digester.read(PageBytes.value(page, i));
+		}
+		return digests;
+	}
+
+	Page child(int index) {
+		return this.children[index];
+	}
+
+	/**
+	 * The pages, not to be changed.
+	 */
+	Page[] children() {
+		return this.children;
+	}
+
+	/**
+	 * Which child has a key, if it is there.
+	 */
+	int childFor(byte[] key) {
+		int index = PageBytes.find(bytes(), key);
+		return (index >= 0) ? index : -index - 2;
+	}
+
+	@Override
+	Page put(byte[] key, byte[] value, PageOwner edits) {
+		int index = childFor(key);
+		return changed(index, this.children[index].put(key, value, edits), edits);
+	}
+
+	@Override
+	Page remove(byte[] key, PageOwner edits) {
+		int index = childFor(key);
+		return changed(index, this.children[index].remove(key, edits), edits);
+	}
+
+	private Page changed(int index, Page child, PageOwner edits) {
+		if (child == this.children[index] && !child.isSmall()) {
+			return this;
+		}
+		return with(index, child, edits).joinSmall(index, edits).fit(index == width() - 1, edits);
+	}
+
+	/**
+	 * Put a page in the place of a child.
+	 * @param page the page; or, as high as this one, a branch of those that come in its
+	 * place
+	 * @return this branch if it has changed in place; else a new one, possibly too large
+	 */
+	Branch with(int index, Page page, PageOwner edits) {
+		if (page == this.children[index]) {
+			return this;
+		}
+		if (page instanceof Branch parts && PageBytes.height(parts.bytes()) == PageBytes.height(bytes())) {
+			byte[][] separators = new byte[parts.width() - 1][];
+			Arrays.setAll(separators, (part) -> PageBytes.key(parts.bytes(), part + 1));
+			return splice(index, 1, parts.children, separators, edits);
+		}
+		Branch branch = belongsTo(edits) ? this : new Branch(bytes(), null, this.children.clone(), edits);
+		branch.children[index] = page;
+		return branch;
+	}
+
+	private Branch joinSmall(int index, PageOwner edits) {
+		if (this.children[index].isSmall()) {
+			if (index > 0 && this.children[index - 1].fitsWith(this.children[index])) {
+				return join(index - 1, edits);
+			}
+			if (index < width() - 1 && this.children[index].fitsWith(this.children[index + 1])) {
+				return join(index, edits);
+			}
+		}
+		return this;
+	}
+
+	/** Join a child with the next one. */
+	private Branch join(int index, PageOwner edits) {
+		Page left = this.children[index];
+		Page right = this.children[index + 1];
+		Page joined = right.isEmpty() ? left
+				: (left.isEmpty() && left instanceof Leaf) ? right : left.join(right, edits);
+		if (left.isEmpty() && joined instanceof Branch branch && !right.isEmpty()) {
+			// The empty page stays below, where it has the place of the first key
+			joined = branch.joinSmall(0, edits);
+		}
+		return splice(index, 2, new Page[] { joined }, new byte[0][], edits);
+	}
+
+	/**
+	 * The first of the new children takes the place, and so the key, of the first that
+	 * goes.
+	 */
+	private Branch splice(int index, int removed, Page[] added, byte[][] separators, PageOwner edits) {
+		Page[] pages = new Page[this.children.length - removed + added.length];
+		System.arraycopy(this.children, 0, pages, 0, index);
+		System.arraycopy(added, 0, pages, index, added.length);
+		System.arraycopy(this.children, index + removed, pages, index + added.length,
+				this.children.length - index - removed);
+		return new Branch(PageBytes.splice(bytes(), index + 1, removed - 1, separators, noDigests(separators.length)),
+				null, pages, edits);
+	}
+
+	static byte[][] noDigests(int count) {
+		byte[][] digests = new byte[count][];
+		Arrays.fill(digests, NO_DIGEST);
+		return digests;
+	}
+
+	@Override
+	int length() {
+		return bytes().length;
+	}
+
+	@Override
+	boolean isEmpty() {
+		return this.children.length == 1 && this.children[0].isEmpty();
+	}
+
+	@Override
+	long entries() {
+		long entries = 0;
+		for (Page child : this.children) {
+			entries += child.entries();
+		}
+		return entries;
+	}
+
+	@Override
+	long entryBytes() {
+		return Arrays.stream(this.children).mapToLong(Page::entryBytes).sum();
+	}
+
+	@Override
+	Page part(int from, int to, PageOwner edits) {
+		return new Branch(PageBytes.range(bytes(), from, to), null, Arrays.copyOfRange(this.children, from, to), edits);
+	}
+
+	@Override
+	byte[] separator(int index) {
+		return PageBytes.key(bytes(), index);
+	}
+
+	@Override
+	Page join(Page right, PageOwner edits) {
+		Branch other = (Branch) right;
+		Page[] pages = Arrays.copyOf(this.children, this.children.length + other.children.length);
+		System.arraycopy(other.children, 0, pages, this.children.length, other.children.length);
+		return new Branch(PageBytes.join(bytes(), other.bytes()), null, pages, edits);
+	}
+
+	@Override
+	byte[] encode(Digester digester) {
+		byte[][] digests = new byte[this.children.length][];
+		Arrays.setAll(digests, (index) -> Digester.bytes(this.children[index].seal(digester)));
+		byte[] encoded = PageBytes.withValues(bytes(), digests);
+		become(encoded);
+		return encoded;
+	}
+
+}

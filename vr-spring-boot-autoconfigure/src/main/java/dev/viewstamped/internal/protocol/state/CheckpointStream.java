@@ -1,0 +1,106 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.protocol.model.Digest;
+
+/**
+ * Writes a checkpoint to a byte stream, and reads it back while verifying its digests.
+ * The stream holds the pages, each after its length and before its children. They need no
+ * decoding. Since each page names the digests of those below it, all are verified with
+ * the one digest that whoever reads must know.
+ */
+final class CheckpointStream {
+
+	/** Leaves are verified by several processors, as many at a time. */
+	private static final int BATCH = 1024;
+
+	private static final int SLICE = 64;
+
+	private final DataInputStream in;
+
+	private final Digester digester = new Digester();
+
+	private final List<Leaf> unverified = new ArrayList<>(BATCH);
+
+	CheckpointStream(InputStream in) {
+		this.in = new DataInputStream(in);
+	}
+
+	static void write(Page page, OutputStream out) throws IOException {
+		byte[] bytes = page.bytes();
+		out.write(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+		out.write(bytes);
+		if (page instanceof Branch branch) {
+			for (Page child : branch.children()) {
+				write(child, out);
+			}
+		}
+	}
+
+	Branch read(Digest digest) throws IOException {
+		Page root = readPage(digest);
+		verifyLeaves();
+		return (Branch) root;
+	}
+
+	private Page readPage(Digest digest) throws IOException {
+		byte[] bytes = next();
+		if (PageBytes.height(bytes) == 0) {
+			Leaf leaf = new Leaf(bytes, digest, null);
+			this.unverified.add(leaf);
+			if (this.unverified.size() == BATCH) {
+				verifyLeaves();
+			}
+			return leaf;
+		}
+		verify(bytes, digest);
+		Digest[] digests = Branch.digests(bytes);
+		Page[] children = new Page[digests.length];
+		for (int i = 0; i < children.length; i++) {
+			children[i] = readPage(digests[i]);
+		}
+		return new Branch(bytes, digest, children, null);
+	}
+
+	private byte[] next() throws IOException {
+		int length = this.in.readInt();
+		byte[] page = (length >= PageBytes.EMPTY_LENGTH) ? this.in.readNBytes(length) : new byte[0];
+		if (page.length == 0 || page.length < length) {
+			throw new IOException("The checkpoint is damaged: there is no page of %s bytes".formatted(length));
+		}
+		return page;
+	}
+
+	private void verifyLeaves() throws IOException {
+		int slices = (this.unverified.size() + SLICE - 1) / SLICE;
+		boolean right = IntStream.range(0, slices).parallel().allMatch((slice) -> {
+			Digester own = new Digester();
+			return this.unverified.subList(slice * SLICE, Math.min(this.unverified.size(), (slice + 1) * SLICE))
+				.stream()
+				.allMatch((leaf) -> own.digest(leaf.bytes()).equals(leaf.digest()));
+		});
+		if (!right) {
+			throw damaged();
+		}
+		this.unverified.clear();
+	}
+
+	private void verify(byte[] page, Digest digest) throws IOException {
+		if (!this.digester.digest(page).equals(digest)) {
+			throw damaged();
+		}
+	}
+
+	private static IOException damaged() {
+		return new IOException("The checkpoint is damaged: a page does not have its digest");
+	}
+
+}

@@ -1,0 +1,50 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.util.Arrays;
+
+/**
+ * The bytes of a large page, in arrays that the garbage collector can move. G1 gives an
+ * array of more than half a region whole regions, so a state of 520 KB values would take
+ * twice the memory that the quota counts. Immutable.
+ */
+final class ChunkedBytes {
+
+	/** Smaller arrays leave little of a region unused. */
+	static final int MIN_BYTES = 256 * 1024;
+
+	/** Larger ones leave little unused as well, and are expensive to join. */
+	private static final int MAX_BYTES = 4 * 1024 * 1024;
+
+	private static final int CHUNK_BYTES = 32 * 1024;
+
+	private final byte[][] chunks;
+
+	private final int length;
+
+	ChunkedBytes(byte[] bytes) {
+		this.length = bytes.length;
+		this.chunks = new byte[(bytes.length + CHUNK_BYTES - 1) / CHUNK_BYTES][];
+		Arrays.setAll(this.chunks,
+				(i) -> Arrays.copyOfRange(bytes, i * CHUNK_BYTES, Math.min(bytes.length, (i + 1) * CHUNK_BYTES)));
+	}
+
+	static boolean suits(byte[] bytes) {
+		return bytes.length >= MIN_BYTES && bytes.length <= MAX_BYTES;
+	}
+
+	int length() {
+		return this.length;
+	}
+
+	/**
+	 * Return the bytes in a new array.
+	 */
+	byte[] join() {
+		byte[] bytes = new byte[this.length];
+		for (int i = 0; i < this.chunks.length; i++) {
+			System.arraycopy(this.chunks[i], 0, bytes, i * CHUNK_BYTES, this.chunks[i].length);
+		}
+		return bytes;
+	}
+
+}

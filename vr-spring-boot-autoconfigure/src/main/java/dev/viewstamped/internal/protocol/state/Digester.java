@@ -1,0 +1,57 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+import dev.viewstamped.internal.protocol.model.Digest;
+
+/**
+ * Computes the SHA-256 digests of checkpoint pages, and counts the bytes hashed. Not
+ * thread-safe.
+ */
+final class Digester {
+
+	/** Bytes of a digest. */
+	static final int LENGTH = 32;
+
+	private final MessageDigest sha256;
+
+	private long bytes;
+
+	Digester() {
+		try {
+			this.sha256 = MessageDigest.getInstance("SHA-256");
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("This Java runtime lacks SHA-256, which every Java runtime must have", ex);
+		}
+	}
+
+	Digest digest(byte[] bytes) {
+		this.bytes += bytes.length;
+		return read(this.sha256.digest(bytes));
+	}
+
+	/**
+	 * Bytes of which digests were computed.
+	 */
+	long bytes() {
+		return this.bytes;
+	}
+
+	static Digest read(byte[] bytes) {
+		ByteBuffer buffer = ByteBuffer.wrap(bytes);
+		return new Digest(buffer.getLong(), buffer.getLong(), buffer.getLong(), buffer.getLong());
+	}
+
+	static byte[] bytes(Digest digest) {
+		return ByteBuffer.allocate(LENGTH)
+			.putLong(digest.first())
+			.putLong(digest.second())
+			.putLong(digest.third())
+			.putLong(digest.fourth())
+			.array();
+	}
+
+}

@@ -1,0 +1,60 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.util.Locale;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of the replicated state that the quota accounts for separately. The name of a
+ * map determines its area, so a replica can account for maps that its release does not
+ * declare.
+ */
+public enum StateArea {
+
+	/** The maps and values of the application. */
+	APPLICATION,
+
+	/** HTTP sessions. */
+	SESSIONS,
+
+	/** Events that wait for a listener on one instance. */
+	OUTBOX,
+
+	/** Scheduled commands. */
+	TIMERS,
+
+	/** Locks and their leases. */
+	LOCKS;
+
+	/**
+	 * Return the name for messages, meters and properties.
+	 * @return the name in lower case
+	 */
+	public String label() {
+		return name().toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Return the area of a map.
+	 * @return the area; {@code null} for the events of the latest command, which the next
+	 * command that publishes replaces
+	 */
+	static @Nullable StateArea of(String map) {
+		if (!map.startsWith("vr.")) {
+			return APPLICATION;
+		}
+		if (map.equals("vr.sessions") || map.startsWith("vr.session.")) {
+			return SESSIONS;
+		}
+		if (map.equals("vr.locks") || map.startsWith("vr.lock.")) {
+			return LOCKS;
+		}
+		return switch (map) {
+			case "vr.events" -> null;
+			case "vr.outbox" -> OUTBOX;
+			case "vr.timers" -> TIMERS;
+			default -> APPLICATION;
+		};
+	}
+
+}

@@ -1,0 +1,77 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.util.Arrays;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The size of the replicated state, or its growth by one command, for each
+ * {@link StateArea}. An entry counts with its encoded key and value, plus
+ * {@value #ENTRY_OVERHEAD_BYTES} bytes for its part of a page. The size depends only on
+ * the entries, so it is the same on all replicas. Immutable.
+ */
+public final class StateSize {
+
+	/** What an entry takes on the heap in addition to its key and value. */
+	public static final int ENTRY_OVERHEAD_BYTES = 32;
+
+	private static final int AREAS = StateArea.values().length;
+
+	/** The size of an empty state. */
+	public static final StateSize ZERO = new StateSize(emptyAreas());
+
+	private final long[] bytes;
+
+	StateSize(long[] bytes) {
+		this.bytes = bytes;
+	}
+
+	static long[] emptyAreas() {
+		return new long[AREAS];
+	}
+
+	/**
+	 * Return the size of an entry.
+	 * @param value the value; {@code null} for an entry that does not exist
+	 */
+	static long ofEntry(byte[] key, byte @Nullable [] value) {
+		return (value != null) ? (long) ENTRY_OVERHEAD_BYTES + key.length + value.length : 0;
+	}
+
+	/**
+	 * Return the size of one area.
+	 * @param area the area
+	 * @return bytes; negative for an area that a command shrinks
+	 */
+	public long bytes(StateArea area) {
+		return this.bytes[area.ordinal()];
+	}
+
+	/**
+	 * Return the size of all areas.
+	 * @return bytes; negative for a command that shrinks the state
+	 */
+	public long totalBytes() {
+		long total = 0;
+		for (long area : this.bytes) {
+			total += area;
+		}
+		return total;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof StateSize size && Arrays.equals(this.bytes, size.bytes);
+	}
+
+	@Override
+	public int hashCode() {
+		return Arrays.hashCode(this.bytes);
+	}
+
+	@Override
+	public String toString() {
+		return Arrays.toString(this.bytes);
+	}
+
+}

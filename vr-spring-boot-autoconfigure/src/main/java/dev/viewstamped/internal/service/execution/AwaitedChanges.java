@@ -1,0 +1,80 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A replica's pending long polls, indexed by map and key so that a change wakes only the
+ * polls that watch its key or its whole map.
+ */
+final class AwaitedChanges {
+
+	/** Stands for all keys. Whoever waits for an empty text is woken too often. */
+	private static final ByteBuffer ALL = ByteBuffer.allocate(0);
+
+	private final Map<String, Map<ByteBuffer, Set<Runnable>>> listeners = new HashMap<>();
+
+	/**
+	 * News of some maps.
+	 * @param key the key whose changes matter, {@code null} for all
+	 */
+	ChangeSignal of(List<String> maps, byte @Nullable [] key) {
+		return new Subject(maps, (key != null) ? ByteBuffer.wrap(key) : ALL);
+	}
+
+	boolean observes(String map) {
+		return this.listeners.containsKey(map);
+	}
+
+	void changed(String map, byte[] key) {
+		Map<ByteBuffer, Set<Runnable>> ofMap = this.listeners.get(map);
+		if (ofMap != null) {
+			ofMap.getOrDefault(ALL, Set.of()).forEach(Runnable::run);
+			ofMap.getOrDefault(ByteBuffer.wrap(key), Set.of()).forEach(Runnable::run);
+		}
+	}
+
+	/**
+	 * Anything may have changed.
+	 */
+	void restored() {
+		this.listeners.values().forEach((ofMap) -> ofMap.values().forEach((some) -> some.forEach(Runnable::run)));
+	}
+
+	private final class Subject implements ChangeSignal {
+
+		private final List<String> maps;
+
+		private final ByteBuffer key;
+
+		Subject(List<String> maps, ByteBuffer key) {
+			this.maps = maps;
+			this.key = key;
+		}
+
+		@Override
+		public void listen(Runnable listener) {
+			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfAbsent(map, (name) -> new HashMap<>())
+				.computeIfAbsent(this.key, (bytes) -> new LinkedHashSet<>())
+				.add(listener));
+		}
+
+		@Override
+		public void leave(Runnable listener) {
+			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfPresent(map, (name, ofMap) -> {
+				ofMap.computeIfPresent(this.key,
+						(bytes, some) -> (some.remove(listener) && some.isEmpty()) ? null : some);
+				return ofMap.isEmpty() ? null : ofMap;
+			}));
+		}
+
+	}
+
+}

@@ -1,0 +1,171 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.handler.Handler;
+import dev.viewstamped.internal.service.handler.HandlerFailures;
+import dev.viewstamped.internal.service.handler.HandlerKind;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.map.CurrentHandler;
+import dev.viewstamped.internal.service.map.UnitOfWork;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a command at the primary: calls its handler in a unit of work, and
+ * serializes the changes and the result for the log entry. If anything is thrown, the
+ * record has no changes but that a timer is gone, and the failure as the reply.
+ */
+final class CommandExecution {
+
+	private static final Log logger = LogFactory.getLog(ServiceStateMachine.class);
+
+	private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private final Handler handler;
+
+	private final byte[] command;
+
+	private final CallContext context;
+
+	private final UnitOfWork work;
+
+	private final PayloadMapper mapper;
+
+	private final HandlerFailures failures;
+
+	private final CurrentHandler handlers;
+
+	private final int maxReplyBytes;
+
+	private @Nullable Thread thread;
+
+	private boolean givenUp;
+
+	private volatile @Nullable QuotaRefusal refusal;
+
+	CommandExecution(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
+			HandlerFailures failures, CurrentHandler handlers, int maxReplyBytes) {
+		this.handler = handler;
+		this.command = command;
+		this.context = context;
+		this.work = work;
+		this.mapper = mapper;
+		this.failures = failures;
+		this.handlers = handlers;
+		this.maxReplyBytes = maxReplyBytes;
+	}
+
+	/**
+	 * Run the handler on this thread.
+	 * @return the payload of the log entry, of no use after {@link #giveUp}
+	 */
+	byte[] run(LongSupplier nanoTime) {
+		if (!begin()) {
+			return new byte[0];
+		}
+		long beginNanos = nanoTime.getAsLong();
+		try {
+			byte[] reply = this.handlers.run(this.work, () -> {
+				this.context.takeTimer();
+				return this.handler.invoke(this.mapper, this.command, this.context);
+			});
+			if (reply.length > this.maxReplyBytes) {
+				return unchanged(this.failures.resultTooLarge(this.handler, reply.length, this.maxReplyBytes));
+			}
+			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
+			this.work.addTo(record);
+			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
+				return unchanged(this.failures.tooLarge(this.handler, record.changes(), record.length()));
+			}
+			QuotaRefusal refused = this.context.checkQuota(record.growth());
+			return (refused != null) ? refuse(refused) : record.toByteArray();
+		}
+		catch (Throwable ex) {
+			// There may be no memory but that of the work
+			this.work.clear();
+			return unchanged(this.failures.of(HandlerKind.COMMAND, this.handler, ex));
+		}
+		finally {
+			end();
+			took(nanoTime.getAsLong() - beginNanos);
+		}
+	}
+
+	private synchronized boolean begin() {
+		this.thread = Thread.currentThread();
+		return !this.givenUp;
+	}
+
+	private synchronized void end() {
+		this.thread = null;
+		// Whoever has this thread next has nothing to do with what the handler has left
+		Thread.interrupted();
+	}
+
+	/**
+	 * Unlike a failure, a refusal leaves the command's timer in place.
+	 */
+	private byte[] refuse(QuotaRefusal refused) {
+		this.refusal = refused;
+		byte[] reply = this.mapper.encodeFailure(PayloadMapper.STATE_FULL, refused.message(this.handler.name()));
+		return new WriteSetWriter(this.handler.name(), reply).toByteArray();
+	}
+
+	/**
+	 * Return why the quota refused the command.
+	 * @return {@code null} if it did not
+	 */
+	@Nullable QuotaRefusal refusal() {
+		return this.refusal;
+	}
+
+	private byte[] unchanged(byte[] reply) {
+		WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
+		this.context.removeTimer(record);
+		return record.toByteArray();
+	}
+
+	/**
+	 * Give the command up, as it takes too long: cut it off from the state, and interrupt
+	 * its thread. Called on another thread.
+	 * @return the payload of the log entry in the place of its own
+	 */
+	byte[] giveUp() {
+		this.work.giveUp();
+		synchronized (this) {
+			this.givenUp = true;
+		}
+		interrupt();
+		return unchanged(this.failures.tookTooLong(this.handler));
+	}
+
+	synchronized boolean isRunning() {
+		return this.thread != null;
+	}
+
+	/**
+	 * Interrupt the handler, and say in the log where it is. Called on another thread.
+	 */
+	synchronized void interrupt() {
+		Thread running = this.thread;
+		if (running != null) {
+			this.failures.interrupted(this.handler, running.getStackTrace());
+			this.handler.cost().isNeverSmall();
+			running.interrupt();
+		}
+	}
+
+	private void took(long nanos) {
+		this.handler.cost().took(nanos);
+		if (nanos > SLOW_NANOS) {
+			logger.warn("The command '%s' took %s ms in %s, and other commands waited for it. Keep handlers short"
+				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
+		}
+	}
+
+}

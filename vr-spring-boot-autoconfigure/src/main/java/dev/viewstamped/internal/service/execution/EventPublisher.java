@@ -1,0 +1,152 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.EventContext;
+import dev.viewstamped.internal.service.common.Publication;
+import dev.viewstamped.internal.service.common.Publication.Event;
+import dev.viewstamped.internal.service.handler.EventTypes;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.json.RoundTripCheck;
+import dev.viewstamped.internal.service.json.ValueCodec;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.TypedMap;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * Publishes events of commands through the replicated state, so that they are part of the
+ * command's log entry, and kept or dropped with all else that it does. The state has only
+ * those of the last command: the {@link ChangeFeed} tells each copy of them.
+ */
+public final class EventPublisher {
+
+	/** Name of the replicated map whose changes are the published events. */
+	public static final String MAP = "vr.events";
+
+	private final TypedMap<String, Publication> map;
+
+	private final PayloadMapper mapper;
+
+	private final Map<Class<?>, ValueCodec<Object>> codecs = new ConcurrentHashMap<>();
+
+	private final EventTypes types = new EventTypes();
+
+	private volatile Observer observer = (published, index) -> {
+	};
+
+	EventPublisher(ReplicatedMaps maps, PayloadMapper mapper) {
+		this.map = (TypedMap<String, Publication>) maps.map(MAP, String.class, Publication.class);
+		this.mapper = mapper;
+	}
+
+	/**
+	 * Say who is told of each event by the command that publishes it, as a part of it.
+	 * @param newObserver called inside the command, at the primary
+	 */
+	public void observe(Observer newObserver) {
+		this.observer = newObserver;
+	}
+
+	/**
+	 * Publish an event.
+	 * @param publication what the command has published before; {@code null} if nothing
+	 * @return the same with the event
+	 */
+	Publication publish(CommandContext command, @Nullable Publication publication, Object object) {
+		Event event = write(object);
+		Publication all = (publication != null) ? publication
+				: new Publication(command.opNumber(), command.id(), new ArrayList<>(1));
+		// What is put is written when the command ends. Each time, so that threads that
+		// are
+		// not the handler's are refused
+		this.map.put("", all);
+		all.events().add(event);
+		this.observer.published(all, all.events().size() - 1);
+		return all;
+	}
+
+	/**
+	 * The context of an event.
+	 * @param publication the events of a command
+	 * @param index which one
+	 * @return the context, which is the same wherever it is asked for
+	 */
+	public static EventContext context(Publication publication, int index) {
+		return new EventContext(publication.opNumber(), CallContext.next(publication.command(), index));
+	}
+
+	private Event write(Object event) {
+		Class<?> type = (event instanceof Enum<?> constant) ? constant.getDeclaringClass() : event.getClass();
+		try {
+			return new Event(this.types.nameOf(type),
+					new String(codec(type).encode(event, RoundTripCheck.Purpose.READ), StandardCharsets.UTF_8),
+					type.getName());
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("%s cannot be published: %s".formatted(type.getName(), ex.getMessage()),
+					ex);
+		}
+	}
+
+	/**
+	 * Return the class of a published event.
+	 * @param event the event
+	 * @return the class, or {@code null} if this process does not have it
+	 */
+	public @Nullable Class<?> classOf(Event event) {
+		return this.types.classOf(event);
+	}
+
+	/**
+	 * Deserialize an event for a listener.
+	 * @param type the parameter type of the listener
+	 * @param event the event
+	 * @return a new object of the event's own class, if that is a known subtype
+	 * @throws IllegalArgumentException if this release cannot read the event
+	 */
+	public Object read(Class<?> type, Event event) {
+		Class<?> own = classOf(event);
+		Class<?> target = (own != null && type.isAssignableFrom(own)) ? own : type;
+		Assert.isTrue(target == own || (target != Object.class && !Modifier.isAbstract(target.getModifiers())),
+				() -> "This release has no subtype of %s for the event '%s' (%s). Deploy a release that has it"
+					.formatted(type.getName(), event.type(), event.className()));
+		return codec(target).decode(event.json().getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Register the parameter type of a listener.
+	 * @param type the type
+	 * @throws IllegalArgumentException if its events cannot be read, or if another class
+	 * has the same name
+	 */
+	public void register(Class<?> type) {
+		this.types.register(type).forEach(this::codec);
+	}
+
+	private ValueCodec<Object> codec(Class<?> type) {
+		return this.codecs.computeIfAbsent(type, (key) -> ValueCodec.of(key, this.mapper.json()));
+	}
+
+	/**
+	 * Told of events by the command that publishes them.
+	 */
+	@FunctionalInterface
+	public interface Observer {
+
+		/**
+		 * A command publishes an event.
+		 * @param published all that it has published so far
+		 * @param index which of these events is the new one
+		 */
+		void published(Publication published, int index);
+
+	}
+
+}

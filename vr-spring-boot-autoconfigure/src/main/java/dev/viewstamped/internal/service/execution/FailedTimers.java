@@ -1,0 +1,64 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.internal.protocol.state.WriteSet;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs and counts timers whose command failed. A timer has no caller that could receive
+ * the failure. It is reported when the entry is applied, and thus by every replica: an
+ * execution that a failover discards is not a failure, and the primary may crash before
+ * it could report one.
+ */
+final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
+
+	private static final Log logger = LogFactory.getLog(TimerQueue.class);
+
+	private final PayloadMapper mapper;
+
+	private final AtomicLong count = new AtomicLong();
+
+	private @Nullable WriteSet call;
+
+	FailedTimers(PayloadMapper mapper) {
+		this.mapper = mapper;
+	}
+
+	/**
+	 * Set the call whose changes are reported next.
+	 */
+	void applying(WriteSet applied) {
+		this.call = applied;
+	}
+
+	/**
+	 * The only change that a failed command can have is the removal of its own timer.
+	 */
+	@Override
+	public void changed(Change<UUID, ScheduledCommand> change) {
+		WriteSet applied = this.call;
+		CommandFailedException failure = (applied != null) ? this.mapper.failureIn(applied.reply()) : null;
+		if (applied != null && failure != null) {
+			this.count.incrementAndGet();
+			logger
+				.warn("Timer %s failed at op-number %s and will not run again: command '%s', reason %s (%s)".formatted(
+						change.key(), change.opNumber(), applied.command(), failure.getCode(), failure.getMessage()));
+		}
+	}
+
+	@Override
+	public void restored() {
+		// A checkpoint does not record which timers failed
+	}
+
+	long count() {
+		return this.count.get();
+	}
+
+}

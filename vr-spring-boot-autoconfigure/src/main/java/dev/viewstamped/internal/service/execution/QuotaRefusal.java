@@ -1,0 +1,46 @@
+package dev.viewstamped.internal.service.execution;
+
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The refusal of a command whose changes do not fit into the state quota.
+ *
+ * @param quota the quota, with the size of the state before the command
+ * @param growth the effect that the command would have had
+ * @param excess the limit that it would have exceeded
+ * @param timer the timer that ran the command; {@code null} if a client sent it
+ */
+public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess, @Nullable DueTimer timer) {
+
+	/**
+	 * Describe the refusal and the remedy.
+	 */
+	String message(String command) {
+		StateArea share = this.excess.share();
+		if (share == null) {
+			return ("The command '%s' was refused because the replicated state is full: it has %s bytes, its quota is %s,"
+					+ " and the command would add %s. Nothing was changed. Remove entries, or give all replicas a"
+					+ " larger heap or vr.limits.state-size")
+				.formatted(command, this.quota.used().totalBytes(), this.quota.quotaBytes(),
+						this.growth.size().totalBytes());
+		}
+		return ("The command '%1$s' was refused because the '%2$s' share of the replicated state is full: it has %3$s"
+				+ " bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. %6$s, or raise"
+				+ " vr.limits.state-shares.%2$s or the quota")
+			.formatted(command, share.label(), this.quota.used().bytes(share), this.quota.limitBytes(share),
+					this.growth.size().bytes(share), remedy(share));
+	}
+
+	private static String remedy(StateArea share) {
+		return switch (share) {
+			case SESSIONS -> "Store less in sessions, shorten their timeout";
+			case OUTBOX -> "Fix the listener that is failing or falling behind";
+			case TIMERS -> "Cancel timers";
+			case APPLICATION, LOCKS -> "Remove entries";
+		};
+	}
+
+}

@@ -1,0 +1,117 @@
+package dev.viewstamped.internal.service.handler;
+
+import java.io.ObjectStreamException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * The error code and sanitized message that a client gets for a handler's exception. The
+ * message is free of the class names that the JVM puts there.
+ *
+ * @param code the kind of the exception in kebab case
+ * @param message its message, shortened; empty for none
+ */
+record FailureCode(String code, String message) {
+
+	private static final int MAX_CODE_LENGTH = 100;
+
+	private static final int MAX_MESSAGE_LENGTH = 1000;
+
+	/**
+	 * How the JVM explains a {@link NullPointerException} or {@link ClassCastException}.
+	 */
+	private static final Pattern TEXT_OF_JVM = Pattern.compile("Cannot invoke \"|"
+			+ "Cannot (?:read|load|store|assign|throw|enter|exit) .*? because (?:the return value of )?\"|"
+			+ "class \\S+ cannot be cast to class |Cannot cast \\S+ to ");
+
+	/**
+	 * Exceptions of the JDK whose message is about classes.
+	 */
+	private static final List<Class<?>> ABOUT_CLASSES = List.of(ReflectiveOperationException.class,
+			ObjectStreamException.class, TypeNotPresentException.class, ArrayStoreException.class, LinkageError.class);
+
+	/**
+	 * What {@link Throwable#toString()} puts before the message of an exception.
+	 */
+	private static final Pattern EXCEPTION_NAMES = Pattern
+		.compile("^(?:(?:[\\w$]+\\.)+[\\w$]*(?:Exception|Error|Throwable)(?::\\s*|$))+");
+
+	/**
+	 * What {@link Enum#valueOf} puts before the name of the constant.
+	 */
+	private static final Pattern ENUM_NAME = Pattern.compile("^(No enum constant )[\\w$.]+\\.");
+
+	/**
+	 * Before an upper-case letter that follows or precedes a lower-case one.
+	 */
+	private static final Pattern WORD_BEGINS = Pattern.compile("(?<=\\P{Lu})(?=[A-Z])|(?<=.)(?=[A-Z]\\p{Ll})");
+
+	static FailureCode of(Throwable failure) {
+		return new FailureCode(codeOf(failure.getClass()), messageOf(failure));
+	}
+
+	/**
+	 * The message, free of class names that nobody wrote there. An exception that has
+	 * nothing but a cause has the text of the cause as its message, which begins with a
+	 * class name.
+	 */
+	private static String messageOf(Throwable failure) {
+		Throwable source = failure;
+		Throwable cause = source.getCause();
+		while (cause != null && String.valueOf(cause).equals(source.getMessage())) {
+			source = cause;
+			cause = source.getCause();
+		}
+		String message = source.getMessage();
+		if (message == null || isAboutClasses(source, message)) {
+			return "";
+		}
+		String named = EXCEPTION_NAMES.matcher(shorten(message)).replaceFirst("");
+		return ENUM_NAME.matcher(named).replaceFirst("$1");
+	}
+
+	private static boolean isAboutClasses(Throwable failure, String message) {
+		if (failure instanceof NullPointerException || failure instanceof ClassCastException) {
+			return TEXT_OF_JVM.matcher(shorten(message)).lookingAt();
+		}
+		return failure.getClass().getName().startsWith("java.")
+				&& ABOUT_CLASSES.stream().anyMatch((type) -> type.isInstance(failure));
+	}
+
+	private static String codeOf(Class<?> type) {
+		Class<?> named = type;
+		while (named.isAnonymousClass() && named.getSuperclass() != null) {
+			named = named.getSuperclass();
+		}
+		String name = kebab(withoutSuffix(named.getSimpleName()));
+		return (name.length() <= MAX_CODE_LENGTH) ? name : name.substring(0, MAX_CODE_LENGTH);
+	}
+
+	private static String withoutSuffix(String name) {
+		for (String suffix : new String[] { "Exception", "Error" }) {
+			if (name.endsWith(suffix) && name.length() > suffix.length()) {
+				return name.substring(0, name.length() - suffix.length());
+			}
+		}
+		return name;
+	}
+
+	private static String kebab(String name) {
+		String result = WORD_BEGINS.matcher(name)
+			.replaceAll("-")
+			.replaceAll("[^A-Za-z0-9-]", "")
+			.replaceFirst("^-", "")
+			.toLowerCase(Locale.ROOT);
+		return result.isEmpty() ? "failure" : result;
+	}
+
+	private static String shorten(String message) {
+		if (message.length() <= MAX_MESSAGE_LENGTH) {
+			return message;
+		}
+		int end = MAX_MESSAGE_LENGTH - 1;
+		return message.substring(0, Character.isHighSurrogate(message.charAt(end - 1)) ? end - 1 : end) + "…";
+	}
+
+}

@@ -1,0 +1,124 @@
+package dev.viewstamped.internal.service.handler;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.internal.service.common.LongPoll;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.json.SingletonDeserializer;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+
+/**
+ * A method of a bean that handles one kind of command or query.
+ */
+public final class Handler {
+
+	private static final MethodType INVOCATION = MethodType.methodType(Object.class, Object.class,
+			CommandContext.class);
+
+	private final String name;
+
+	private final BeanMethod method;
+
+	private final MessageType type;
+
+	private final MethodHandle invocation;
+
+	private final boolean advised;
+
+	private final boolean longPoll;
+
+	private final HandlerCost cost;
+
+	Handler(String name, BeanMethod method, MessageType type) {
+		this.name = name;
+		this.method = method;
+		this.type = type;
+		this.invocation = invocation(method.bind(), SingletonDeserializer.of(type.result().type().getRawClass()));
+		this.advised = AopUtils.isAopProxy(method.bean());
+		this.longPoll = LongPoll.class.isAssignableFrom(type.messageClass());
+		this.cost = new HandlerCost(Command.class.isAssignableFrom(type.messageClass())
+				? HandlerCost.SMALL_COMMAND_NANOS : HandlerCost.SMALL_QUERY_NANOS);
+	}
+
+	private static MethodHandle invocation(MethodHandle method, @Nullable SingletonDeserializer onlyResult) {
+		MethodHandle handle = method;
+		if (method.type().returnType() == void.class && onlyResult != null) {
+			handle = MethodHandles.filterReturnValue(handle,
+					MethodHandles.constant(Object.class, onlyResult.instance()));
+		}
+		if (method.type().parameterCount() == 1) {
+			handle = MethodHandles.dropArguments(handle, 1, CommandContext.class);
+		}
+		return handle.asType(INVOCATION);
+	}
+
+	/**
+	 * Call the method.
+	 * @param context the context of a command, {@code null} for a query
+	 */
+	public @Nullable Object invoke(Object message, @Nullable CommandContext context) throws Throwable {
+		return (Object) this.invocation.invokeExact(message, context);
+	}
+
+	/**
+	 * Call the method with what was written, and write what it returns.
+	 */
+	public byte[] invoke(PayloadMapper mapper, byte[] payload, @Nullable CommandContext context) throws Throwable {
+		return mapper.encodeResult(this.type, invoke(mapper.decode(payload, this.type), context));
+	}
+
+	/**
+	 * Whether the threads of callers may call it: around it is no advice that could
+	 * depend on what they carry.
+	 */
+	boolean isForCallers() {
+		return !this.advised;
+	}
+
+	/**
+	 * Whether callers had better answer its queries themselves: they may, it takes less
+	 * than to hand them over, and only the replica can have them wait.
+	 */
+	public boolean isLeftToCallers() {
+		return isForCallers() && !this.longPoll && this.cost.isSmall();
+	}
+
+	/**
+	 * Whether its queries are {@link LongPoll}s.
+	 */
+	public boolean isLongPoll() {
+		return this.longPoll;
+	}
+
+	public HandlerCost cost() {
+		return this.cost;
+	}
+
+	public String name() {
+		return this.name;
+	}
+
+	String beanName() {
+		return this.method.beanName();
+	}
+
+	StartupException invalid(String reason, String action) {
+		return this.method.invalid(reason, action);
+	}
+
+	public MessageType type() {
+		return this.type;
+	}
+
+	@Override
+	public String toString() {
+		return this.method.toString();
+	}
+
+}

@@ -1,0 +1,150 @@
+package dev.viewstamped.internal.service.handler;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Converts exceptions of handlers to error results for the caller, and logs them with
+ * their stack traces.
+ */
+public final class HandlerFailures {
+
+	private static final Log logger = LogFactory.getLog(HandlerFailures.class);
+
+	private final PayloadMapper mapper;
+
+	/** Made while there is memory. */
+	private final byte[] unknown;
+
+	private volatile Runnable whenWornOut = () -> {
+	};
+
+	public HandlerFailures(PayloadMapper mapper) {
+		this.mapper = mapper;
+		this.unknown = mapper.encodeFailure("failure", "The handler failed, and nothing can be said of why");
+	}
+
+	public void whenWornOut(Runnable action) {
+		this.whenWornOut = action;
+	}
+
+	/**
+	 * The process should be restarted: say so to whoever can do that.
+	 */
+	public void wornOut() {
+		try {
+			this.whenWornOut.run();
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("Nobody could be told that this process should be restarted", ex);
+		}
+	}
+
+	/**
+	 * The result of a call that failed. Throws nothing, whatever the failure is like.
+	 */
+	public byte[] of(HandlerKind kind, Handler handler, Throwable failure) {
+		if (failure instanceof OutOfMemoryError) {
+			wornOut();
+		}
+		try {
+			byte[] result = describe(kind, handler, failure);
+			logger.warn("The %s '%s' failed in %s".formatted(kind, handler.name(), handler), failure);
+			return result;
+		}
+		catch (RuntimeException | Error ex) {
+			// An exception of the application may throw when it is asked for its message
+			return logged(kind, handler, failure.getClass(), ex);
+		}
+	}
+
+	private byte[] logged(HandlerKind kind, Handler handler, Class<?> failure, Throwable ex) {
+		try {
+			logger.warn("The %s '%s' failed in %s with a %s that cannot be described, because of a %s".formatted(kind,
+					handler.name(), handler, failure.getName(), ex.getClass().getName()));
+		}
+		catch (RuntimeException | Error ignored) {
+			// There is no memory for that either, which the process is known to need
+			wornOut();
+		}
+		return this.unknown;
+	}
+
+	private byte[] describe(HandlerKind kind, Handler handler, Throwable failure) {
+		if (failure instanceof OutOfMemoryError) {
+			return failed("out-of-memory", "The %s '%s' needs more memory than there is", kind, handler);
+		}
+		if (failure instanceof StackOverflowError) {
+			return failed("stack-overflow", "The %s '%s' calls itself too often", kind, handler);
+		}
+		if (failure instanceof UnreadableJsonException) {
+			return this.mapper.encodeFailure("unreadable-" + kind,
+					"The %s '%s' cannot be read: %s".formatted(kind, handler.name(), failure.getMessage()));
+		}
+		if (failure instanceof UnwritableResultException) {
+			return this.mapper.encodeFailure("unwritable-result",
+					"The result of the %s '%s' cannot be written as JSON: %s".formatted(kind, handler.name(),
+							FailureCode.of(failure).message().replaceFirst("^.*? cannot be written as JSON: ", "")));
+		}
+		FailureCode code = FailureCode.of(failure);
+		HttpError error = HttpError.of(failure);
+		return this.mapper.encodeFailure(code.code(), error.status(),
+				error.reason().isEmpty() ? code.message() : error.reason());
+	}
+
+	/**
+	 * The result of a command that has changed too much at once.
+	 */
+	public byte[] tooLarge(Handler handler, int changes, int bytes) {
+		logger
+			.warn("The command '%s' has changed %s entries at once, which are %s bytes with its result: nothing is kept"
+				.formatted(handler.name(), changes, bytes));
+		return this.mapper.encodeFailure("changes-too-large",
+				("The command '%s' has changed %s entries at once. With its result these are %s bytes, and a command may"
+						+ " have %s. Use several commands")
+					.formatted(handler.name(), changes, bytes, Entry.MAX_PAYLOAD_BYTES));
+	}
+
+	/**
+	 * The result of a command whose own result is too large to be kept.
+	 */
+	public byte[] resultTooLarge(Handler handler, int bytes, int mostBytes) {
+		return this.mapper.encodeFailure("result-too-large",
+				("The result of the command '%s' has %s bytes, and may have %s (vr.limits.command-size): nothing was"
+						+ " changed. Let it return less, and ask for the rest with a query")
+					.formatted(handler.name(), bytes, mostBytes));
+	}
+
+	/**
+	 * Whether a result says that its command was given up.
+	 */
+	public boolean isTookTooLong(byte[] result) {
+		return this.mapper.isFailure(result, PayloadMapper.TIMEOUT);
+	}
+
+	/**
+	 * The result of a command that was given up.
+	 */
+	public byte[] tookTooLong(Handler handler) {
+		return failed(PayloadMapper.TIMEOUT, "The %s '%s' was aborted because it exceeded its time limit",
+				HandlerKind.COMMAND, handler);
+	}
+
+	/**
+	 * A command takes so long that it is interrupted.
+	 */
+	public void interrupted(Handler handler, StackTraceElement[] stack) {
+		RuntimeException where = new RuntimeException("The handler is here");
+		where.setStackTrace(stack);
+		logger.error(("The command '%s' is interrupted in %s: it takes longer than vr.limits.command-time, or another"
+				+ " copy has become the primary meanwhile")
+			.formatted(handler.name(), handler), where);
+	}
+
+	private byte[] failed(String code, String message, HandlerKind kind, Handler handler) {
+		return this.mapper.encodeFailure(code, message.formatted(kind, handler.name()));
+	}
+
+}

@@ -1,0 +1,167 @@
+package dev.viewstamped.internal.service.handler;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.service.common.StartupException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Registry of the beans' methods that handle commands and queries. Found and checked once
+ * all singletons exist and before anything with a life cycle starts; the same ever after.
+ * <p>
+ * Each handler also answers to the simple class name of its command or query, unless two
+ * handlers could be meant: an application without handlers knows no other name.
+ */
+public final class HandlerRegistry implements SmartInitializingSingleton {
+
+	/** Names of this library's commands and queries begin with it. */
+	static final String OWN_PREFIX = "vr.";
+
+	private final ConfigurableListableBeanFactory beanFactory;
+
+	private final PayloadMapper mapper;
+
+	private final boolean hasReplica;
+
+	private volatile HandlerTable commands = HandlerTable.EMPTY;
+
+	private volatile HandlerTable queries = HandlerTable.EMPTY;
+
+	/**
+	 * Create a registry for a process without a replica.
+	 * @param beanFactory the beans
+	 * @param mapper writes and reads commands, queries and results
+	 */
+	public HandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper) {
+		this(beanFactory, mapper, false);
+	}
+
+	/**
+	 * Create a registry that is empty until the singletons of the bean factory exist.
+	 * @param beanFactory the beans
+	 * @param mapper writes and reads commands, queries and results
+	 * @param hasReplica whether this process has a replica, and therefore all handlers
+	 */
+	public HandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper, boolean hasReplica) {
+		this.hasReplica = hasReplica;
+		this.beanFactory = beanFactory;
+		this.mapper = mapper;
+	}
+
+	/**
+	 * Find and check all handlers.
+	 * @throws StartupException if a marked method cannot be a handler
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.commands = new HandlerTable(HandlerKind.COMMAND, find(HandlerKind.COMMAND));
+		this.queries = new HandlerTable(HandlerKind.QUERY, find(HandlerKind.QUERY));
+	}
+
+	/**
+	 * Look for state of the beans that handle commands that would not be replicated.
+	 * @throws StartupException if there is some
+	 */
+	public void checkState() {
+		for (String beanName : this.commands.beanNames()) {
+			new StateInspector(beanName).inspect(this.beanFactory.getBean(beanName));
+		}
+	}
+
+	/**
+	 * Whether the application has no handler of its own.
+	 * @return {@code true} if all commands and queries that have one are this library's
+	 */
+	public boolean isEmpty() {
+		return Stream.concat(commandNames().stream(), queryNames().stream())
+			.allMatch((name) -> name.startsWith(OWN_PREFIX));
+	}
+
+	/**
+	 * Names of the commands that have a handler, in alphabetical order.
+	 * @return the names on the wire
+	 */
+	public Set<String> commandNames() {
+		return this.commands.names();
+	}
+
+	/**
+	 * Names of the queries that have a handler, in alphabetical order.
+	 * @return the names on the wire
+	 */
+	public Set<String> queryNames() {
+		return this.queries.names();
+	}
+
+	/**
+	 * Name of a command or query on the wire.
+	 * @return the name of its handler; without one the explicit or simple name, to which
+	 * handlers elsewhere answer
+	 * @throws IllegalArgumentException if the class can have no name
+	 */
+	public String nameOf(Class<?> messageType) {
+		Handler handler = this.commands.handlerOf(messageType);
+		handler = (handler != null) ? handler : this.queries.handlerOf(messageType);
+		return (handler != null) ? handler.name() : TypeNames.of(messageType);
+	}
+
+	/**
+	 * Refuse a command or query that could reach the handler of another class.
+	 * @throws CommandRejectedException if the class cannot be identified by its name
+	 */
+	public void checkName(HandlerKind kind, Class<?> messageType, String name) {
+		HandlerTable table = (kind == HandlerKind.COMMAND) ? this.commands : this.queries;
+		if (table.handlerOf(messageType) != null) {
+			return;
+		}
+		Handler other = table.handlerNamed(name);
+		if (other != null) {
+			throw new CommandRejectedException(
+					"The %s %s has no handler, and its name '%s' belongs to %s. Add a handler, or give the class a unique @ReplicatedName"
+						.formatted(kind, messageType.getName(), name, other.type().messageClass().getName()),
+					CommandRejectedException.Reason.OTHER);
+		}
+		if (this.hasReplica && table != HandlerTable.EMPTY && TypeNames.explicit(messageType) == null) {
+			throw new CommandRejectedException(
+					"The %s '%s' (%s) has no handler in this application. Add one or, if only another release handles it, give the class a @ReplicatedName"
+						.formatted(kind, name, messageType.getName()),
+					CommandRejectedException.Reason.UNKNOWN_COMMAND);
+		}
+	}
+
+	public @Nullable Handler command(@Nullable String name) {
+		return this.commands.handlerNamed(name);
+	}
+
+	public @Nullable Handler commandOf(Class<?> messageType) {
+		return this.commands.handlerOf(messageType);
+	}
+
+	public @Nullable Handler query(@Nullable String name) {
+		return this.queries.handlerNamed(name);
+	}
+
+	public @Nullable Handler queryOf(Class<?> messageType) {
+		return this.queries.handlerOf(messageType);
+	}
+
+	private List<Handler> find(HandlerKind kind) {
+		return BeanMethod.find(this.beanFactory, kind.annotation(), "a handler")
+			.stream()
+			.map((method) -> createHandler(method, kind))
+			.toList();
+	}
+
+	private Handler createHandler(BeanMethod method, HandlerKind kind) {
+		HandlerInspector inspector = new HandlerInspector(this.mapper, method, kind);
+		MessageType type = inspector.messageType();
+		return new Handler(inspector.wireName(type), method, type);
+	}
+
+}

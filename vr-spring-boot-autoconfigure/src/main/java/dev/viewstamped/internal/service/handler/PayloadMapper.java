@@ -1,0 +1,266 @@
+package dev.viewstamped.internal.service.handler;
+
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.service.json.ExactJson;
+import dev.viewstamped.internal.service.json.JsonType;
+import dev.viewstamped.internal.service.json.RoundTripCheck;
+import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Serializes commands, queries and their results. A command or query is its name (two
+ * bytes of length, then UTF-8) followed by JSON; a result is a status byte followed by
+ * JSON (nothing for {@code null}), or by a code and a message. The JSON is that of
+ * {@link ExactJson}.
+ */
+public final class PayloadMapper {
+
+	/** The transmitted failure code of a command that the state quota refused. */
+	public static final String STATE_FULL = "vr.state-full";
+
+	/** The transmitted failure code that applications see as {@code timeout}. */
+	static final String TIMEOUT = "took-too-long";
+
+	private static final byte SUCCEEDED = 0;
+
+	private static final byte FAILED = 1;
+
+	private static final byte[] SUCCESS = { SUCCEEDED };
+
+	private final JsonMapper mapper = ExactJson.mapper();
+
+	private final ConcurrentMap<Class<?>, MessageType> commandTypes = new ConcurrentHashMap<>();
+
+	private final ConcurrentMap<Class<?>, MessageType> queryTypes = new ConcurrentHashMap<>();
+
+	public JsonMapper json() {
+		return this.mapper;
+	}
+
+	/**
+	 * How commands or queries of a class are written and read.
+	 * @throws IllegalArgumentException if the class does not say what its result is
+	 */
+	public MessageType typeOf(HandlerKind kind, Class<?> messageClass) {
+		ConcurrentMap<Class<?>, MessageType> types = (kind == HandlerKind.COMMAND) ? this.commandTypes
+				: this.queryTypes;
+		return types.computeIfAbsent(messageClass, (key) -> MessageType.of(this.mapper, kind, key));
+	}
+
+	/**
+	 * Write a command or query.
+	 * @throws IllegalArgumentException if it cannot be written as JSON, or if it is a
+	 * command that would arrive as something else; names the place and the cure
+	 */
+	public byte[] encode(String name, MessageType type, Object message) {
+		try {
+			return type.write(header(name), message);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("'%s' cannot be sent: %s".formatted(name, ex.getMessage()), ex);
+		}
+	}
+
+	/**
+	 * Refuse a command or query that is too large.
+	 * @throws CommandRejectedException if it has more than the greatest number of bytes
+	 */
+	public static void checkSize(HandlerKind kind, String name, byte[] payload, int maxBytes) {
+		if (payload.length > maxBytes) {
+			throw new CommandRejectedException(
+					"The %s '%s' has %s bytes, but at most %s are accepted. Send less at once, or raise vr.limits.command-size"
+						.formatted(kind, name, payload.length, maxBytes),
+					CommandRejectedException.Reason.TOO_LARGE);
+		}
+	}
+
+	/**
+	 * What comes before the JSON of a command or query.
+	 */
+	public static byte[] header(String name) {
+		byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
+		byte[] header = new byte[Short.BYTES + nameBytes.length];
+		header[0] = (byte) (nameBytes.length >>> 8);
+		header[1] = (byte) nameBytes.length;
+		System.arraycopy(nameBytes, 0, header, Short.BYTES, nameBytes.length);
+		return header;
+	}
+
+	/**
+	 * Name of the command or query in a payload.
+	 * @return the name, or {@code null} if the payload is too short to hold one
+	 */
+	public @Nullable String nameIn(byte[] payload) {
+		int start = startOfJson(payload);
+		return (start != -1) ? new String(payload, Short.BYTES, start - Short.BYTES, StandardCharsets.UTF_8) : null;
+	}
+
+	/**
+	 * Read the command or query in a payload that has a name.
+	 * @throws UnreadableJsonException if the JSON does not make a value of the type
+	 */
+	public Object decode(byte[] payload, MessageType type) {
+		Object message = read(payload, startOfJson(payload), type.message());
+		if (message == null) {
+			throw new UnreadableJsonException(type.message().simpleName() + " cannot be read from null");
+		}
+		return message;
+	}
+
+	/**
+	 * Whether a command or query can be read.
+	 */
+	public boolean reads(byte[] payload, MessageType type) {
+		try {
+			decode(payload, type);
+			return true;
+		}
+		catch (UnreadableJsonException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Whether a type has all members and constants that are in a payload.
+	 */
+	public boolean readsAll(byte[] payload, MessageType type) {
+		try {
+			return type.message().unknownMembers(payload, startOfJson(payload)).isEmpty();
+		}
+		catch (JacksonException ex) {
+			return false;
+		}
+	}
+
+	private static @Nullable Object read(byte[] bytes, int start, JsonType type) {
+		try {
+			return type.read(bytes, start);
+		}
+		catch (JacksonException ex) {
+			throw new UnreadableJsonException(type.simpleName() + " cannot be read from JSON" + place(ex));
+		}
+	}
+
+	/**
+	 * Write what a handler returned.
+	 * @throws UnwritableResultException if it cannot be written as JSON
+	 */
+	public byte[] encodeResult(MessageType type, @Nullable Object value) {
+		if (value == null) {
+			return encodeNothing();
+		}
+		try {
+			return type.result().writeExactly(SUCCESS, value, RoundTripCheck.Purpose.READ);
+		}
+		catch (RuntimeException ex) {
+			throw new UnwritableResultException(String.valueOf(ex.getMessage()), ex);
+		}
+	}
+
+	/**
+	 * Write the result of a command that has none.
+	 */
+	public byte[] encodeNothing() {
+		return SUCCESS.clone();
+	}
+
+	/**
+	 * Write why a command or query failed.
+	 */
+	public byte[] encodeFailure(String code, String message) {
+		byte[] codeBytes = code.getBytes(StandardCharsets.UTF_8);
+		byte[] messageBytes = message.getBytes(StandardCharsets.UTF_8);
+		byte[] result = new byte[2 + codeBytes.length + messageBytes.length];
+		result[0] = FAILED;
+		result[1] = (byte) codeBytes.length;
+		System.arraycopy(codeBytes, 0, result, 2, codeBytes.length);
+		System.arraycopy(messageBytes, 0, result, 2 + codeBytes.length, messageBytes.length);
+		return result;
+	}
+
+	/**
+	 * Write why a command or query failed, with the HTTP status that stands for it. The
+	 * status follows the code, which has no blanks: copies of an earlier release take it
+	 * for a part of the code.
+	 * @param status the status; 0 for none
+	 */
+	byte[] encodeFailure(String code, int status, String message) {
+		return encodeFailure((status > 0) ? code + " " + status : code, message);
+	}
+
+	/**
+	 * Return the failure that a result describes, or {@code null} if it is not a failure.
+	 */
+	public @Nullable CommandFailedException failureIn(byte[] result) {
+		return (result.length > 0 && result[0] == FAILED && failure(result) instanceof CommandFailedException failed)
+				? failed : null;
+	}
+
+	/**
+	 * Whether a result is a failure with a code.
+	 */
+	boolean isFailure(byte[] result, String code) {
+		return result.length > 2 && result[0] == FAILED && result[1] == code.length()
+				&& code.equals(new String(result, 2, code.length(), StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Read a result.
+	 * @throws UnreadableJsonException if the result does not have the expected type
+	 */
+	public @Nullable Object decodeResult(byte[] result, MessageType type) {
+		if (result.length == 0 || (result[0] != SUCCEEDED && result[0] != FAILED)) {
+			throw new UnreadableJsonException("The result has no known status");
+		}
+		if (result[0] == FAILED) {
+			throw failure(result);
+		}
+		return (result.length > 1) ? read(result, 1, type.result()) : null;
+	}
+
+	private static VrException failure(byte[] result) {
+		int codeLength = (result.length > 1) ? result[1] & 0xff : 0;
+		int messageStart = 2 + codeLength;
+		if (result.length < messageStart) {
+			throw new UnreadableJsonException("The result is cut off");
+		}
+		String code = new String(result, 2, codeLength, StandardCharsets.UTF_8);
+		String message = new String(result, messageStart, result.length - messageStart, StandardCharsets.UTF_8);
+		if (code.equals(STATE_FULL)) {
+			return new CommandRejectedException(message, CommandRejectedException.Reason.STATE_FULL);
+		}
+		if (code.equals(TIMEOUT)) {
+			return new CommandFailedException("timeout", message);
+		}
+		int blank = code.indexOf(' ');
+		if (blank < 0) {
+			return new CommandFailedException(code, message);
+		}
+		int status = Integer.parseInt(code, blank + 1, code.length(), 10);
+		return new CommandFailedException(code.substring(0, blank), message, HttpError.exception(status, message));
+	}
+
+	private static int startOfJson(byte[] payload) {
+		if (payload.length < Short.BYTES) {
+			return -1;
+		}
+		int start = Short.BYTES + ((payload[0] & 0xff) << 8 | (payload[1] & 0xff));
+		return (start <= payload.length) ? start : -1;
+	}
+
+	private static String place(JacksonException ex) {
+		// Jackson's own message names classes
+		String path = (ex instanceof DatabindException) ? ExactJson.pathOf(ex) : "";
+		return path.isEmpty() ? "" : " at " + path;
+	}
+
+}

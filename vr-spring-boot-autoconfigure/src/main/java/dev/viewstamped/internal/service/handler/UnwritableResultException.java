@@ -1,0 +1,13 @@
+package dev.viewstamped.internal.service.handler;
+
+/**
+ * Thrown when a handler's result cannot be written as JSON.
+ */
+@SuppressWarnings("serial")
+class UnwritableResultException extends RuntimeException {
+
+	UnwritableResultException(String message, Throwable cause) {
+		super(message, cause);
+	}
+
+}

@@ -1,0 +1,72 @@
+package dev.viewstamped.internal.service.json;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.module.SimpleDeserializers;
+import tools.jackson.databind.type.MapType;
+
+/**
+ * Retains the order of a {@code Map} with enum keys. Jackson always reads one as an
+ * {@link EnumMap}, which is right only if the keys are in their natural order.
+ */
+final class EnumKeyedMaps extends SimpleDeserializers {
+
+	private static final long serialVersionUID = 1L;
+
+	@Override
+	public @Nullable ValueDeserializer<?> findMapDeserializer(MapType type, DeserializationConfig config,
+			BeanDescription.Supplier description, KeyDeserializer keys, TypeDeserializer valueTypes,
+			ValueDeserializer<?> values) {
+		return (type.hasRawClass(Map.class) && type.getKeyType().isEnumType()) ? new InStoredOrder(
+				config.getTypeFactory().constructMapType(LinkedHashMap.class, type.getKeyType(), type.getContentType()),
+				null) : null;
+	}
+
+	private static final class InStoredOrder extends ValueDeserializer<Object> {
+
+		private final JavaType linkedType;
+
+		private final @Nullable ValueDeserializer<Object> linked;
+
+		InStoredOrder(JavaType linkedType, @Nullable ValueDeserializer<Object> linked) {
+			this.linkedType = linkedType;
+			this.linked = linked;
+		}
+
+		@Override
+		public ValueDeserializer<?> createContextual(DeserializationContext context, BeanProperty property) {
+			return new InStoredOrder(this.linkedType,
+					context.findContextualValueDeserializer(this.linkedType, property));
+		}
+
+		@Override
+		@SuppressWarnings({ "rawtypes", "unchecked" })
+		public Object deserialize(JsonParser parser, DeserializationContext context) {
+			Map stored = (Map) Objects.requireNonNull(this.linked).deserialize(parser, context);
+			Map sorted = new EnumMap(this.linkedType.getKeyType().getRawClass());
+			sorted.putAll(stored);
+			return List.copyOf(sorted.keySet()).equals(List.copyOf(stored.keySet())) ? sorted : stored;
+		}
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context, Object target) {
+			return Objects.requireNonNull(this.linked).deserialize(parser, context, target);
+		}
+
+	}
+
+}

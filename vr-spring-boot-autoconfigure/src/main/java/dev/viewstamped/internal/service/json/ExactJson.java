@@ -1,0 +1,145 @@
+package dev.viewstamped.internal.service.json;
+
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AccessorNamingStrategy;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/**
+ * Factory of the library's own Jackson mapper, configured for lossless round trips of
+ * replicated values, commands, queries and results. It is not the application's, which is
+ * made for its web clients and may change. Whatever is written can be read back as it
+ * was: without limits of length, constants by their names, numbers and times with all
+ * digits, and all fields of an object, whether or not it has getters.
+ */
+public final class ExactJson {
+
+	/**
+	 * How deep objects may be nested: as deep as any thread with a usual stack can read
+	 * them, so that what one copy has written is not too deep for another. Never to be
+	 * lowered.
+	 */
+	public static final int MAX_DEPTH = 500;
+
+	static {
+		// All exceptions of Jackson need this class. If the first of them is that of a
+		// stack without room for it, there will be no other until the process ends
+		Objects.requireNonNull(TokenStreamLocation.NA);
+	}
+
+	private ExactJson() {
+	}
+
+	public static JsonMapper mapper() {
+		SimpleModule module = new SimpleModule("viewstamped");
+		module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+		module.setDeserializers(new EnumKeyedMaps());
+		module.setDeserializerModifier(new EncapsulatedClasses());
+		JsonFactory factory = JsonFactory.builder()
+			.streamReadConstraints(StreamReadConstraints.builder()
+				.maxNestingDepth(MAX_DEPTH)
+				.maxNameLength(Integer.MAX_VALUE)
+				.maxNumberLength(Integer.MAX_VALUE)
+				.maxStringLength(Integer.MAX_VALUE)
+				.build())
+			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+			// Limits the names that maps may have as keys
+			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+			// A buffer for each thread is cheaper than a pool of them for all
+			.recyclerPool(JsonRecyclerPools.threadLocalPool())
+			.build();
+		return JsonMapper.builder(factory)
+			.addModule(module)
+			.defaultLocale(Locale.ROOT)
+			.annotationIntrospector(new ExactAnnotations())
+			.accessorNaming(new NoRecordGetters())
+			.changeDefaultVisibility((checker) -> checker.withFieldVisibility(Visibility.ANY))
+			.enable(MapperFeature.USE_GETTERS_AS_SETTERS, MapperFeature.REQUIRE_SETTERS_FOR_GETTERS,
+					MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+			.disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+			.enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+			.disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
+			.build();
+	}
+
+	/**
+	 * Where a value could not be written or read.
+	 * @return the path, such as {@code items[3].price}
+	 */
+	public static String pathOf(JacksonException ex) {
+		StringBuilder path = new StringBuilder();
+		for (JacksonException.Reference step : ex.getPath()) {
+			if (step.getPropertyName() == null) {
+				path.append('[').append(step.getIndex()).append(']');
+			}
+			else {
+				path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
+			}
+		}
+		return path.toString();
+	}
+
+	/**
+	 * What could not be written or read, and where.
+	 */
+	static String describe(JacksonException ex) {
+		String path = pathOf(ex);
+		return path.isEmpty() ? ex.getOriginalMessage() : path + ": " + ex.getOriginalMessage();
+	}
+
+	/**
+	 * Why something cannot be written, and the cure.
+	 */
+	static String explain(Throwable failure) {
+		if (failure instanceof JacksonException ex && !(failure instanceof StreamConstraintsException)) {
+			JavaType type = (ex instanceof InvalidDefinitionException definition) ? definition.getType() : null;
+			String missingNames = (type != null) ? JsonCheck.missingNames(type.getRawClass()) : "";
+			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.CURE);
+		}
+		return "it contains itself, or has more than %s levels. Refer to objects by their ids".formatted(MAX_DEPTH);
+	}
+
+	/**
+	 * Lets records be written by their fields: an accessor may return something that the
+	 * constructor does not take.
+	 */
+	private static final class NoRecordGetters extends DefaultAccessorNamingStrategy.Provider {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		public AccessorNamingStrategy forRecord(MapperConfig<?> config, AnnotatedClass recordClass) {
+			return new AccessorNamingStrategy.Base();
+		}
+
+	}
+
+}

@@ -1,0 +1,48 @@
+package dev.viewstamped.internal.service.json;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Recognizes immutable classes: texts, numbers, times, enums, and records of these. What
+ * was read of them may be given out again.
+ */
+final class ImmutableTypes {
+
+	private static final Set<Class<?>> SCALARS = Set.of(String.class, BigDecimal.class, BigInteger.class, UUID.class);
+
+	private static final ClassValue<Boolean> KNOWN = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return isImmutable(type, new HashSet<>());
+		}
+
+	};
+
+	private ImmutableTypes() {
+	}
+
+	static boolean contain(Class<?> type) {
+		return KNOWN.get(type);
+	}
+
+	private static boolean isImmutable(Class<?> type, Set<Class<?>> seen) {
+		if (SCALARS.contains(type) || ClassUtils.isPrimitiveOrWrapper(type) || Enum.class.isAssignableFrom(type)
+				|| type.getPackageName().equals("java.time") || !seen.add(type)) {
+			return true;
+		}
+		return type.isRecord()
+				? Arrays.stream(type.getRecordComponents())
+					.allMatch((component) -> isImmutable(component.getType(), seen))
+				: type.isInterface() && type.isSealed()
+						&& Arrays.stream(type.getPermittedSubclasses()).allMatch((each) -> isImmutable(each, seen));
+	}
+
+}

@@ -1,0 +1,164 @@
+package dev.viewstamped.internal.service.json;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.introspect.AnnotatedField;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Restores a collection or map into one like that of the field's initializer, which
+ * retains what JSON does not have: a comparator, a capacity, or views of it. An initial
+ * collection that has elements may be a shared constant, so it is cloned if possible.
+ */
+final class InitializedCollection extends SettableBeanProperty.Delegating {
+
+	private static final ClassValue<Boolean> IMMUTABLE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return type.getName()
+				.matches(".*(Immutable|Unmodifiable|\\.builders\\.|[$.]Empty|\\$Singleton|Arrays\\$).*");
+		}
+
+	};
+
+	private static final Pattern VIEW_OF_MAP = Pattern.compile("^java\\..*Map\\$(Linked)?(KeySet|Values)$");
+
+	private final Field field;
+
+	InitializedCollection(SettableBeanProperty delegate, Field field) {
+		super(delegate);
+		ReflectionUtils.makeAccessible(field);
+		this.field = field;
+	}
+
+	@Override
+	protected SettableBeanProperty withDelegate(SettableBeanProperty other) {
+		return new InitializedCollection(other, this.field);
+	}
+
+	@Override
+	public boolean isMerging() {
+		return true;
+	}
+
+	@Override
+	public void deserializeAndSet(JsonParser parser, DeserializationContext context, Object instance) {
+		Object initial = ReflectionUtils.getField(this.field, instance);
+		if (initial == null || parser.hasToken(JsonToken.VALUE_NULL)) {
+			this.delegate.deserializeAndSet(parser, context, instance);
+		}
+		else if (!Modifier.isFinal(this.field.getModifiers()) || !(getMember() instanceof AnnotatedField)) {
+			this.delegate.deserializeAndSet(parser, context, instance);
+			restoreBehaviour(initial, instance);
+		}
+		else if (isView(initial, instance)) {
+			parser.skipChildren();
+		}
+		else {
+			fill(initial, parser, context, instance);
+		}
+	}
+
+	private void fill(Object initial, JsonParser parser, DeserializationContext context, Object instance) {
+		Object target = IMMUTABLE.get(initial.getClass()) ? null : targetFor(initial);
+		if (target == null) {
+			this.delegate.deserializeAndSet(parser, context, instance);
+			return;
+		}
+		Object read = getValueDeserializer().deserialize(parser, context, target);
+		// Another field may refer to the initial collection, so it stays if it can
+		if (RoundTripCheck.compare(initial, read, RoundTripCheck.Purpose.DIRTY_CHECK) != null) {
+			ReflectionUtils.setField(this.field, instance, read);
+		}
+	}
+
+	private static boolean isView(Object initial, Object instance) {
+		Object wrapped = CollectionTraits.wrappedBy(initial);
+		if (wrapped == null) {
+			return initial.getClass().isMemberClass() && VIEW_OF_MAP.matcher(initial.getClass().getName()).matches();
+		}
+		return RoundTripCheck.fieldsOf(instance.getClass())
+			.stream()
+			.anyMatch((other) -> ReflectionUtils.getField(other, instance) == wrapped);
+	}
+
+	/** Return the empty collection to fill, or {@code null} to have a new one created. */
+	private static @Nullable Object targetFor(Object initial) {
+		if (elementsOf(initial).isEmpty()) {
+			return initial;
+		}
+		Object clone = emptyClone(initial);
+		if (clone != null || CollectionTraits.of(initial).isPlain()) {
+			return clone;
+		}
+		elementsOf(initial).clear();
+		return initial;
+	}
+
+	/**
+	 * A field that is not final may have been assigned another kind of collection. It is
+	 * converted only if that retains the stored elements and their order.
+	 */
+	@SuppressWarnings("unchecked")
+	private void restoreBehaviour(Object initial, Object instance) {
+		Object read = ReflectionUtils.getField(this.field, instance);
+		if (read == null || read == initial || !(initial instanceof Cloneable)
+				|| CollectionTraits.of(initial).isPlain()) {
+			return;
+		}
+		Object converted = emptyClone(initial);
+		if (converted == null) {
+			return;
+		}
+		try {
+			if (converted instanceof Map<?, ?> map) {
+				((Map<Object, Object>) map).putAll((Map<?, ?>) read);
+			}
+			else {
+				((Collection<Object>) converted).addAll((Collection<?>) read);
+			}
+		}
+		catch (ClassCastException | NullPointerException unsortable) {
+			return;
+		}
+		List<?> elements = new ArrayList<>(elementsOf(converted));
+		boolean orderIsKnown = !CollectionTraits.of(read).isNaturalOrder();
+		if (orderIsKnown ? elements.equals(new ArrayList<>(elementsOf(read)))
+				: elements.size() == elementsOf(read).size()) {
+			ReflectionUtils.setField(this.field, instance, converted);
+		}
+	}
+
+	private static @Nullable Object emptyClone(Object container) {
+		Method method = ClassUtils.getMethodIfAvailable(container.getClass(), "clone");
+		if (method == null || !(container instanceof Cloneable)) {
+			return null;
+		}
+		Method accessible = ClassUtils.getPubliclyAccessibleMethodIfPossible(method, container.getClass());
+		Object clone = accessible.trySetAccessible() ? ReflectionUtils.invokeMethod(accessible, container) : null;
+		if (clone != null) {
+			elementsOf(clone).clear();
+		}
+		return clone;
+	}
+
+	private static Collection<?> elementsOf(Object container) {
+		return (container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container;
+	}
+
+}

@@ -1,0 +1,178 @@
+package dev.viewstamped.internal.service.json;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.deser.AbstractDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.deser.impl.TypeWrappedDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+
+/**
+ * Validates that Jackson can write and read a type, as far as that can be seen without a
+ * value: the type itself, its type arguments, its properties and its permitted
+ * subclasses.
+ */
+public final class JsonCheck {
+
+	/** What helps with a type that Jackson cannot write or read. */
+	public static final String CURE = "Make it a record, or tell Jackson how to write and read it with its annotations";
+
+	/** Generic types can expand without end. */
+	private static final int MAX_TYPES = 1000;
+
+	private final JsonMapper mapper;
+
+	private final Set<JavaType> visited = new HashSet<>();
+
+	private boolean foundObject;
+
+	public JsonCheck(JsonMapper mapper) {
+		this.mapper = mapper;
+	}
+
+	/**
+	 * Return whether a type or any part of it is declared as {@code Object}.
+	 */
+	boolean findsObjectIn(JavaType type) {
+		problemAt("", type);
+		return this.foundObject;
+	}
+
+	/**
+	 * What is wrong with a type.
+	 * @return the reason, or {@code null} if nothing is
+	 */
+	public @Nullable String problemWith(JavaType type) {
+		if (type.hasRawClass(Object.class)) {
+			return "Object does not tell what to read from JSON";
+		}
+		if (!this.visited.add(type) || this.visited.size() > MAX_TYPES) {
+			return null;
+		}
+		if (type.hasRawClass(IdentityHashMap.class) || type.hasRawClass(WeakHashMap.class)) {
+			return "%s depends on the identity of its keys, which JSON does not have"
+				.formatted(type.getRawClass().getName());
+		}
+		JavaType content = type.getContentType();
+		String inside = (content != null) ? problemAt("[]", content) : null;
+		if (inside != null) {
+			return inside;
+		}
+		try {
+			this.mapper._serializationContext().findRootValueSerializer(type);
+			return problemWithReading(type, this.mapper._deserializationContext().findRootValueDeserializer(type));
+		}
+		catch (JacksonException | IllegalArgumentException ex) {
+			String message = (ex instanceof JacksonException jackson) ? jackson.getOriginalMessage() : ex.getMessage();
+			return "%s cannot be written to and read from JSON: %s".formatted(type.toCanonical(), message);
+		}
+	}
+
+	private @Nullable String problemAt(String step, JavaType type) {
+		this.foundObject |= type.hasRawClass(Object.class);
+		String problem = type.hasRawClass(Object.class) ? null : problemWith(type);
+		if (problem == null) {
+			return null;
+		}
+		return problem.startsWith("at ") ? "at " + step + (problem.startsWith("at [") ? "" : ".") + problem.substring(3)
+				: "at " + step + ": " + problem;
+	}
+
+	private @Nullable String problemWithProperties(BeanDeserializerBase bean) {
+		for (Field field : RoundTripCheck.fieldsOf(bean.handledType())) {
+			if (field.getType().getName().equals("kotlin.Lazy")) {
+				return "at %s: a lazy property cannot be stored. Annotate it with @delegate:Transient"
+					.formatted(field.getName().replace("$delegate", ""));
+			}
+		}
+		for (Iterator<SettableBeanProperty> properties = bean.properties(); properties.hasNext();) {
+			SettableBeanProperty property = properties.next();
+			boolean customized = property.getAnnotation(JsonDeserialize.class) != null
+					|| property.getAnnotation(JsonTypeInfo.class) != null;
+			String problem = (customized || property.isIgnorable()) ? null : problemOf(property);
+			if (problem != null) {
+				return problem;
+			}
+		}
+		return null;
+	}
+
+	/** An abstract collection can be filled, but not passed to a constructor. */
+	private @Nullable String problemOf(SettableBeanProperty property) {
+		JavaType type = property.getType();
+		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()
+				&& !property.hasValueTypeDeserializer()
+				&& property.getValueDeserializer() instanceof ValueInstantiator.Gettable container
+				&& container.getValueInstantiator() != null && !container.getValueInstantiator().canInstantiate()) {
+			return "at %s: %s".formatted(property.getName(), abstractTypeProblem(type));
+		}
+		return problemAt(property.getName(), type);
+	}
+
+	private static String abstractTypeProblem(JavaType type) {
+		return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
+	}
+
+	private @Nullable String problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
+		if (type.getRawClass().isSealed() && !type.isEnumType() && !RoundTripCheck.isOfPlatform(type.getRawClass())
+				&& deserializer instanceof TypeWrappedDeserializer) {
+			for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
+				boolean concrete = permitted.isSealed() || !Modifier.isAbstract(permitted.getModifiers());
+				String problem = concrete ? problemAt(permitted.getSimpleName(), this.mapper.constructType(permitted))
+						: null;
+				if (problem != null) {
+					return problem;
+				}
+			}
+		}
+		if (deserializer instanceof TypeWrappedDeserializer && type.isConcrete()
+				&& this.mapper._deserializationContext()
+					.findNonContextualValueDeserializer(type) instanceof BeanDeserializerBase bean) {
+			return problemWithProperties(bean);
+		}
+		if (deserializer instanceof AbstractDeserializer) {
+			return abstractTypeProblem(type);
+		}
+		if (deserializer instanceof BeanDeserializerBase bean && !canInstantiate(type, bean.getValueInstantiator())) {
+			return "%s cannot be read from JSON because no constructor can be used%s"
+				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass()));
+		}
+		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
+	}
+
+	/** A constructor that takes a scalar does not help with a JSON object. */
+	private boolean canInstantiate(JavaType type, ValueInstantiator instantiator) {
+		boolean fromObject = instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
+				|| instantiator.canCreateUsingDelegate();
+		return fromObject || (instantiator.canInstantiate()
+				&& !(this.mapper._serializationContext().findRootValueSerializer(type) instanceof BeanSerializerBase));
+	}
+
+	/**
+	 * What to add to a problem with a class if nobody can know the names of the members
+	 * that its constructors take.
+	 */
+	static String missingNames(Class<?> type) {
+		boolean missing = Arrays.stream(type.getDeclaredConstructors())
+			.flatMap((constructor) -> Arrays.stream(constructor.getParameters()))
+			.anyMatch((parameter) -> !parameter.isNamePresent());
+		return missing ? ": it was compiled without -parameters" : "";
+	}
+
+}

@@ -1,0 +1,14 @@
+package dev.viewstamped.internal.service.json;
+
+/**
+ * Thrown when a value that a command stores in a replicated map would not survive a JSON
+ * round trip. Nothing that the command has changed is kept.
+ */
+@SuppressWarnings("serial")
+public final class LossyValueException extends RuntimeException {
+
+	public LossyValueException(String message, Throwable cause) {
+		super(message, cause);
+	}
+
+}

@@ -1,0 +1,102 @@
+package dev.viewstamped.internal.service.json;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.state.ByteWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fast JSON reader and writer of records that have only simple components, and no
+ * annotations for Jackson.
+ *
+ * @param access reads and makes records
+ * @param properties the components in the order in which they are written
+ */
+record PlainRecord(RecordAccess access, List<Property> properties) implements PlainType {
+
+	private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
+
+	@Override
+	public boolean write(Object value, ByteWriter out) {
+		@Nullable Object[] components = new @Nullable Object[this.properties.size()];
+		out.writeByte('{');
+		boolean first = true;
+		for (Property property : this.properties) {
+			if (!first) {
+				out.writeByte(',');
+			}
+			first = false;
+			out.writeRaw(property.name);
+			Object component = this.access.get(value, property.index);
+			components[property.index] = component;
+			if (component == null) {
+				out.writeRaw(NULL);
+			}
+			else if (!property.type.write(component, out)) {
+				return false;
+			}
+		}
+		out.writeByte('}');
+		return this.access.retains(components);
+	}
+
+	@Override
+	public boolean isSmall(Object value, int longestText) {
+		for (Property property : this.properties) {
+			Object component = this.access.get(value, property.index);
+			if (component != null && !property.type.isSmall(component, longestText)) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	@Override
+	public Object read(PlainInput in) {
+		if (!in.take('{')) {
+			return OTHER;
+		}
+		@Nullable Object[] components = new @Nullable Object[this.properties.size()];
+		boolean first = true;
+		for (Property property : this.properties) {
+			if ((!first && !in.take(',')) || !in.take(property.name)) {
+				return OTHER;
+			}
+			first = false;
+			Object component = (property.nullable && in.take(NULL)) ? null : property.type.read(in);
+			if (component == OTHER) {
+				return OTHER;
+			}
+			components[property.index] = component;
+		}
+		return in.take('}') ? create(components) : OTHER;
+	}
+
+	private Object create(@Nullable Object[] components) {
+		try {
+			return this.access.create(components);
+		}
+		catch (Exception ex) {
+			// Jackson tries again, and says what is wrong
+			return OTHER;
+		}
+	}
+
+	/**
+	 * A component.
+	 *
+	 * @param name what is written before it
+	 * @param type its type
+	 * @param nullable whether it may be {@code null}
+	 * @param index its place among the arguments of the constructor
+	 */
+	record Property(byte[] name, PlainType type, boolean nullable, int index) {
+
+		Property(String name, PlainType type, boolean nullable, int index) {
+			this(('"' + name + "\":").getBytes(StandardCharsets.UTF_8), type, nullable, index);
+		}
+
+	}
+
+}

@@ -1,0 +1,86 @@
+package dev.viewstamped.internal.service.json;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.protocol.state.ByteWriter;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Fast JSON reader and writer of scalars: strings, numbers, booleans, UUIDs, dates and
+ * enums. Enums go by the names of their constants.
+ *
+ * @param quoted whether the text is in quotes
+ * @param parser makes a value of the text, or throws
+ */
+record PlainScalar(boolean quoted, Function<String, Object> parser) implements PlainType {
+
+	private static final Map<Class<?>, PlainType> KNOWN = Map.of(String.class, new PlainScalar(true, (text) -> text), //
+			Long.class, PlainInteger.LONG, //
+			Integer.class, PlainInteger.INT, //
+			Boolean.class, new PlainScalar(false, Boolean::valueOf), //
+			Double.class, new PlainScalar(false, Double::valueOf), //
+			BigDecimal.class, new PlainScalar(false, BigDecimal::new), //
+			UUID.class, new PlainScalar(true, UUID::fromString), //
+			Instant.class, new PlainScalar(true, Instant::parse), //
+			LocalDate.class, new PlainScalar(true, LocalDate::parse));
+
+	/**
+	 * The type of a class; {@code null} if there is none.
+	 */
+	static @Nullable PlainType of(Class<?> type) {
+		return KNOWN.get(ClassUtils.resolvePrimitiveIfNecessary(type));
+	}
+
+	/**
+	 * The type of an enum that does not tell Jackson anything.
+	 */
+	@SuppressWarnings({ "rawtypes", "unchecked" })
+	static PlainScalar ofEnum(Class<?> type) {
+		return new PlainScalar(true, (name) -> Enum.valueOf((Class) type, name));
+	}
+
+	@Override
+	public boolean write(Object value, ByteWriter out) {
+		String text = (value instanceof Enum<?> constant) ? constant.name() : value.toString();
+		byte[] bytes = this.quoted ? PlainString.bytesOf(text) : text.getBytes(StandardCharsets.US_ASCII);
+		if (bytes == null || (value instanceof Double number && !Double.isFinite(number))) {
+			return false;
+		}
+		if (this.quoted) {
+			out.writeByte('"');
+		}
+		out.writeRaw(bytes);
+		if (this.quoted) {
+			out.writeByte('"');
+		}
+		return true;
+	}
+
+	@Override
+	public boolean isSmall(Object value, int longestText) {
+		return !(value instanceof String text) || text.length() <= longestText;
+	}
+
+	@Override
+	public Object read(PlainInput in) {
+		String text = this.quoted ? in.takeText() : in.takeWord();
+		try {
+			Object value = (text != null) ? this.parser.apply(text) : OTHER;
+			// Parsers take numbers that are none in JSON
+			return (this.quoted || value.toString().equals(text)) ? value : OTHER;
+		}
+		catch (RuntimeException ex) {
+			// Jackson says what is wrong with it
+			return OTHER;
+		}
+	}
+
+}

@@ -1,0 +1,32 @@
+package dev.viewstamped.internal.service.json;
+
+import dev.viewstamped.internal.protocol.state.ByteWriter;
+
+/**
+ * Fast-path JSON codec for a simple type, which bypasses Jackson and gives the same
+ * result at a fraction of the cost. It knows the common cases only, and says so where it
+ * meets another one, which is left to Jackson.
+ */
+interface PlainType {
+
+	/** Stands for a value that only Jackson can read. */
+	Object OTHER = new Object();
+
+	/**
+	 * Write a value.
+	 * @return {@code false} if only Jackson can write it; then something of it may be
+	 * written
+	 */
+	boolean write(Object value, ByteWriter out);
+
+	/**
+	 * Whether a value has no long text in it.
+	 * @param longestText how many characters a text may have
+	 */
+	default boolean isSmall(Object value, int longestText) {
+		return true;
+	}
+
+	Object read(PlainInput in);
+
+}

@@ -1,0 +1,108 @@
+package dev.viewstamped.internal.service.json;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.Assert;
+
+/**
+ * Factory of the fast-path {@link PlainType JSON codecs} for scalars and for simple
+ * records without Jackson annotations.
+ */
+final class PlainTypes {
+
+	private static final List<String> ANNOTATIONS_OF_JACKSON = List.of("com.fasterxml.jackson.", "tools.jackson.",
+			"java.beans.");
+
+	private final JsonMapper mapper;
+
+	PlainTypes(JsonMapper mapper) {
+		this.mapper = mapper;
+	}
+
+	/**
+	 * How values of a class are written and read.
+	 * @return the type; {@code null} for one that is left to Jackson
+	 */
+	@Nullable PlainType of(Class<?> type) {
+		return of(type, List.of());
+	}
+
+	private @Nullable PlainType of(Class<?> type, List<Class<?>> around) {
+		PlainType scalar = (type == byte[].class) ? new PlainBytes() : PlainScalar.of(type);
+		if (scalar != null || !(type.isRecord() || type.isEnum()) || around.contains(type) || isAnnotated(type)) {
+			return scalar;
+		}
+		return type.isEnum() ? PlainScalar.ofEnum(type)
+				: recordOf(type, Stream.concat(around.stream(), Stream.of(type)).toList());
+	}
+
+	private @Nullable PlainRecord recordOf(Class<?> type, List<Class<?>> around) {
+		List<Field> fields = Arrays.stream(type.getRecordComponents()).map(RecordAccess::field).toList();
+		List<PlainRecord.Property> properties = new ArrayList<>();
+		try {
+			for (PropertyWriter written : writtenProperties(this.mapper.constructType(type))) {
+				int index = fields.indexOf(written.getMember().getMember());
+				PlainType component = (index >= 0) ? of(fields.get(index).getType(), around) : null;
+				if (component == null || PlainString.bytesOf(written.getName()) == null) {
+					return null;
+				}
+				properties.add(new PlainRecord.Property(written.getName(), component,
+						!fields.get(index).getType().isPrimitive(), index));
+			}
+			return (properties.size() == fields.size()) ? new PlainRecord(new RecordAccess(type), properties) : null;
+		}
+		catch (ReflectiveOperationException | RuntimeException ex) {
+			// Jackson says what keeps it from writing or reading the type, if anything
+			// does
+			return null;
+		}
+	}
+
+	/**
+	 * What Jackson writes, in its order.
+	 * @throws IllegalArgumentException if it does not write the type as an object
+	 */
+	List<PropertyWriter> writtenProperties(JavaType type) {
+		ValueSerializer<?> serializer = this.mapper._serializationContext().findPrimaryPropertySerializer(type, null);
+		Assert.isInstanceOf(BeanSerializerBase.class, serializer);
+		List<PropertyWriter> properties = new ArrayList<>();
+		serializer.properties().forEachRemaining(properties::add);
+		return properties;
+	}
+
+	/**
+	 * Whether the class, or anything in it or above it, tells Jackson something.
+	 */
+	static boolean isAnnotated(Class<?> type) {
+		Stream<AnnotatedElement> constructors = Arrays.stream(type.getDeclaredConstructors())
+			.flatMap(PlainTypes::withParameters);
+		return Stream
+			.of(Stream.<AnnotatedElement>of(type), Arrays.stream(type.getDeclaredFields()),
+					Arrays.stream(type.getDeclaredMethods()), Arrays.stream(type.getMethods()), constructors)
+			.flatMap((elements) -> elements)
+			.flatMap((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream())
+			.map(MergedAnnotation::getType)
+			.anyMatch((annotation) -> ANNOTATIONS_OF_JACKSON.stream().anyMatch(annotation.getName()::startsWith));
+	}
+
+	private static Stream<AnnotatedElement> withParameters(Constructor<?> constructor) {
+		return Stream.concat(Stream.of(constructor), Arrays.stream(constructor.getParameters()));
+	}
+
+}

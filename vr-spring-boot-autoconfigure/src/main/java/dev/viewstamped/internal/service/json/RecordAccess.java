@@ -1,0 +1,104 @@
+package dev.viewstamped.internal.service.json;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and constructs records of one class, by method handles, at a fraction of the cost
+ * of reflection.
+ */
+public final class RecordAccess {
+
+	/** From an array of all components to a record. */
+	private final MethodHandle constructor;
+
+	/** From a record to a component. */
+	private final MethodHandle[] getters;
+
+	public RecordAccess(Class<?> type) throws ReflectiveOperationException {
+		RecordComponent[] components = type.getRecordComponents();
+		Constructor<?> canonical = type
+			.getDeclaredConstructor(Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+		canonical.setAccessible(true);
+		this.constructor = MethodHandles.lookup()
+			.unreflectConstructor(canonical)
+			.asFixedArity()
+			.asSpreader(Object[].class, components.length)
+			.asType(MethodType.methodType(Object.class, Object[].class));
+		this.getters = new MethodHandle[components.length];
+		for (int i = 0; i < components.length; i++) {
+			Field field = field(components[i]);
+			field.setAccessible(true);
+			this.getters[i] = MethodHandles.lookup()
+				.unreflectGetter(field)
+				.asType(MethodType.methodType(Object.class, Object.class));
+		}
+	}
+
+	/**
+	 * The field of a component. What the accessor returns may be something else, which
+	 * the constructor does not take.
+	 */
+	static Field field(RecordComponent component) {
+		try {
+			return component.getDeclaringRecord().getDeclaredField(component.getName());
+		}
+		catch (NoSuchFieldException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	public Object create(@Nullable Object[] components) throws Exception {
+		try {
+			return (Object) this.constructor.invokeExact(components);
+		}
+		catch (Exception | Error ex) {
+			throw ex;
+		}
+		catch (Throwable ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * Return whether the constructor, which may validate and change its arguments,
+	 * retains these components.
+	 */
+	boolean retains(@Nullable Object[] components) {
+		Object created;
+		try {
+			created = create(components);
+		}
+		catch (Exception ex) {
+			// Jackson tries again, and reports the failure with its path
+			return false;
+		}
+		for (int i = 0; i < components.length; i++) {
+			if (!Objects.equals(get(created, i), components[i])) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Read a component from its field.
+	 */
+	public @Nullable Object get(Object value, int index) {
+		try {
+			return (Object) this.getters[index].invokeExact(value);
+		}
+		catch (Throwable ex) {
+			throw new IllegalStateException("A field cannot be read", ex);
+		}
+	}
+
+}

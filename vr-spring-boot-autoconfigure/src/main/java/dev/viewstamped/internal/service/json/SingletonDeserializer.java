@@ -1,0 +1,85 @@
+package dev.viewstamped.internal.service.json;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Deserializer for a class that has only one object, such as an {@code object} of Kotlin,
+ * among them {@code kotlin.Unit}. Jackson's own would make another one.
+ */
+public final class SingletonDeserializer extends ValueDeserializer<Object> {
+
+	private static final String FIELD = "INSTANCE";
+
+	private final Object instance;
+
+	private SingletonDeserializer(Object instance) {
+		this.instance = instance;
+	}
+
+	/**
+	 * Find the only object of a class.
+	 * @return what reads it; {@code null} if there may be others
+	 */
+	public static @Nullable SingletonDeserializer of(Class<?> type) {
+		Constructor<?>[] constructors = type.getDeclaredConstructors();
+		if (constructors.length != 1 || constructors[0].getParameterCount() > 0
+				|| !Modifier.isPrivate(constructors[0].getModifiers()) || !isConstant(type)) {
+			return null;
+		}
+		return Arrays.stream(type.getDeclaredFields())
+			.filter((field) -> field.getName().equals(FIELD) && field.getType() == type
+					&& Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()))
+			.map((field) -> field.trySetAccessible() ? ReflectionUtils.getField(field, null) : null)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.map(SingletonDeserializer::new)
+			.orElse(null);
+	}
+
+	private static boolean isConstant(Class<?> type) {
+		for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
+			for (Field field : declaring.getDeclaredFields()) {
+				if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isFinal(field.getModifiers())) {
+					return false;
+				}
+			}
+		}
+		return true;
+	}
+
+	public Object instance() {
+		return this.instance;
+	}
+
+	/**
+	 * Whatever is written of it says nothing.
+	 */
+	@Override
+	public Object deserialize(JsonParser parser, DeserializationContext context) {
+		if (parser.currentToken() == JsonToken.PROPERTY_NAME) {
+			// Behind the name of its class
+			while (parser.currentToken() == JsonToken.PROPERTY_NAME) {
+				parser.nextToken();
+				parser.skipChildren();
+				parser.nextToken();
+			}
+		}
+		else {
+			parser.skipChildren();
+		}
+		return this.instance;
+	}
+
+}

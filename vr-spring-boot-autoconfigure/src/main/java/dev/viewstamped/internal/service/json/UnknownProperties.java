@@ -1,0 +1,144 @@
+package dev.viewstamped.internal.service.json;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Three-way merge that preserves unknown JSON properties, written by a newer release,
+ * when this release updates a stored value. The properties (members) that its classes
+ * know are as they say, also where one is gone.
+ * <p>
+ * An object goes on the object at the same place: the same member of an object, or the
+ * same key of a map. In a list, an element goes on the one that it is equal to; those
+ * that are equal to none go on those that stood between the same neighbours, if there are
+ * as many of them.
+ *
+ * @param names the names of all members that some class did not know
+ * @param omitAbsent whether to omit properties that were absent and are unchanged
+ */
+record UnknownProperties(Set<String> names, boolean omitAbsent) {
+
+	/**
+	 * Add the unknown members.
+	 * @param stored what was stored
+	 * @param known what this release has read of it
+	 * @param changed what takes its place
+	 * @return the latter with all unknown members of {@code stored}
+	 */
+	JsonNode keep(JsonNode stored, JsonNode known, JsonNode changed) {
+		if (stored instanceof ObjectNode object && changed instanceof ObjectNode other) {
+			return keepInObject(object, known, other);
+		}
+		boolean lists = stored.isArray() && changed.isArray() && stored.size() == known.size();
+		return lists ? keepInElements(inOrderOf(known, stored), known, changed) : changed;
+	}
+
+	private JsonNode keepInObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
+		if (!stored.path(ExactAnnotations.TYPE).equals(changed.path(ExactAnnotations.TYPE))) {
+			// An object of another class
+			return changed;
+		}
+		ObjectNode merged = JsonNodeFactory.instance.objectNode();
+		// They come first: one may be the new name of a member that this release knows by
+		// the old one, and what is read last counts
+		stored.forEachEntry((name, value) -> {
+			if (this.names.contains(name) && !known.has(name) && !changed.has(name)) {
+				merged.set(name, value);
+			}
+		});
+		// An alias is dropped, so the property that it stands for has to be written
+		boolean hasAlias = stored.propertyNames()
+			.stream()
+			.anyMatch((name) -> !known.has(name) && !this.names.contains(name));
+		changed.forEachEntry((name, value) -> {
+			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
+			if (!this.omitAbsent || !absentAndUnchanged || (hasAlias && !value.isNull())) {
+				merged.set(name, keep(stored.path(name), known.path(name), value));
+			}
+		});
+		return merged;
+	}
+
+	/**
+	 * Arrange the stored elements as this release wrote them after reading: a set may
+	 * iterate in another order. Elements are matched by the scalar properties that all of
+	 * them have; if that fails, the order is taken to be the same.
+	 */
+	private static JsonNode inOrderOf(JsonNode known, JsonNode stored) {
+		Set<String> shared = new LinkedHashSet<>(known.path(0).propertyNames());
+		for (int i = 0; i < known.size(); i++) {
+			JsonNode first = known.get(i);
+			JsonNode second = stored.get(i);
+			shared.removeIf((name) -> !first.path(name).isValueNode() || !second.path(name).isValueNode());
+		}
+		Map<List<JsonNode>, Deque<JsonNode>> byScalars = new HashMap<>();
+		for (JsonNode element : stored) {
+			byScalars.computeIfAbsent(shared.stream().map(element::path).toList(), (key) -> new ArrayDeque<>())
+				.add(element);
+		}
+		ArrayNode arranged = JsonNodeFactory.instance.arrayNode(known.size());
+		for (JsonNode element : known) {
+			JsonNode match = byScalars.getOrDefault(shared.stream().map(element::path).toList(), new ArrayDeque<>())
+				.poll();
+			if (match == null) {
+				return stored;
+			}
+			arranged.add(match);
+		}
+		return arranged;
+	}
+
+	private JsonNode keepInElements(JsonNode stored, JsonNode known, JsonNode changed) {
+		int[] origins = origins(known, changed);
+		ArrayNode merged = JsonNodeFactory.instance.arrayNode(changed.size());
+		for (int i = 0; i < origins.length; i++) {
+			JsonNode element = changed.get(i);
+			merged.add((origins[i] != -1) ? keep(stored.get(origins[i]), known.get(origins[i]), element) : element);
+		}
+		return merged;
+	}
+
+	/**
+	 * The index that each element had before; -1 for new ones.
+	 */
+	private static int[] origins(JsonNode known, JsonNode changed) {
+		Map<JsonNode, Deque<Integer>> indexes = new HashMap<>();
+		for (int i = 0; i < known.size(); i++) {
+			indexes.computeIfAbsent(known.get(i), (element) -> new ArrayDeque<>()).add(i);
+		}
+		BitSet gone = new BitSet();
+		gone.set(0, known.size());
+		int[] origins = new int[changed.size()];
+		for (int i = 0; i < origins.length; i++) {
+			Integer same = indexes.getOrDefault(changed.get(i), new ArrayDeque<>()).poll();
+			origins[i] = (same != null) ? same : -1;
+			gone.clear((same != null) ? same : known.size());
+		}
+		for (int start = 0, end; start < origins.length; start = end + 1) {
+			end = start;
+			while (end < origins.length && origins[end] == -1) {
+				end++;
+			}
+			int first = (start == 0) ? 0 : origins[start - 1] + 1;
+			int next = (end == origins.length) ? known.size() : origins[end];
+			if (next - first == end - start && gone.nextClearBit(first) >= next) {
+				for (int i = start; i < end; i++) {
+					origins[i] = first + i - start;
+				}
+			}
+		}
+		return origins;
+	}
+
+}

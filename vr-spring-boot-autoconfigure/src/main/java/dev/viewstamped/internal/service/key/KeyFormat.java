@@ -1,0 +1,44 @@
+package dev.viewstamped.internal.service.key;
+
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Order-preserving encoding of one type of key, a building block of {@link KeyCodec}.
+ * Bytes sort as the values do, and tell where they end.
+ */
+interface KeyFormat<T> {
+
+	void write(T value, KeyOutput out);
+
+	T read(KeyInput in);
+
+	/**
+	 * The format of a type.
+	 * @param path the components that lead to it from the type of the keys
+	 * @throws IllegalArgumentException if there is none; names the component and the cure
+	 */
+	static KeyFormat<?> of(Class<?> type, List<RecordComponent> path) {
+		KeyScalar<?> scalar = KeyScalar.of(ClassUtils.resolvePrimitiveIfNecessary(type));
+		if (scalar != null) {
+			return scalar;
+		}
+		boolean endless = path.stream().anyMatch((component) -> component.getDeclaringRecord() == type);
+		if (type.isRecord() && !endless) {
+			return KeyRecord.of(type, path);
+		}
+		String reason = endless ? "which contains itself" : "which has no order that all replicas know";
+		String keys = "keys of " + type.getTypeName();
+		if (!path.isEmpty()) {
+			keys = "keys of %s: '%s' is of %s".formatted(path.get(0).getDeclaringRecord().getName(),
+					path.stream().map(RecordComponent::getName).collect(Collectors.joining(".")), type.getTypeName());
+		}
+		throw new IllegalArgumentException(
+				"A replicated map cannot have %s, %s. Use texts, numbers, booleans, UUID, Instant, LocalDate, enums, or records of these"
+					.formatted(keys, reason));
+	}
+
+}

@@ -1,0 +1,127 @@
+package dev.viewstamped.internal.service.key;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.state.ByteWriter;
+
+/**
+ * Writes the components of a replicated map's key in a self-delimiting binary encoding
+ * whose unsigned bytes sort as the values do. {@link KeyInput} reads them.
+ */
+final class KeyOutput {
+
+	/** First byte of the number 0; each byte that follows moves it away from here. */
+	static final int ZERO = 0x80;
+
+	/** Stands for this many bytes and more, which a number of its own then tells. */
+	static final int LONG_NUMBER = 0x7f;
+
+	/** Ends the digits of a positive number: less than any digit. */
+	static final byte END_OF_DIGITS = '0' - 1;
+
+	private static final int EXPECTED_BYTES = 48;
+
+	private final ByteWriter out = new ByteWriter(EXPECTED_BYTES);
+
+	/**
+	 * The bytes of a text. UTF-8 sorts by code point.
+	 * @throws IllegalArgumentException if the text has half of a surrogate pair, which
+	 * UTF-8 replaces by a question mark
+	 */
+	static byte[] utf8(String text) {
+		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+		int at = 0;
+		while (at < bytes.length && bytes[at] != '?') {
+			at++;
+		}
+		if (at < bytes.length && !text.equals(new String(bytes, StandardCharsets.UTF_8))) {
+			throw new IllegalArgumentException(
+					"The text '%s' cannot be in a key: it has half of a surrogate pair. Cut texts between characters, as BreakIterator does"
+						.formatted(text));
+		}
+		return bytes;
+	}
+
+	void writeByte(int value) {
+		this.out.writeByte(value);
+	}
+
+	void writeUuid(UUID value) {
+		this.out.writeUuid(value);
+	}
+
+	private void writeLowest(int count, long value) {
+		for (int shift = (count - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+			writeByte((int) (value >>> shift));
+		}
+	}
+
+	/**
+	 * Write a text that something may follow: 0 is free for its end.
+	 */
+	void writeText(String text) {
+		byte[] bytes = utf8(text);
+		for (int i = 0; i < bytes.length; i++) {
+			bytes[i]++;
+		}
+		this.out.writeRaw(bytes);
+		writeByte(0);
+	}
+
+	/**
+	 * Write a number: how many bytes it needs, then these.
+	 */
+	void writeNumber(long value) {
+		int size = (Long.SIZE - Long.numberOfLeadingZeros((value < 0) ? ~value : value) + 7) / Byte.SIZE;
+		writeByte((value < 0) ? ZERO - 1 - size : ZERO + size);
+		writeLowest(size, value);
+	}
+
+	void writeNumber(BigInteger value) {
+		boolean negative = value.signum() < 0;
+		int size = (value.bitLength() + 7) / Byte.SIZE;
+		int shortSize = Math.min(size, LONG_NUMBER);
+		writeByte(negative ? ZERO - 1 - shortSize : ZERO + shortSize);
+		if (shortSize == LONG_NUMBER) {
+			writeNumber(negative ? -size : size);
+		}
+		byte[] bytes = value.toByteArray();
+		this.out.writeRaw(bytes, bytes.length - size, size);
+	}
+
+	void writeNumber(double value) {
+		long bits = Double.doubleToLongBits(value);
+		// Below zero, greater bits are lesser numbers
+		writeNumber((bits < 0) ? bits ^ Long.MAX_VALUE : bits);
+	}
+
+	/**
+	 * Write a number as 0.digits times a power of ten, and then how many of its digits
+	 * are behind the point, which tells 1.0 from 1.00.
+	 */
+	void writeNumber(BigDecimal value) {
+		int sign = value.signum();
+		writeNumber(sign);
+		if (sign != 0) {
+			writeNumber(sign * ((long) value.precision() - value.scale()));
+			String digits = value.unscaledValue().abs().toString();
+			int end = digits.length();
+			while (digits.charAt(end - 1) == '0') {
+				end--;
+			}
+			for (int i = 0; i < end; i++) {
+				writeByte(sign * digits.charAt(i));
+			}
+			writeByte(sign * END_OF_DIGITS);
+		}
+		writeNumber(value.scale());
+	}
+
+	byte[] toByteArray() {
+		return this.out.toByteArray();
+	}
+
+}

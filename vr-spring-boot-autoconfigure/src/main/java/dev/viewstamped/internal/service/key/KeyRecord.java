@@ -1,0 +1,65 @@
+package dev.viewstamped.internal.service.key;
+
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.service.json.RecordAccess;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Order-preserving encoding of composite map keys that are Java records. It writes one
+ * component after the other, each behind a byte that tells whether it is there, so that
+ * {@code null} comes first.
+ *
+ * @param access reads and makes the records
+ * @param components the formats of the components
+ */
+record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implements KeyFormat<Object> {
+
+	/**
+	 * The format of a record.
+	 * @param path the components that lead to it from the type of the keys
+	 */
+	@SuppressWarnings("unchecked")
+	static KeyRecord of(Class<?> type, List<RecordComponent> path) {
+		List<KeyFormat<Object>> components = new ArrayList<>();
+		try {
+			for (RecordComponent component : type.getRecordComponents()) {
+				components.add((KeyFormat<Object>) KeyFormat.of(component.getType(),
+						Stream.concat(path.stream(), Stream.of(component)).toList()));
+			}
+			return new KeyRecord(new RecordAccess(type), components);
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalArgumentException("%s cannot be used in keys: %s".formatted(type.getName(), ex), ex);
+		}
+	}
+
+	@Override
+	public void write(Object value, KeyOutput out) {
+		for (int i = 0; i < this.components.size(); i++) {
+			Object part = this.access.get(value, i);
+			out.writeByte((part != null) ? 1 : 0);
+			if (part != null) {
+				this.components.get(i).write(part, out);
+			}
+		}
+	}
+
+	@Override
+	public Object read(KeyInput in) {
+		@Nullable Object[] parts = new @Nullable Object[this.components.size()];
+		for (int i = 0; i < parts.length; i++) {
+			parts[i] = (in.readByte() == 1) ? this.components.get(i).read(in) : null;
+		}
+		try {
+			return this.access.create(parts);
+		}
+		catch (Exception ex) {
+			throw new IllegalArgumentException("its constructor throws " + ex, ex);
+		}
+	}
+
+}

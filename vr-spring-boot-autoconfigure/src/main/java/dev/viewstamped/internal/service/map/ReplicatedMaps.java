@@ -1,0 +1,210 @@
+package dev.viewstamped.internal.service.map;
+
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+import dev.viewstamped.MapChange;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.json.ValueCodec;
+import dev.viewstamped.internal.service.key.KeyCodec;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.core.ResolvableType;
+
+/**
+ * Factory of the replicated maps and values that beans work with. They hold no entries
+ * themselves: what they show is the state that the handler on the calling thread works
+ * on.
+ */
+public final class ReplicatedMaps implements ReplicatedState {
+
+	private static final int MAX_NAME_LENGTH = 200;
+
+	private final Map<String, Declared> declared = new HashMap<>();
+
+	private final CurrentHandler handlers = new CurrentHandler();
+
+	private final JsonMapper mapper;
+
+	private boolean sealed;
+
+	/**
+	 * Create a factory with a mapper of its own.
+	 */
+	public ReplicatedMaps() {
+		this(new PayloadMapper());
+	}
+
+	/**
+	 * Create a factory whose values are written like commands, results and events.
+	 * @param mapper the shared mapper
+	 */
+	public ReplicatedMaps(PayloadMapper mapper) {
+		this.mapper = mapper.json();
+	}
+
+	@Override
+	public <K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, Class<V> valueType) {
+		return createMap(name, keyType, valueType);
+	}
+
+	@Override
+	public <K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, ValueType<V> valueType) {
+		return createMap(name, keyType, valueType.type());
+	}
+
+	@Override
+	public <V> ReplicatedValue<V> value(String name, Class<V> type, V initial) {
+		return createValue(name, type, initial);
+	}
+
+	@Override
+	public <V> ReplicatedValue<V> value(String name, ValueType<V> type, V initial) {
+		return createValue(name, type.type(), initial);
+	}
+
+	/**
+	 * The map whose changes a listener wants to hear of.
+	 * @param name name of the map
+	 * @param change the type of the listener's {@link MapChange}
+	 * @param declare whether to declare a map that nobody has declared: where no replica
+	 * runs, the listeners are all that knows it
+	 * @return the map
+	 * @throws StartupException if there is none, or if its keys or values have other
+	 * types
+	 */
+	public synchronized ReplicatedMap<?, ?> listenedTo(String name, ResolvableType change, boolean declare) {
+		Declared known = this.declared.get(name);
+		if (known == null && declare) {
+			if (change.hasUnresolvableGenerics()) {
+				throw new StartupException(
+						"Nobody here knows the types of the replicated map '%s', and %s has none".formatted(name,
+								change),
+						"Let the method take a MapChange with the types of the map's keys and values.");
+			}
+			return createMap(name, change.getGeneric(0).toClass(), change.getGeneric(1).getType());
+		}
+		if (known == null) {
+			throw new StartupException("There is no replicated map of the name '%s'".formatted(name),
+					"Name one of those that beans have declared: %s.".formatted(new TreeSet<>(this.declared.keySet())));
+		}
+		if (!change.isAssignableFrom(known.change())) {
+			throw new StartupException("The changes of '%s' are no %s".formatted(name, change),
+					"Let the method take a %s.".formatted(known.change()));
+		}
+		return known.map();
+	}
+
+	/**
+	 * Find a map by its name.
+	 * @param name the name
+	 * @return the map; {@code null} if no bean has declared it
+	 */
+	public synchronized @Nullable ReplicatedMap<?, ?> find(String name) {
+		Declared known = this.declared.get(name);
+		return (known != null) ? known.map() : null;
+	}
+
+	/**
+	 * A key as changes of its map have it.
+	 */
+	@SuppressWarnings("unchecked")
+	public synchronized byte[] encodeKey(String name, Object key) {
+		Declared known = Objects.requireNonNull(this.declared.get(name));
+		return ((TypedMap<Object, ?>) known.map()).keys().encode(key);
+	}
+
+	public CurrentHandler handlers() {
+		return this.handlers;
+	}
+
+	/**
+	 * End the time in which maps are created. More calls have no effect.
+	 */
+	public synchronized void seal() {
+		this.sealed = true;
+	}
+
+	public <K, V> TypedMap<K, V> createMap(String name, Class<K> keyType, Type valueType) {
+		checkType(name, "keyType", keyType);
+		checkType(name, "valueType", valueType);
+		KeyCodec<K> keys = create(name, "keyType", keyType, () -> new KeyCodec<>(keyType));
+		ValueCodec<V> values = create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper));
+		return take(new TypedMap<>(name, keys, values, this.handlers), keyType, valueType);
+	}
+
+	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {
+		checkType(name, "type", type);
+		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));
+		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper));
+		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
+		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers);
+		return new TypedValue<>(take(map, String.class, type), encoded);
+	}
+
+	private static <T> T create(String name, String what, Type type, Supplier<T> factory) {
+		try {
+			return factory.get();
+		}
+		catch (IllegalArgumentException ex) {
+			throw new StartupException("The replicated map or value '%s' cannot have %s as its '%s'".formatted(name,
+					type.getTypeName(), what), ex.getMessage() + ".", ex);
+		}
+	}
+
+	private synchronized <K, V> TypedMap<K, V> take(TypedMap<K, V> map, Class<K> keyType, Type valueType) {
+		String name = map.name();
+		checkName(name);
+		if (this.sealed) {
+			throw new IllegalStateException(
+					("'%s' cannot be created: the replica has started, and its maps and values must be there before the"
+							+ " first command. Create it while beans are created, in a constructor for example")
+						.formatted(name));
+		}
+		ResolvableType change = ResolvableType.forClassWithGenerics(MapChange.class, ResolvableType.forClass(keyType),
+				ResolvableType.forType(valueType));
+		if (this.declared.putIfAbsent(name, new Declared(map, change)) != null) {
+			throw new StartupException("There is a replicated map or value of the name '%s' already".formatted(name),
+					"Choose another name, or share the one there is between the beans.");
+		}
+		return map;
+	}
+
+	private static void checkName(String name) {
+		Objects.requireNonNull(name, "'name' of a map must not be null");
+		if (name.isBlank()) {
+			throw new StartupException("The name of a replicated map or value is blank", "Give it a name.");
+		}
+		if (name.length() > MAX_NAME_LENGTH) {
+			throw new StartupException(
+					"The name '%s' of a replicated map or value has %s characters".formatted(name, name.length()),
+					"Choose one that has at most %s.".formatted(MAX_NAME_LENGTH));
+		}
+	}
+
+	private static void checkType(String name, String what, Type type) {
+		Objects.requireNonNull(type, () -> "'%s' of '%s' must not be null".formatted(what, name));
+		if (type instanceof Class<?> raw && raw.isPrimitive()) {
+			throw new StartupException("The replicated map or value '%s' cannot have the primitive type %s as its '%s'"
+				.formatted(name, raw, what), "Use the wrapper class of %s.".formatted(raw));
+		}
+	}
+
+	/**
+	 * A map, and the type of its changes.
+	 */
+	private record Declared(TypedMap<?, ?> map, ResolvableType change) {
+
+	}
+
+}

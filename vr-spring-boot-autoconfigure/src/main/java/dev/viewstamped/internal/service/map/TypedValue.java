@@ -1,0 +1,39 @@
+package dev.viewstamped.internal.service.map;
+
+import java.util.Objects;
+
+import dev.viewstamped.ReplicatedValue;
+
+/**
+ * {@link ReplicatedValue} implementation, backed by a replicated map with a single entry.
+ *
+ * @param map the map that has it once it was set
+ * @param initial the encoded value until then
+ * @param <V> the type of the value
+ */
+record TypedValue<V>(TypedMap<String, V> map, byte[] initial) implements ReplicatedValue<V> {
+
+	private static final byte[] KEY = {};
+
+	@Override
+	public String name() {
+		return this.map.name();
+	}
+
+	@Override
+	public V get() {
+		return this.map.handlers().reading(name()).get(this.map, KEY, this.initial);
+	}
+
+	@Override
+	public void set(V value) {
+		Objects.requireNonNull(value, () -> "'%s' must not be set to null".formatted(name()));
+		this.map.handlers().changing(name()).put(this.map, KEY, value);
+	}
+
+	@Override
+	public String toString() {
+		return "replicated value '" + name() + "'";
+	}
+
+}

@@ -1,0 +1,164 @@
+package dev.viewstamped.internal.service.map;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.json.LossyValueException;
+import dev.viewstamped.internal.service.json.ValueCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the reads and buffers the writes of one command, as a JPA persistence context
+ * does for a transaction. The state stays as it is: the result is a set of changes, or
+ * nothing if the command fails. So a command that was given up does no harm, however long
+ * it goes on.
+ */
+public final class UnitOfWork extends StateView {
+
+	/** Few, so that looking through them is quick. */
+	private final List<ManagedMap<?>> maps = new ArrayList<>();
+
+	/**
+	 * What objects were made from that their classes may not know all of: put elsewhere,
+	 * they take it with them.
+	 */
+	private final Map<Object, Origin> origins = new IdentityHashMap<>(0);
+
+	private volatile boolean givenUp;
+
+	/**
+	 * Begin a command.
+	 * @param state the entries of a map, by its name; they stay as they are until the end
+	 */
+	public UnitOfWork(Function<String, PageTree> state) {
+		super(state);
+	}
+
+	/**
+	 * Cut the command off from the state. Called on another thread.
+	 */
+	public void giveUp() {
+		this.givenUp = true;
+	}
+
+	/**
+	 * Let go of all that the command has read and changed, as it has failed.
+	 */
+	public void clear() {
+		this.maps.clear();
+		this.origins.clear();
+	}
+
+	/**
+	 * Record what the command has changed, now that it has ended.
+	 * @throws LossyValueException if a value could not be read back
+	 */
+	public void addTo(WriteSetWriter record) {
+		this.maps.forEach((map) -> map.addTo(record));
+	}
+
+	@Override
+	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
+		ManagedValue<V> known = managed(map).touched(key);
+		if (known != null) {
+			return known.value();
+		}
+		byte[] stored = managed(map).stored().get(key);
+		return (stored != null) ? manage(map, key, stored, stored) : null;
+	}
+
+	@Override
+	<V> V get(TypedMap<?, V> map, byte[] key, byte[] initial) {
+		V present = get(map, key);
+		return (present != null) ? present : manage(map, key, null, initial);
+	}
+
+	@Override
+	boolean contains(TypedMap<?, ?> map, byte[] key) {
+		ManagedValue<?> known = managed(map).touched(key);
+		return (known != null) ? known.value() != null : super.contains(map, key);
+	}
+
+	@Override
+	long size(TypedMap<?, ?> map) {
+		return managed(map).size();
+	}
+
+	@Override
+	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
+		ManagedMap<V> managed = managed(map);
+		byte[] begin = managed.skipRemoved((from != null) ? from : ManagedMap.LEAST_KEY, to);
+		return stream(
+				new EntrySpliterator<>(this, map, managed.stored().cursor(begin, to), managed.touched(begin, to)));
+	}
+
+	/**
+	 * An entry that the command had not touched when it asked for the stream. If it has
+	 * replaced the value since, the stream shows what was there.
+	 */
+	@Override
+	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] stored) {
+		ManagedValue<V> known = managed(map).touched(key);
+		if (known == null) {
+			// A command may go through a whole map: it remembers only what can change,
+			// or has members that are unknown
+			V whole = map.values().decodeWhole(stored);
+			return (whole != null && map.values().isImmutable(whole)) ? whole : manage(map, key, stored, stored);
+		}
+		V present = known.value();
+		return (present != null && !known.isSet()) ? present : decode(map, key, stored);
+	}
+
+	<V> void put(TypedMap<?, V> map, byte[] key, V value) {
+		// To ask for an object's identity takes longer than the rest
+		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
+		managed(map).put(key, value, (origin != null && origin.codec.hasTypeOf(map.values())) ? origin.bytes : null);
+	}
+
+	void remove(TypedMap<?, ?> map, byte[] key) {
+		managed(map).remove(key);
+	}
+
+	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
+		ManagedValue<V> managed = read(map, key, () -> ManagedValue.read(stored, readFrom, map.values()));
+		managed(map).read(key, managed);
+		V value = Objects.requireNonNull(managed.value());
+		byte[] origin = managed.unknownOrigin();
+		if (origin != null) {
+			this.origins.put(value, new Origin(origin, map.values()));
+		}
+		return value;
+	}
+
+	@SuppressWarnings("unchecked")
+	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
+		if (this.givenUp) {
+			throw new IllegalStateException(
+					"The command has taken too long and was given up: what it still does to '%s' has no effect"
+						.formatted(map.name()));
+		}
+		for (ManagedMap<?> known : this.maps) {
+			if (known.isOf(map)) {
+				return (ManagedMap<V>) known;
+			}
+		}
+		ManagedMap<V> created = new ManagedMap<>(map, tree(map));
+		this.maps.add(created);
+		return created;
+	}
+
+	/**
+	 * What an object was made from.
+	 */
+	private record Origin(byte[] bytes, ValueCodec<?> codec) {
+
+	}
+
+}

@@ -1,0 +1,55 @@
+package dev.viewstamped.internal.service.template;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.service.common.ReadToken;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client side of causal reads: sends a query with the op-number from the caller's token,
+ * so that the answer is at least that recent (VR Revisited §6.3.2). Op-numbers of another
+ * group mean nothing here, so a token is compared with the group first, unless this group
+ * is known to be the token's.
+ */
+final class CausalReads {
+
+	private final VrClient client;
+
+	private final Duration timeout;
+
+	private volatile @Nullable UUID knownGroup;
+
+	CausalReads(VrClient client, Duration timeout) {
+		this.client = client;
+		this.timeout = timeout;
+	}
+
+	CompletableFuture<QueryResponse> read(TypedQuery query, ReadToken token) {
+		if (token.groupId().equals(this.knownGroup)) {
+			return ask(query, token, token.opNumber());
+		}
+		return ask(query, token, 0).thenCompose((answer) -> (answer.opNumber() >= token.opNumber())
+				? CompletableFuture.completedFuture(answer) : ask(query, token, token.opNumber()));
+	}
+
+	private CompletableFuture<QueryResponse> ask(TypedQuery query, ReadToken token, long afterOpNumber) {
+		return this.client.query(query, Consistency.CAUSAL, afterOpNumber, this.timeout)
+			.whenComplete((answer, failure) -> this.knownGroup = (answer != null) ? answer.groupId() : null)
+			.thenApply((answer) -> checked(answer, token));
+	}
+
+	private static QueryResponse checked(QueryResponse answer, ReadToken token) {
+		if (!token.equals(ReadToken.NOTHING_SEEN) && !answer.groupId().equals(token.groupId())) {
+			throw new IllegalArgumentException(
+					("The read token belongs to group %s, but group %s answered: the group was formed anew since."
+							+ " Read without the token")
+						.formatted(token.groupId(), answer.groupId()));
+		}
+		return answer;
+	}
+
+}

@@ -1,0 +1,184 @@
+package dev.viewstamped.internal.service.template;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.service.handler.HandlerKind;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Client-side handle of an in-flight command or query: delivers its result, blocking or
+ * as a future, and reports outcome and latency to an observer.
+ */
+final class PendingCall<A, T> {
+
+	private static final Log logger = LogFactory.getLog(PendingCall.class);
+
+	private static final String SUCCESS = "success";
+
+	private static final String SIZE_PROPERTY = "vr.limits.command-size";
+
+	private final HandlerKind kind;
+
+	private final String name;
+
+	private final CommandObserver observer;
+
+	private final long startedNanos = System.nanoTime();
+
+	private final CompletableFuture<A> reply;
+
+	private final Function<A, T> result;
+
+	/**
+	 * Begin a call, which is to be ended by one of the two other methods.
+	 * @param start hands it to the client; what it throws ends the call
+	 */
+	PendingCall(HandlerKind kind, String name, CommandObserver observer, Supplier<CompletableFuture<A>> start,
+			Function<A, T> result) {
+		this.kind = kind;
+		this.name = name;
+		this.observer = observer;
+		this.reply = replyOf(start);
+		this.result = result;
+	}
+
+	private static <A> CompletableFuture<A> replyOf(Supplier<CompletableFuture<A>> start) {
+		try {
+			return start.get();
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/**
+	 * End the call when the reply comes.
+	 * @return the result to come; to cancel it does not cancel the call
+	 */
+	CompletableFuture<T> future() {
+		CompletableFuture<T> future = new CompletableFuture<>();
+		this.reply.whenComplete((value, failure) -> {
+			if (failure != null) {
+				fail(future, withCure(unwrapped(failure)));
+				return;
+			}
+			T ended;
+			try {
+				ended = this.result.apply(value);
+			}
+			catch (RuntimeException | Error ex) {
+				fail(future, ex);
+				return;
+			}
+			observe(SUCCESS);
+			future.complete(ended);
+		});
+		return future;
+	}
+
+	private void fail(CompletableFuture<T> future, Throwable failure) {
+		observe(outcome(failure));
+		future.completeExceptionally(failure);
+	}
+
+	/**
+	 * Wait for the end.
+	 * @param timeout how long to wait, and a moment more
+	 */
+	T await(WaitingThreads threads, Duration timeout) {
+		try {
+			T ended = this.result.apply(threads.await(this.reply, timeout));
+			observe(SUCCESS);
+			return ended;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw giveUp("The thread was interrupted while it waited for the %s '%s'".formatted(this.kind, this.name));
+		}
+		catch (TimeoutException ex) {
+			throw giveUp("No answer to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
+		}
+		catch (ExecutionException ex) {
+			throw failed(withCure(unwrapped(ex)));
+		}
+		catch (RuntimeException | Error ex) {
+			throw failed(ex);
+		}
+	}
+
+	private VrException giveUp(String reason) {
+		VrException failure = (this.kind == HandlerKind.COMMAND)
+				? new CommandOutcomeUnknownException(reason + ". It may have happened")
+				: new ReplicaUnavailableException(reason);
+		observe(outcome(failure));
+		return failure;
+	}
+
+	private RuntimeException failed(Throwable failure) {
+		observe(outcome(failure));
+		if (failure instanceof Error error) {
+			throw error;
+		}
+		if (failure instanceof RuntimeException ex) {
+			return ex;
+		}
+		return new IllegalStateException("The %s '%s' ended unexpectedly".formatted(this.kind, this.name), failure);
+	}
+
+	private String outcome(Throwable failure) {
+		if (failure instanceof CommandFailedException) {
+			return "failed";
+		}
+		if (failure instanceof CommandRejectedException || failure instanceof IllegalArgumentException) {
+			return "rejected";
+		}
+		if (failure instanceof ReplicaUnavailableException) {
+			return "unavailable";
+		}
+		return "unknown";
+	}
+
+	private void observe(String outcome) {
+		try {
+			this.observer.completed(this.name, outcome, System.nanoTime() - this.startedNanos);
+		}
+		catch (RuntimeException | Error ex) {
+			logger.warn("The observer of the %s '%s' failed; the %s itself is not affected".formatted(this.kind,
+					this.name, this.kind), ex);
+		}
+	}
+
+	/** The client does not know by which property sizes are limited. */
+	private static Throwable withCure(Throwable failure) {
+		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE
+				&& !String.valueOf(rejection.getMessage()).contains(SIZE_PROPERTY)) {
+			return new CommandRejectedException(
+					"%s. What is sent is limited by %s, at each copy".formatted(rejection.getMessage(), SIZE_PROPERTY),
+					Reason.TOO_LARGE);
+		}
+		return failure;
+	}
+
+	private static Throwable unwrapped(Throwable failure) {
+		Throwable result = failure;
+		while ((result instanceof CompletionException || result instanceof ExecutionException)
+				&& result.getCause() != null) {
+			result = result.getCause();
+		}
+		return result;
+	}
+
+}

@@ -1,0 +1,178 @@
+package dev.viewstamped.internal.service.template;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.internal.service.execution.LocalService;
+import dev.viewstamped.internal.service.handler.HandlerKind;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.MessageType;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * Sends commands and queries to the replica group: the default {@link VrOperations}.
+ */
+public class VrTemplate implements VrOperations {
+
+	/**
+	 * The client ends each call at its timeout; whoever waits gives it a little longer.
+	 */
+	private static final Duration MARGIN = Duration.ofSeconds(1);
+
+	private final VrClient client;
+
+	private final PayloadMapper mapper;
+
+	private final HandlerRegistry registry;
+
+	private final LocalService service;
+
+	private final Duration requestTimeout;
+
+	private final int maxCommandBytes;
+
+	private final CommandObserver observer;
+
+	private final CausalReads causalReads;
+
+	private final WaitingThreads threads = new WaitingThreads();
+
+	/**
+	 * Create a template.
+	 * @param client the client of the group
+	 * @param mapper writes commands and queries, reads results
+	 * @param registry has the names of commands and queries
+	 * @param service the service of this process, if it has a replica
+	 * @param requestTimeout how long a call waits
+	 * @param maxCommandBytes size of the largest command or query that is sent, in bytes
+	 * @param observer told of each call once it is over
+	 */
+	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, LocalService service,
+			Duration requestTimeout, int maxCommandBytes, CommandObserver observer) {
+		this.client = client;
+		this.mapper = mapper;
+		this.registry = registry;
+		this.service = service;
+		this.requestTimeout = requestTimeout;
+		this.maxCommandBytes = maxCommandBytes;
+		this.observer = observer;
+		this.causalReads = new CausalReads(client, requestTimeout);
+	}
+
+	@Override
+	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
+		return send(this.client.waiting(), command, this.requestTimeout).await(this.threads,
+				this.requestTimeout.plus(MARGIN));
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command) {
+		return submit(command, this.requestTimeout);
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
+			Duration timeout) {
+		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
+				() -> "'timeout' must be positive, but is " + timeout.toMillis() + " ms");
+		return send(this.client, command, timeout).future();
+	}
+
+	@Override
+	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
+		return send(this.client.waiting(), query, options).await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
+			ReadOptions options) {
+		return send(this.client, query, options).future();
+	}
+
+	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(VrClient client, Command<R> command,
+			Duration timeout) {
+		checkNotHandling();
+		Assert.notNull(command, "'command' must not be null");
+		String name = this.registry.nameOf(command.getClass());
+		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
+		byte[] payload = this.mapper.encode(name, type, command);
+		return new PendingCall<>(HandlerKind.COMMAND, name, this.observer, () -> {
+			this.registry.checkName(HandlerKind.COMMAND, command.getClass(), name);
+			PayloadMapper.checkSize(HandlerKind.COMMAND, name, payload, this.maxCommandBytes);
+			return client.submit(payload, timeout);
+		}, (executed) -> result(name, type, executed));
+	}
+
+	private <R extends @Nullable Object> PendingCall<QueryResponse, QueryResult<R>> send(VrClient client,
+			Query<R> query, ReadOptions options) {
+		checkNotHandling();
+		Assert.notNull(query, "'query' must not be null");
+		ReadToken token = tokenOf(options);
+		String name = this.registry.nameOf(query.getClass());
+		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
+		TypedQuery typed = new TypedQuery(name, type, query, this.mapper, this.maxCommandBytes, this.service);
+		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, () -> {
+			this.registry.checkName(HandlerKind.QUERY, query.getClass(), name);
+			return (token != null) ? this.causalReads.read(typed, token)
+					: client.query(typed, options.consistency(), 0, this.requestTimeout);
+		}, QueryResponse::result);
+	}
+
+	private <R extends @Nullable Object> CommandResult<R> result(String name, MessageType type, Reply reply) {
+		Viewstamp viewstamp = reply.viewstamp();
+		try {
+			R value = value(type, reply.result());
+			ReadToken token = new ReadToken(reply.groupId(), viewstamp.epoch(), viewstamp.opNumber());
+			return new CommandResult<>(value, viewstamp, token.encode());
+		}
+		catch (UnreadableJsonException ex) {
+			throw new CommandOutcomeUnknownException(
+					"The command '%s' was executed at %s, but its result cannot be read: %s".formatted(name, viewstamp,
+							ex.getMessage()));
+		}
+	}
+
+	/**
+	 * The class of the message says what type its result has.
+	 */
+	@SuppressWarnings({ "unchecked", "NullAway" })
+	private <R extends @Nullable Object> R value(MessageType type, byte[] result) {
+		return (R) this.mapper.decodeResult(result, type);
+	}
+
+	private void checkNotHandling() {
+		if (this.service.isHandling()) {
+			throw new IllegalStateException(
+					"A handler cannot send commands or queries, or take locks: its replica would wait for itself."
+							+ " Call the method that you need directly, or send the command from outside the handler");
+		}
+	}
+
+	private static @Nullable ReadToken tokenOf(ReadOptions options) {
+		if (options.consistency() != Consistency.CAUSAL) {
+			return null;
+		}
+		String token = options.token();
+		if (token == null) {
+			throw new IllegalArgumentException("A causal read needs a token. Use ReadOptions.causalAfter(token)");
+		}
+		return ReadToken.parse(token);
+	}
+
+}

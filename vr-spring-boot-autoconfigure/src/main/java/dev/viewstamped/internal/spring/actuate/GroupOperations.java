@@ -1,0 +1,208 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+/**
+ * Implements the Actuator endpoint's reconfiguration, hand-over and upgrade operations by
+ * forwarding them to the primary. Unlike the rest of the endpoint it waits for the
+ * answer.
+ */
+final class GroupOperations {
+
+	static final int ACCEPTED = 202;
+
+	static final int CONFLICT = 409;
+
+	static final int UNPROCESSABLE = 422;
+
+	private static final Duration RECONFIGURATION_TIMEOUT = Duration.ofSeconds(60);
+
+	private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
+
+	private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
+
+	/** For an answer that comes at the last moment. */
+	private static final Duration GRACE = Duration.ofSeconds(1);
+
+	private static final int MAX_MEMBERS = 31;
+
+	private static final int MAX_ADDRESS_LENGTH = 255;
+
+	private final VrNode node;
+
+	GroupOperations(VrNode node) {
+		this.node = node;
+	}
+
+	WebEndpointResponse<OperationResponseBody> reconfigure(@Nullable String expectedEpoch,
+			@Nullable List<String> members) {
+		String fault = fault(expectedEpoch, members);
+		if (fault != null || expectedEpoch == null || members == null) {
+			return sentence(UNPROCESSABLE, String.valueOf(fault));
+		}
+		List<String> addresses = members.stream().map(String::strip).toList();
+		OperatorReply reply;
+		try {
+			reply = ask(OperatorCommand.RECONFIGURE, Long.parseLong(expectedEpoch.strip()), addresses,
+					RECONFIGURATION_TIMEOUT);
+		}
+		catch (VrException ex) {
+			return sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
+					+ ". The change may be under way nevertheless: GET …/reconfiguration shows it, and the same request can be repeated");
+		}
+		return switch (reply.outcome()) {
+			case ACCEPTED -> new WebEndpointResponse<>(new JsonObject().with("opNumber", reply.opNumber())
+				.with("members", configured(reply.change(), addresses)), ACCEPTED);
+			case CONFLICT -> sentence(CONFLICT, reply.message());
+			case INVALID -> sentence(UNPROCESSABLE, reply.message());
+			case NO_PRIMARY -> sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+		};
+	}
+
+	private static @Nullable String fault(@Nullable String expectedEpoch, @Nullable List<String> members) {
+		if (expectedEpoch == null) {
+			return "expectedEpoch is missing; it is the epoch that is to end, as GET …/epoch shows it";
+		}
+		if (!expectedEpoch.strip().matches("\\d{1,18}")) {
+			return "expectedEpoch is '" + shortened(expectedEpoch) + "' and has to be a number, 0 or more";
+		}
+		if (members == null) {
+			return "members is missing; it lists the addresses of all members of the new group, as host:port";
+		}
+		if (members.size() > MAX_MEMBERS) {
+			return "members lists " + members.size() + " addresses; a group has " + MAX_MEMBERS + " members at most";
+		}
+		for (String member : members) {
+			if (member.isBlank() || member.length() > MAX_ADDRESS_LENGTH) {
+				return "members has the entry '" + shortened(member)
+						+ "', which is not an address; addresses are host:port";
+			}
+		}
+		return null;
+	}
+
+	private static String shortened(String text) {
+		return (text.length() > 50) ? text.substring(0, 50) + "…" : text;
+	}
+
+	/**
+	 * The members of the new group. A replaced member may have had an address of it: then
+	 * the later id is the member.
+	 */
+	private static List<JsonObject> configured(GroupChange change, Collection<String> addresses) {
+		Map<String, Integer> latest = new HashMap<>();
+		for (GroupChange.MemberProgress progress : change.members()) {
+			if (addresses.contains(progress.address())) {
+				latest.merge(progress.address(), progress.memberId(), Math::max);
+			}
+		}
+		return latest.entrySet()
+			.stream()
+			.sorted(Map.Entry.comparingByValue())
+			.map((member) -> NodeDescription.member(member.getValue(), member.getKey()))
+			.toList();
+	}
+
+	/**
+	 * Have the primary do something for which nothing more is to be said.
+	 */
+	WebEndpointResponse<OperationResponseBody> carryOut(OperatorCommand command) {
+		OperatorReply reply;
+		try {
+			reply = ask(command, 0, List.of(), SHORT_TIMEOUT);
+		}
+		catch (VrException ex) {
+			return sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
+		}
+		return switch (reply.outcome()) {
+			case ACCEPTED -> sentence(ACCEPTED, reply.message());
+			case CONFLICT, INVALID -> new WebEndpointResponse<>(new JsonObject().with("message", reply.message())
+				.with("retryable", reply.outcome() == OperatorReply.Outcome.CONFLICT), CONFLICT);
+			case NO_PRIMARY -> sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+		};
+	}
+
+	/**
+	 * How far the latest change is: the primary knows it best. Without one, what this
+	 * member knows.
+	 */
+	WebEndpointResponse<OperationResponseBody> change() {
+		ReplicaReport replica = this.node.report().replica();
+		GroupChange here = (replica != null) ? replica.membership().change() : null;
+		if (here != null && replica != null && replica.role() == Role.PRIMARY) {
+			return new WebEndpointResponse<>(describe(here));
+		}
+		String unanswered;
+		try {
+			OperatorReply reply = ask(OperatorCommand.REPORT, 0, List.of(), REPORT_TIMEOUT);
+			if (reply.outcome() == OperatorReply.Outcome.ACCEPTED
+					&& (here == null || reply.change().epoch() >= here.epoch())) {
+				return new WebEndpointResponse<>(describe(reply.change()));
+			}
+			unanswered = reply.message();
+		}
+		catch (VrException ex) {
+			unanswered = String.valueOf(ex.getMessage());
+		}
+		return (here != null) ? new WebEndpointResponse<>(describe(here))
+				: sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, unanswered);
+	}
+
+	private static JsonObject describe(GroupChange change) {
+		return new JsonObject().with("epoch", change.epoch())
+			.with("state", NodeDescription.label(change.phase()))
+			.with("members", change.members().stream().map(GroupOperations::describe).toList())
+			.with("waitingFor", change.waitingFor());
+	}
+
+	private static JsonObject describe(GroupChange.MemberProgress progress) {
+		return NodeDescription.member(progress.memberId(), progress.address())
+			.with("state", progress.state())
+			.with("lag", (progress.lag() >= 0) ? progress.lag() : null);
+	}
+
+	private OperatorReply ask(OperatorCommand command, long expectedEpoch, List<String> members, Duration timeout) {
+		try {
+			return this.node.operate(command, expectedEpoch, members, timeout)
+				.get(timeout.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new ReplicaUnavailableException("This application stops, and waits for no answer any more");
+		}
+		catch (TimeoutException | CancellationException ex) {
+			throw new ReplicaUnavailableException("No primary has answered within " + timeout.toSeconds() + " s");
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof VrException known) {
+				throw known;
+			}
+			throw new IllegalStateException("An operator's request has failed", ex.getCause());
+		}
+	}
+
+	static WebEndpointResponse<OperationResponseBody> sentence(int status, String message) {
+		return new WebEndpointResponse<>(new JsonObject().with("message", message), status);
+	}
+
+}

@@ -1,0 +1,81 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.lock.BreakLock;
+import dev.viewstamped.internal.feature.lock.ListLocks;
+import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+/**
+ * Implements the Actuator endpoint's operations to list and force-release distributed
+ * locks.
+ */
+final class LockOperations {
+
+	private static final int MOST_LISTED = 1000;
+
+	private final VrOperations operations;
+
+	private final Clock clock;
+
+	LockOperations(VrOperations operations, Clock clock) {
+		this.operations = operations;
+		this.clock = clock;
+	}
+
+	/**
+	 * List locks as this member knows them, so that it also works without a quorum.
+	 * @param from the name to begin at; {@code null} for the first one
+	 */
+	WebEndpointResponse<OperationResponseBody> list(@Nullable String from) {
+		List<ListedLock> locks;
+		try {
+			locks = this.operations.query(new ListLocks((from != null) ? from : "", MOST_LISTED + 1),
+					ReadOptions.stale());
+		}
+		catch (VrException ex) {
+			return GroupOperations.sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					String.valueOf(ex.getMessage()));
+		}
+		Instant now = this.clock.instant();
+		return new WebEndpointResponse<>(new JsonObject()
+			.with("locks", locks.stream().limit(MOST_LISTED).map((lock) -> describe(lock, now)).toList())
+			.with("next", (locks.size() > MOST_LISTED) ? locks.get(MOST_LISTED).lock() : null));
+	}
+
+	private static JsonObject describe(ListedLock lock, Instant now) {
+		return new JsonObject().with("name", lock.lock())
+			.with("process", lock.process())
+			.with("owner", lock.owner())
+			.with("fencingToken", lock.fencingNumber())
+			.with("ageMillis", Math.max(0, Duration.between(lock.since(), now).toMillis()))
+			.with("leaseMillis", lock.leaseMillis())
+			.with("inUse", lock.inUse())
+			.with("waiting", lock.waiting());
+	}
+
+	WebEndpointResponse<OperationResponseBody> takeAway(String name, long fencingToken) {
+		String holder = "'" + name + "' from the holder with fencing number " + fencingToken;
+		try {
+			return this.operations.execute(new BreakLock(name, fencingToken))
+					? GroupOperations.sentence(WebEndpointResponse.STATUS_OK, "Took " + holder)
+					: GroupOperations.sentence(GroupOperations.CONFLICT,
+							"Could not take " + holder + ", who does not have it (any more)");
+		}
+		catch (VrException ex) {
+			return GroupOperations.sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					ex.getMessage() + ". The same request can be repeated");
+		}
+	}
+
+}

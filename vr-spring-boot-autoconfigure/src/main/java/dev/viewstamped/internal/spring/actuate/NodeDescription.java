@@ -1,0 +1,252 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.internal.io.runtime.ControllerReport;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.TransferReport;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders the status report of a replica or client as JSON for the Actuator endpoint.
+ */
+final class NodeDescription {
+
+	/** Digest of the checkpoint before the first command. */
+	static final String EMPTY_DIGEST = "0".repeat(64);
+
+	private static final String UNKNOWN_PORT = ":0";
+
+	private final NodeReport report;
+
+	private final Map<Integer, String> addresses = new LinkedHashMap<>();
+
+	NodeDescription(NodeReport report, List<String> knownAddresses) {
+		this.report = report;
+		if (report.replica() != null) {
+			for (int memberId = 0; memberId < knownAddresses.size(); memberId++) {
+				learn(memberId, knownAddresses.get(memberId));
+			}
+			learn(report.replica().membership().oldConfiguration());
+			learn(report.replica().configuration());
+		}
+		report.links().forEach((link) -> learn(link.memberId(), link.address()));
+	}
+
+	private void learn(@Nullable Configuration configuration) {
+		if (configuration != null) {
+			configuration.members().forEach((member) -> learn(member.memberId(), member.address()));
+		}
+	}
+
+	/**
+	 * Describe the size of the state and its limits.
+	 * @return {@code null} if there is no quota
+	 */
+	private static @Nullable JsonObject describe(StateQuota quota) {
+		if (!quota.isEnforced()) {
+			return null;
+		}
+		JsonObject areas = new JsonObject();
+		for (StateArea area : StateArea.values()) {
+			areas.with(area.label(), new JsonObject().with("sizeBytes", quota.used().bytes(area))
+				.with("limitBytes", quota.limitBytes(area)));
+		}
+		return new JsonObject().with("sizeBytes", quota.used().totalBytes())
+			.with("quotaBytes", quota.quotaBytes())
+			.with("areas", areas);
+	}
+
+	private void learn(int memberId, String address) {
+		if (memberId >= 0 && !address.isEmpty() && !address.endsWith(UNKNOWN_PORT)) {
+			this.addresses.put(memberId, address);
+		}
+	}
+
+	/**
+	 * Everything that {@code /actuator/vr} shows. An application that is only a client
+	 * knows little of it, and so does a replica without a place in the group.
+	 */
+	JsonObject describe(List<ControllerReport> controllers) {
+		ReplicaReport replica = this.report.replica();
+		ReplicaReport member = (replica != null && hasPlace(replica)) ? replica : null;
+		StorageReport storage = this.report.storage();
+		return new JsonObject().with("group", this.report.group())
+			.with("groupId", member, (it) -> groupId(it.groupId()))
+			.with("memberId", member, ReplicaReport::memberId)
+			.with("role", replica, (it) -> label(it.role()))
+			.with("status", replica, (it) -> it.status().label())
+			.with("view", member, ReplicaReport::view)
+			.with("epoch", member, (it) -> it.configuration().epoch())
+			.with("primary", (this.report.primary() >= 0) ? member(this.report.primary()) : null)
+			.with("opNumber", member, ReplicaReport::opNumber)
+			.with("commitNumber", member, ReplicaReport::commitNumber)
+			.with("checkpointNumber", member, (it) -> it.figures().checkpoints().opNumber())
+			.with("state", member, (it) -> describe(it.figures().quota()))
+			.with("storage", replica, (it) -> (storage != null) ? "durable" : "memory")
+			.with("build", member, (it) -> build(it.membership().upgrade().build()))
+			.with("versions", member, (it) -> versions(it.membership().versions()))
+			.with("upgrade", member, (it) -> upgrade(it.membership().upgrade()))
+			.with("condition", this.report.condition(),
+					(it) -> new JsonObject().with("code", it.code()).with("message", it.message()))
+			.with("configuration", member, (it) -> members(it.configuration()))
+			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
+			.with("quorum", member, NodeDescription::quorum)
+			.with("checkpoint", member, (it) -> checkpoint(it.figures().checkpoints()))
+			.with("log", member, NodeDescription::log)
+			.with("journal", storage, NodeDescription::journal)
+			.with("transfer", member, (it) -> transfer(it.figures().transfer()))
+			.with("peers", (member != null) ? peers(member.peers()) : targets())
+			.with("controllers", controllers.isEmpty() ? null : controllers);
+	}
+
+	/**
+	 * What {@code /actuator/vr/epoch} shows.
+	 * @return the answer, without the members of the epoch before if there was none
+	 */
+	JsonObject describeEpoch() {
+		ReplicaReport replica = this.report.replica();
+		return describe(List.of()).only("epoch", "configuration")
+			.with("oldConfiguration", (replica != null) ? replica.membership().oldConfiguration() : null,
+					this::members);
+	}
+
+	private List<JsonObject> members(Configuration configuration) {
+		return configuration.members().stream().map((member) -> member(member.memberId())).toList();
+	}
+
+	private JsonObject member(int memberId) {
+		return member(memberId, this.addresses.get(memberId));
+	}
+
+	static JsonObject member(int memberId, @Nullable String address) {
+		return new JsonObject().with("memberId", memberId).with("address", address);
+	}
+
+	private static @Nullable List<JsonObject> standbys(List<Standby> standbys) {
+		return standbys.isEmpty() ? null
+				: standbys.stream().map((standby) -> member(standby.memberId(), standby.address())).toList();
+	}
+
+	/**
+	 * Whether a replica has an id in its group. A new one has none before it is a
+	 * standby, and its report knows nothing of the group.
+	 */
+	static boolean hasPlace(ReplicaReport replica) {
+		return replica.memberId() >= 0;
+	}
+
+	private static JsonObject build(Build build) {
+		JsonObject described = new JsonObject().with("release", build.release().isEmpty() ? null : build.release());
+		described.putAll(versions(build.newest()));
+		return described;
+	}
+
+	/** Most applications have no level, and nobody there has to know of it. */
+	private static JsonObject versions(Versions versions) {
+		return new JsonObject().with("protocol", versions.protocol())
+			.with("level", (versions.level() > 0) ? versions.level() : null);
+	}
+
+	private static @Nullable JsonObject upgrade(UpgradeReport upgrade) {
+		return (upgrade.waitingFor() != null) ? new JsonObject().with("waitingFor", upgrade.waitingFor()) : null;
+	}
+
+	private static JsonObject quorum(ReplicaReport replica) {
+		return new JsonObject().with("size", replica.configuration().size())
+			.with("needed", replica.quorum().needed())
+			.with("reachable", replica.quorum().reachable());
+	}
+
+	private static JsonObject checkpoint(CheckpointReport checkpoint) {
+		return (checkpoint.digest() != null)
+				? new JsonObject().with("opNumber", checkpoint.opNumber())
+					.with("digest", checkpoint.digest().toString())
+					.with("ageMillis", TimeUnit.NANOSECONDS.toMillis(checkpoint.ageNanos()))
+				: new JsonObject().with("opNumber", 0).with("digest", EMPTY_DIGEST);
+	}
+
+	private static JsonObject log(ReplicaReport replica) {
+		long first = replica.figures().firstOpNumber();
+		return new JsonObject().with("firstOpNumber", first)
+			.with("entries", Math.max(0, replica.opNumber() - first + 1))
+			.with("bytes", replica.figures().logBytes());
+	}
+
+	private static JsonObject journal(StorageReport storage) {
+		return new JsonObject().with("directory", storage.location())
+			.with("bytes", storage.journalBytes())
+			.with("segments", storage.segments())
+			.with("syncs", storage.syncCount())
+			.with("lastSyncMillis", millis(storage.lastSyncNanos()))
+			.with("checkpointNumber", storage.checkpointOpNumber())
+			.with("checkpointBytes", storage.checkpointBytes());
+	}
+
+	private static @Nullable JsonObject transfer(@Nullable TransferReport transfer) {
+		return (transfer != null) ? new JsonObject().with("opNumber", transfer.opNumber())
+			.with("percent", Math.floor(transfer.progress() * 1000) / 10)
+			.with("bytes", transfer.bytes())
+			.with("from", transfer.source()) : null;
+	}
+
+	static String label(Enum<?> constant) {
+		return constant.name().toLowerCase(Locale.ROOT);
+	}
+
+	private static @Nullable String groupId(UUID groupId) {
+		return groupId.equals(Header.NO_GROUP) ? null : groupId.toString().replace("-", "");
+	}
+
+	/**
+	 * What a client talks to. Its addresses need not be all the members, nor in their
+	 * order.
+	 */
+	private List<JsonObject> targets() {
+		return this.report.links()
+			.stream()
+			.map((link) -> new JsonObject().with("memberId", (link.memberId() >= 0) ? link.memberId() : null)
+				.with("address", link.address())
+				.with("connected", link.connected()))
+			.toList();
+	}
+
+	private Collection<JsonObject> peers(List<PeerReport> peers) {
+		Map<Integer, JsonObject> described = new LinkedHashMap<>();
+		this.report.links().forEach((link) -> described.put(link.memberId(), peer(link.memberId(), link.connected())));
+		for (PeerReport peer : peers) {
+			described.computeIfAbsent(peer.memberId(), (memberId) -> peer(memberId, false))
+				.with("build", (peer.silentNanos() >= 0) ? build(peer.build()) : null)
+				.with("lag", (peer.lag() >= 0) ? peer.lag() : null)
+				.with("roundTripMillis", (peer.roundTripNanos() >= 0) ? millis(peer.roundTripNanos()) : null);
+		}
+		return described.values();
+	}
+
+	private static JsonObject peer(int memberId, boolean connected) {
+		return new JsonObject().with("memberId", memberId).with("connected", connected);
+	}
+
+	private static double millis(long nanos) {
+		return Math.round(nanos / 1000.0) / 1000.0;
+	}
+
+}

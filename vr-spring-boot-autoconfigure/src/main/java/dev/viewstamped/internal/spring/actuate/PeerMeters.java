@@ -1,0 +1,121 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
+
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Micrometer gauges for each peer's connectivity, replication lag and clock skew. Nothing
+ * tells when members and standbys come and go: reading how many there are makes the
+ * meters of newcomers and removes those of the gone.
+ */
+final class PeerMeters {
+
+	private static final double NANOS_PER_SECOND = 1e9;
+
+	private final VrNode node;
+
+	private final MeterRegistry registry;
+
+	private final MultiGauge connected;
+
+	private final MultiGauge lag;
+
+	private final MultiGauge clockAhead;
+
+	private Set<Integer> known = Set.of();
+
+	PeerMeters(VrNode node, MeterRegistry registry) {
+		this.node = node;
+		this.registry = registry;
+		this.connected = MultiGauge.builder("vr.peer.connected")
+			.description("Whether messages can be sent to the peer")
+			.register(registry);
+		this.lag = MultiGauge.builder("vr.peer.lag")
+			.description("Ops that the peer has not acknowledged, known at the primary only")
+			.register(registry);
+		this.clockAhead = MultiGauge.builder("vr.peer.clock.ahead")
+			.description("How far the peer's clock is ahead of those of a quorum, or behind if negative; 0 if little")
+			.baseUnit("seconds")
+			.register(registry);
+	}
+
+	void bind() {
+		refreshed();
+		Gauge.builder("vr.peers", this::refreshed)
+			.description("Other members and standbys that this one knows")
+			.strongReference(true)
+			.register(this.registry);
+	}
+
+	private synchronized int refreshed() {
+		NodeReport report = this.node.report();
+		Set<Integer> peers = peers(report);
+		if (!peers.equals(this.known)) {
+			this.known = peers;
+			this.connected.register(peers.stream().map((peer) -> row(peer, (node) -> connected(node, peer))).toList());
+			if (report.replica() != null) {
+				this.lag.register(peers.stream().map((peer) -> row(peer, (node) -> lag(node, peer))).toList());
+				this.clockAhead
+					.register(peers.stream().map((peer) -> row(peer, (node) -> clockAhead(node, peer))).toList());
+			}
+		}
+		return peers.size();
+	}
+
+	private static Set<Integer> peers(NodeReport report) {
+		Set<Integer> peers = new TreeSet<>();
+		report.links().stream().map(ConnectionReport::memberId).filter((peer) -> peer >= 0).forEach(peers::add);
+		ReplicaReport replica = report.replica();
+		if (replica != null) {
+			replica.configuration().members().stream().map(Member::memberId).forEach(peers::add);
+			replica.membership().standbys().stream().map(Standby::memberId).forEach(peers::add);
+			peers.remove(replica.memberId());
+		}
+		return peers;
+	}
+
+	private MultiGauge.Row<?> row(int peer, ToDoubleFunction<VrNode> value) {
+		return MultiGauge.Row.of(Tags.of("peer", Integer.toString(peer)), this.node, value);
+	}
+
+	private static double connected(VrNode node, int peer) {
+		double connected = Double.NaN;
+		for (ConnectionReport link : node.report().links()) {
+			if (link.memberId() == peer && (link.connected() || connected != 1)) {
+				connected = link.connected() ? 1 : 0;
+			}
+		}
+		return connected;
+	}
+
+	private static double lag(VrNode node, int peer) {
+		PeerReport report = report(node, peer);
+		return (report != null && report.lag() >= 0) ? report.lag() : Double.NaN;
+	}
+
+	private static double clockAhead(VrNode node, int peer) {
+		PeerReport report = report(node, peer);
+		return (report != null) ? report.clockAheadNanos() / NANOS_PER_SECOND : Double.NaN;
+	}
+
+	private static @Nullable PeerReport report(VrNode node, int peer) {
+		ReplicaReport replica = node.report().replica();
+		return (replica == null) ? null
+				: replica.peers().stream().filter((report) -> report.memberId() == peer).findFirst().orElse(null);
+	}
+
+}

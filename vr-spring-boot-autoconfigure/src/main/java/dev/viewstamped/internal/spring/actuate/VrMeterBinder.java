@@ -1,0 +1,228 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.util.function.ToDoubleFunction;
+
+import dev.viewstamped.internal.io.runtime.GroupControllers;
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.BaseUnits;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+/**
+ * {@link MeterBinder} for the meters of a replica or client. Meters read a published
+ * report and never wait for the replica. A value that is not known is not a number.
+ */
+public class VrMeterBinder implements MeterBinder {
+
+	private static final String SECONDS = "seconds";
+
+	private static final String RATIO = "ratio";
+
+	private static final double NANOS_PER_SECOND = 1e9;
+
+	private final VrNode node;
+
+	private final GroupControllers controllers;
+
+	/**
+	 * Create a binder.
+	 * @param node what runs in this application
+	 * @param controllers what changes the group by itself
+	 */
+	public VrMeterBinder(VrNode node, GroupControllers controllers) {
+		this.node = node;
+		this.controllers = controllers;
+	}
+
+	@Override
+	public void bindTo(MeterRegistry registry) {
+		NodeReport report = this.node.report();
+		if (report.replica() != null) {
+			bindReplica(registry, report);
+			bindGroup(registry);
+		}
+		new PeerMeters(this.node, registry).bind();
+		bindTransport(registry);
+		this.controllers.reports().forEach((controller) -> bindController(registry, controller.name()));
+	}
+
+	private void bindController(MeterRegistry registry, String name) {
+		Gauge
+			.builder("vr.controller.blocked", this.controllers,
+					(all) -> all.reports()
+						.stream()
+						.filter((report) -> report.name().equals(name) && report.blocked() != null)
+						.count())
+			.description("Whether something keeps the controller from what there is to do")
+			.tag("controller", name)
+			.register(registry);
+	}
+
+	private void bindGroup(MeterRegistry registry) {
+		gauge(registry, "vr.members", "Members of the group",
+				(replica) -> inGroup(replica, replica.configuration().size()));
+		gauge(registry, "vr.standbys", "Replicas that follow without a vote",
+				(replica) -> replica.membership().standbys().size());
+		gauge(registry, "vr.quorum.needed", "Members that make a quorum", (replica) -> replica.quorum().needed());
+		gauge(registry, "vr.upgrade.pending", "Whether the group waits before it goes on to newer versions",
+				(replica) -> (replica.membership().upgrade().waitingFor() != null) ? 1 : 0);
+		for (GroupChange.Phase phase : GroupChange.Phase.values()) {
+			Gauge
+				.builder("vr.reconfiguration.phase", this.node,
+						(node) -> replica(node, (it) -> (it.membership().change().phase() == phase) ? 1 : 0))
+				.description("Whether the latest change of the group is in the phase")
+				.tag("phase", NodeDescription.label(phase))
+				.register(registry);
+		}
+	}
+
+	private void bindReplica(MeterRegistry registry, NodeReport report) {
+		gauge(registry, "vr.view", "View of the replica", ReplicaReport::view);
+		gauge(registry, "vr.epoch", "Epoch of the replica",
+				(replica) -> inGroup(replica, replica.configuration().epoch()));
+		gauge(registry, "vr.op", "Op-number of the last log entry", ReplicaReport::opNumber);
+		gauge(registry, "vr.commit", "Op-number of the last committed entry", ReplicaReport::commitNumber);
+		gauge(registry, "vr.executed", "Op-number of the last executed entry", ReplicaReport::executedNumber);
+		gauge(registry, "vr.requests.pending", "Log entries that are not committed yet",
+				(replica) -> replica.figures().pendingRequests());
+		gauge(registry, "vr.sessions", "Open client sessions", (replica) -> replica.figures().sessions());
+		gauge(registry, "vr.quorum.reachable", "Members in contact, this one included",
+				(replica) -> replica.quorum().reachable());
+		bindState(registry);
+		bindLog(registry);
+		bindCheckpoints(registry);
+		bindTransfer(registry);
+		if (report.storage() != null) {
+			bindJournal(registry);
+		}
+		for (Status status : Status.values()) {
+			Gauge.builder("vr.status", this.node, (node) -> replica(node, (it) -> (it.status() == status) ? 1 : 0))
+				.description("Whether the replica has the status")
+				.tag("status", status.label())
+				.register(registry);
+		}
+		counter(registry, "vr.view.changes", "Views entered since the start",
+				(node) -> replica(node, (replica) -> replica.figures().viewChanges()));
+	}
+
+	private void bindState(MeterRegistry registry) {
+		gauge(registry, "vr.state.size", "Size of the replicated state", BaseUnits.BYTES,
+				(replica) -> replica.figures().quota().used().totalBytes());
+		gauge(registry, "vr.state.quota", "Size above which commands that grow the state are refused", BaseUnits.BYTES,
+				(replica) -> limit(replica, replica.figures().quota().quotaBytes()));
+		for (StateArea area : StateArea.values()) {
+			areaGauge(registry, "vr.state.area.size", "Size of an area of the replicated state", area,
+					(replica) -> replica.figures().quota().used().bytes(area));
+			areaGauge(registry, "vr.state.area.limit", "Size up to which an area of the state may grow", area,
+					(replica) -> limit(replica, replica.figures().quota().limitBytes(area)));
+		}
+	}
+
+	private static double limit(ReplicaReport replica, long bytes) {
+		return replica.figures().quota().isEnforced() ? bytes : Double.NaN;
+	}
+
+	private void areaGauge(MeterRegistry registry, String name, String description, StateArea area,
+			ToDoubleFunction<ReplicaReport> value) {
+		Gauge.builder(name, this.node, (node) -> replica(node, value))
+			.description(description)
+			.baseUnit(BaseUnits.BYTES)
+			.tag("area", area.label())
+			.register(registry);
+	}
+
+	private void bindLog(MeterRegistry registry) {
+		gauge(registry, "vr.log.entries", "Log entries that are kept",
+				(replica) -> Math.max(0, replica.opNumber() - replica.figures().firstOpNumber() + 1));
+		gauge(registry, "vr.log.size", "Memory that the log takes", BaseUnits.BYTES,
+				(replica) -> replica.figures().logBytes());
+	}
+
+	private void bindCheckpoints(MeterRegistry registry) {
+		gauge(registry, "vr.checkpoint.op", "Op-number of the latest checkpoint",
+				(replica) -> replica.figures().checkpoints().opNumber());
+		gauge(registry, "vr.checkpoint.age", "Time since the latest checkpoint was completed", SECONDS,
+				(replica) -> (replica.figures().checkpoints().digest() != null)
+						? seconds(replica.figures().checkpoints().ageNanos()) : Double.NaN);
+		gauge(registry, "vr.checkpoint.pause.max", "Longest time for which a checkpoint has held up commands", SECONDS,
+				(replica) -> seconds(replica.figures().checkpoints().longestPauseNanos()));
+		counter(registry, "vr.checkpoints", "Checkpoints taken since the start",
+				(node) -> replica(node, (replica) -> replica.figures().checkpoints().taken()));
+		counter(registry, "vr.divergence", "States of other members that were found to differ",
+				(node) -> replica(node, (replica) -> replica.figures().checkpoints().divergences()));
+	}
+
+	private void bindTransfer(MeterRegistry registry) {
+		gauge(registry, "vr.transfer.progress", "Part of a checkpoint that has come, 1 if none is fetched", RATIO,
+				(replica) -> (replica.figures().transfer() != null) ? replica.figures().transfer().progress() : 1);
+		FunctionCounter
+			.builder("vr.transfer.bytes", this.node,
+					(node) -> replica(node, (replica) -> replica.figures().transferredBytes()))
+			.description("Bytes of pages of checkpoints that came from other members since the start")
+			.baseUnit(BaseUnits.BYTES)
+			.register(registry);
+		counter(registry, "vr.transfer.pages", "Pages of checkpoints that came from other members since the start",
+				(node) -> replica(node, (replica) -> replica.figures().transferredPages()));
+	}
+
+	private void bindJournal(MeterRegistry registry) {
+		Gauge.builder("vr.journal.size", this.node, (node) -> storage(node, StorageReport::journalBytes))
+			.description("Size of the journal on disk")
+			.baseUnit(BaseUnits.BYTES)
+			.register(registry);
+		counter(registry, "vr.journal.syncs", "Synchronizations of the journal since the start",
+				(node) -> storage(node, StorageReport::syncCount));
+	}
+
+	private void gauge(MeterRegistry registry, String name, String description, String unit,
+			ToDoubleFunction<ReplicaReport> value) {
+		Gauge.builder(name, this.node, (node) -> replica(node, value))
+			.description(description)
+			.baseUnit(unit)
+			.register(registry);
+	}
+
+	private void gauge(MeterRegistry registry, String name, String description, ToDoubleFunction<ReplicaReport> value) {
+		Gauge.builder(name, this.node, (node) -> replica(node, value)).description(description).register(registry);
+	}
+
+	private void bindTransport(MeterRegistry registry) {
+		counter(registry, "vr.transport.sent", "Messages sent", (node) -> node.report().counters().sent());
+		counter(registry, "vr.transport.received", "Messages received", (node) -> node.report().counters().received());
+		counter(registry, "vr.transport.dropped", "Messages dropped because a queue was full or a link was down",
+				(node) -> node.report().counters().dropped());
+		counter(registry, "vr.transport.malformed", "Frames and handshakes refused",
+				(node) -> node.report().counters().malformed());
+	}
+
+	private void counter(MeterRegistry registry, String name, String description, ToDoubleFunction<VrNode> value) {
+		FunctionCounter.builder(name, this.node, value).description(description).register(registry);
+	}
+
+	private static double inGroup(ReplicaReport replica, double value) {
+		return NodeDescription.hasPlace(replica) ? value : Double.NaN;
+	}
+
+	private static double seconds(long nanos) {
+		return nanos / NANOS_PER_SECOND;
+	}
+
+	private static double storage(VrNode node, ToDoubleFunction<StorageReport> value) {
+		StorageReport storage = node.report().storage();
+		return (storage != null) ? value.applyAsDouble(storage) : Double.NaN;
+	}
+
+	private static double replica(VrNode node, ToDoubleFunction<ReplicaReport> value) {
+		ReplicaReport replica = node.report().replica();
+		return (replica != null) ? value.applyAsDouble(replica) : Double.NaN;
+	}
+
+}

@@ -1,7 +1,0 @@
-/**
- * Leader election: runs beans on one copy of the application.
- */
-@NullMarked
-package dev.viewstamped.leader;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Distributed locks: a table of locks in the replicated state, and the locks that a
- * process has in it.
- */
-@NullMarked
-package dev.viewstamped.lock;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.viewstamped.message;
-
-/**
- * A message between replicas, or between a client and a replica.
- */
-public sealed interface Message permits PeerMessage, ClientMessage {
-
-}

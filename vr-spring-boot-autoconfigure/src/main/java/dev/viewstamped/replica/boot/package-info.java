@@ -1,8 +1,0 @@
-/**
- * Start of a replica: first boot, restart with a disk, and recovery without one (VR
- * Revisited §4.3).
- */
-@NullMarked
-package dev.viewstamped.replica.boot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Checkpoints (VR Revisited §5.1), and the serving side of state transfer.
- */
-@NullMarked
-package dev.viewstamped.replica.checkpoint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The log of a replica (VR Revisited §4).
- */
-@NullMarked
-package dev.viewstamped.replica.log;
-
-import org.jspecify.annotations.NullMarked;

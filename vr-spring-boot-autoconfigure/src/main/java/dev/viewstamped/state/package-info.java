@@ -1,8 +1,0 @@
-/**
- * The replicated state: ordered maps, their checkpoints (VR Revisited §5.1) as trees of
- * pages, and the port through which the protocol calls the service.
- */
-@NullMarked
-package dev.viewstamped.state;
-
-import org.jspecify.annotations.NullMarked;

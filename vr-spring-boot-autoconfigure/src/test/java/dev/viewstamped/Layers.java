@@ -1,0 +1,40 @@
+package dev.viewstamped;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The order of the packages below {@code dev.viewstamped}, from the bottom up. A package
+ * imports only packages of earlier layers. {@code ArchitectureTests} enforces this.
+ */
+public final class Layers {
+
+	/** The values, messages and state that the protocol works with. */
+	public static final List<List<String>> DATA = below("internal.protocol.", "model", "message state");
+
+	/** The parts of a replica. */
+	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session", "core",
+			"checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
+
+	/** The whole library. */
+	public static final List<List<String>> ALL = Stream
+		.of(DATA, below("internal.protocol.", "replica", "client"),
+				below("internal.io.", "storage transport", "runtime"),
+				below("internal.service.", "common", "json", "key", "handler", "map", "execution", "template"),
+				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
+				below("", "integration shedlock"), below("internal.spring.", "actuate"),
+				below("", "autoconfigure", "embedded"))
+		.flatMap(List::stream)
+		.toList();
+
+	private Layers() {
+	}
+
+	/**
+	 * Build layers from names. Packages of one layer are separated by spaces.
+	 */
+	private static List<List<String>> below(String prefix, String... layers) {
+		return Stream.of(layers).map((layer) -> Stream.of(layer.split(" ")).map(prefix::concat).toList()).toList();
+	}
+
+}

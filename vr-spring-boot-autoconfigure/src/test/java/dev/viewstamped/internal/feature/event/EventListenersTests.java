@@ -1,0 +1,351 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.EventsMissed;
+import dev.viewstamped.MapChange;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.ChangeListener.Change;
+import dev.viewstamped.internal.service.execution.EncodedChange;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.annotation.Async;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+@Timeout(60)
+class EventListenersTests {
+
+	private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+
+	private final ReplicatedMaps maps = new ReplicatedMaps();
+
+	private final ReplicatedMap<String, Integer> stock = this.maps.map("stock", String.class, Integer.class);
+
+	private final PayloadMapper mapper = new PayloadMapper();
+
+	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.beans, this.mapper),
+			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT);
+
+	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
+			System::nanoTime);
+
+	private final VrOperations operations = mock(VrOperations.class);
+
+	private final ReplicatedLocks locks = mock(ReplicatedLocks.class);
+
+	private volatile boolean primary;
+
+	private final EventListeners listeners = new EventListeners(this.beans, this.maps, this.service, this.recent,
+			new Outbox(this.maps), this.operations, this.locks, () -> this.primary);
+
+	@AfterEach
+	void stop() {
+		this.listeners.stop(Duration.ofSeconds(5));
+	}
+
+	@Test
+	void slowBeanHoldsUpNobodyAndIsToldWhatItHasMissed() throws InterruptedException {
+		Slow slow = new Slow();
+		Quick quick = new Quick();
+		start(slow, quick);
+		change(1);
+		assertThat(slow.told.take()).isEqualTo("1");
+		change(2);
+		assertThat(quick.told.take()).isEqualTo("1");
+		assertThat(quick.told.take()).isEqualTo("2");
+		int last = 3 + (1 << 16);
+		for (int opNumber = 3; opNumber <= last; opNumber++) {
+			change(opNumber);
+		}
+		slow.latch.countDown();
+		assertThat(slow.told.take()).as("it has the whole ring's time to rebuild").isEqualTo("missed up to " + last);
+		change(last + 1);
+		assertThat(slow.told.take()).isEqualTo(String.valueOf(last + 1));
+		assertThat(this.listeners.missed()).isGreaterThanOrEqualTo(last - 1);
+	}
+
+	@Test
+	void stateFromElsewhereIsAnnounced() throws InterruptedException {
+		Slow bean = new Slow();
+		start(bean);
+		this.service.restore(7, Snapshot.EMPTY);
+		assertThat(bean.told.take()).isEqualTo("missed up to 7");
+		change(8);
+		assertThat(bean.told.take()).isEqualTo("8");
+		bean.latch.countDown();
+		assertThat(this.listeners.missed()).isZero();
+	}
+
+	@Test
+	void beanLearnsOnceThatItsReplicaNoLongerFollowsTheGroup() throws InterruptedException {
+		Slow bean = new Slow();
+		bean.latch.countDown();
+		start(bean);
+		change(1);
+		this.listeners.replicaDetached(true);
+		assertThat(bean.told.take()).isEqualTo("1");
+		assertThat(bean.told.take()).isEqualTo("missed up to " + Long.MAX_VALUE);
+		this.listeners.replicaDetached(true);
+		this.service.restore(7, Snapshot.EMPTY);
+		assertThat(bean.told.take()).isEqualTo("missed up to 7");
+	}
+
+	@Test
+	void beanThatFailsToRebuildIsToldAgainBeforeTheNextChange() throws InterruptedException {
+		Rebuilding bean = new Rebuilding();
+		start(bean);
+		this.service.restore(7, Snapshot.EMPTY);
+		change(8);
+		assertThat(bean.told.take()).isEqualTo("rebuilt");
+		assertThat(bean.told.take()).isEqualTo("8");
+	}
+
+	@Test
+	void failureOfOneEventDoesNotKeepTheNextOneBack() throws InterruptedException {
+		Quick quick = new Quick();
+		start(quick);
+		change(13);
+		change(14);
+		assertThat(quick.told.take()).isEqualTo("14");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void outboxWarnsOnceWhenTheQuotaRefusesItsLock(CapturedOutput output) throws InterruptedException {
+		given(this.operations.query(any(), any())).willReturn(List.of("pending"));
+		Semaphore attempts = new Semaphore(0);
+		given(this.locks.tryLock(any(), any())).willAnswer((call) -> {
+			attempts.release();
+			throw new CommandRejectedException("The state is full", Reason.STATE_FULL);
+		});
+		this.primary = true;
+		start(new Mailer());
+		attempts.acquire(3);
+		assertThat(output.getAll().lines().filter((line) -> line.contains("The state is full"))).singleElement()
+			.asString()
+			.contains("WARN", "Mailer.on");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					WithoutMap     | does not say of which map. Name the map
+					WrongMap       | There is no replicated map of the name 'stok'. Name one of those that beans have declared: [stock,
+					WrongTypes     | The changes of 'stock' are no dev.viewstamped.MapChange<java.lang.String, java.lang.String>
+					ChangeOnce     | only events can be kept for one copy. Publish an event
+					AsyncMethod    | it has @Async, so the call would return before the work is done
+					AsyncClass     | it has @Async
+					AsyncInherited | it has @Async
+					Deferring      | it suspends or returns a future or publisher
+					Returning      | it returns a value, which nobody would get. Let it return void
+					""")
+	void wrongListenerIsExplained(String type, String message) throws ReflectiveOperationException {
+		Class<?> beanType = Class.forName(getClass().getName() + "$" + type);
+		Object bean = beanType.getDeclaredConstructor().newInstance();
+		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> start(bean))
+			.withMessageStartingWith("Method " + beanType.getName() + ".on(")
+			.withMessageContaining("of bean 'bean0' cannot be an event listener: ")
+			.withMessageContaining(message);
+	}
+
+	private void start(Object... listening) {
+		for (int i = 0; i < listening.length; i++) {
+			this.beans.registerSingleton("bean" + i, listening[i]);
+		}
+		this.listeners.afterSingletonsInstantiated();
+		this.listeners.start();
+	}
+
+	private void change(long opNumber) {
+		this.recent.ring()
+			.add(Change.of(this.stock, new EncodedChange("stock", opNumber, "key".getBytes(StandardCharsets.UTF_8),
+					null, Long.toString(opNumber).getBytes(StandardCharsets.UTF_8))));
+	}
+
+	static class Slow {
+
+		final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+
+		final CountDownLatch latch = new CountDownLatch(1);
+
+		@ReplicatedEventListener(map = "stock")
+		void on(MapChange<String, Integer> change) throws InterruptedException {
+			this.told.add(String.valueOf(change.after()));
+			this.latch.await(30, TimeUnit.SECONDS);
+		}
+
+		@ReplicatedEventListener
+		void on(EventsMissed missed) {
+			this.told.add("missed up to " + missed.opNumber());
+		}
+
+	}
+
+	static class Quick {
+
+		final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+
+		@ReplicatedEventListener(map = "stock")
+		void on(MapChange<?, ?> change) {
+			if (change.opNumber() == 13) {
+				Thread.currentThread().interrupt();
+				throw new IllegalStateException("thirteen");
+			}
+			this.told.add(change.after() + (Thread.currentThread().isInterrupted() ? " interrupted" : ""));
+		}
+
+	}
+
+	static class Rebuilding extends Quick {
+
+		private boolean failed;
+
+		@ReplicatedEventListener
+		void on(EventsMissed missed) {
+			if (!this.failed) {
+				this.failed = true;
+				throw new IllegalStateException("No quorum");
+			}
+			this.told.add("rebuilt");
+		}
+
+	}
+
+	record Ordered(String id) {
+
+	}
+
+	static class Mailer {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		void on(Ordered event) {
+		}
+
+	}
+
+	static class WithoutMap {
+
+		@ReplicatedEventListener
+		void on(MapChange<String, Integer> change) {
+		}
+
+	}
+
+	static class WrongMap {
+
+		@ReplicatedEventListener(map = "stok")
+		void on(MapChange<String, Integer> change) {
+		}
+
+	}
+
+	static class WrongTypes {
+
+		@ReplicatedEventListener(map = "stock")
+		void on(MapChange<String, String> change) {
+		}
+
+	}
+
+	static class ChangeOnce {
+
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.ONE_INSTANCE)
+		void on(MapChange<String, Integer> change) {
+		}
+
+	}
+
+	static class AsyncMethod {
+
+		@Async
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		void on(String event) {
+		}
+
+	}
+
+	@Async
+	static class AsyncClass {
+
+		@ReplicatedEventListener
+		void on(EventsMissed event) {
+		}
+
+	}
+
+	@Async
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface InBackground {
+
+	}
+
+	interface Background {
+
+		@InBackground
+		void on(String event);
+
+	}
+
+	static class AsyncInherited implements Background {
+
+		@Override
+		@ReplicatedEventListener
+		public void on(String event) {
+		}
+
+	}
+
+	static class Deferring {
+
+		@ReplicatedEventListener
+		CompletableFuture<Void> on(String event) {
+			return new CompletableFuture<>();
+		}
+
+	}
+
+	static class Returning {
+
+		@ReplicatedEventListener
+		String on(String event) {
+			return event;
+		}
+
+	}
+
+}

@@ -1,0 +1,152 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.service.execution.LocalOperations;
+import dev.viewstamped.internal.service.execution.ServiceReplica;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RemoteChanges}: an application without a replica that listens to two
+ * maps, and asks one replica after the other.
+ */
+class RemoteChangesTests {
+
+	private long nowNanos;
+
+	private final ServiceReplica first = replica("stock", "prices");
+
+	private final ServiceReplica second = replica("stock", "prices");
+
+	private final ServiceReplica older = replica("stock");
+
+	private final LocalOperations group = new LocalOperations(this.first, this.second, this.older);
+
+	private final ServiceReplica client = ServiceReplica.of((state) -> List.of());
+
+	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(),
+			16 << 20, () -> this.nowNanos);
+
+	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group,
+			() -> this.nowNanos);
+
+	private long position;
+
+	RemoteChangesTests() {
+		this.recent.observe(this.client.maps().map("stock", String.class, Integer.class));
+		this.recent.observe(this.client.maps().map("prices", String.class, Integer.class));
+		put("stock", 0);
+	}
+
+	@Test
+	void anotherReplicaGoesOnWhereTheLastOneHasStopped() throws InterruptedException {
+		assertThat(told()).containsExactly("missed");
+		put("stock", 1);
+		assertThat(told()).containsExactly("stock 1");
+		put("prices", 2);
+		this.group.ask(this.second);
+		assertThat(told()).containsExactly("prices 2");
+	}
+
+	@Test
+	void replicaThatHasRestartedKeepsChangesBeforeItIsAsked() throws InterruptedException {
+		ServiceReplica restarted = replica("stock", "prices");
+		assertThat(told()).containsExactly("missed");
+		assertThat(told()).as("it has subscribed").isEmpty();
+		this.group.add(restarted);
+		put("stock", 1);
+		this.group.ask(restarted);
+		assertThat(told()).containsExactly("stock 1");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void mapThatAReplicaDoesNotKnowSilencesNoOther(CapturedOutput output) throws InterruptedException {
+		this.group.ask(this.older);
+		assertThat(told()).containsExactly("missed");
+		put("prices", 1);
+		put("stock", 2);
+		assertThat(told()).containsExactly("stock 2");
+		assertThat(output).containsOnlyOnce("[prices]");
+		this.group.ask(this.first);
+		assertThat(told()).as("a price has changed meanwhile").containsExactly("missed");
+		put("prices", 3);
+		assertThat(told()).containsExactly("prices 3");
+	}
+
+	@Test
+	void subscriptionExpiresWithoutAClient() throws InterruptedException {
+		assertThat(told()).containsExactly("missed");
+		this.nowNanos += RecentChanges.SUBSCRIPTION_NANOS;
+		put("stock", 1);
+		assertThat(told()).as("the change was not buffered").containsExactly("missed");
+		put("stock", 2);
+		assertThat(told()).containsExactly("stock 2");
+	}
+
+	@Test
+	void clientRenewsItsSubscriptionAtAllReplicas() throws InterruptedException {
+		assertThat(told()).containsExactly("missed");
+		for (int i = 0; i < 4; i++) {
+			this.nowNanos += RecentChanges.SUBSCRIPTION_NANOS / 2;
+			assertThat(told()).isEmpty();
+		}
+		put("stock", 1);
+		this.group.ask(this.second);
+		assertThat(told()).containsExactly("stock 1");
+	}
+
+	private void put(String map, int value) {
+		this.group.execute(new Put(map, value));
+	}
+
+	private List<String> told() throws InterruptedException {
+		this.remote.ask(0);
+		ChangeRing ring = this.recent.ring();
+		List<String> told = new ArrayList<>((this.position < ring.begin()) ? List.of("missed") : List.of());
+		for (this.position = Math.max(this.position, ring.begin()); this.position < ring.end(); this.position++) {
+			ChangeRecord next = Objects.requireNonNull(ring.get(this.position));
+			told.add(next.change().map() + " " + next.change().after());
+		}
+		return told;
+	}
+
+	private ServiceReplica replica(String... names) {
+		return ServiceReplica.withBeans((copy) -> {
+			Map<String, ReplicatedMap<String, Integer>> maps = new HashMap<>();
+			for (String name : names) {
+				maps.put(name, copy.maps().map(name, String.class, Integer.class));
+			}
+			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes(), 16 << 20,
+					() -> this.nowNanos);
+			return List.of(new Shop(maps), recent,
+					new RemoteSubscriptions(copy.maps(), copy.service().changes(), recent));
+		});
+	}
+
+	record Put(String map, int value) implements Command<Void> {
+
+	}
+
+	record Shop(Map<String, ReplicatedMap<String, Integer>> maps) {
+
+		@ReplicatedCommand
+		void put(Put command) {
+			Objects.requireNonNull(this.maps.get(command.map())).put("tea", command.value());
+		}
+
+	}
+
+}

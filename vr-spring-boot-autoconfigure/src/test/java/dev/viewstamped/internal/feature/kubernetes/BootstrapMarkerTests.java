@@ -1,0 +1,116 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import dev.viewstamped.internal.feature.kubernetes.Marker.State;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.internal.feature.kubernetes.MembershipReconcilerTests.assertWaits;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class BootstrapMarkerTests {
+
+	private static final String GROUP = "00112233445566778899aabbccddeeff";
+
+	@Test
+	void mayFormUnlessAGroupWasFormed() {
+		assertThat(marker(FakeCluster.with(new Marker(State.NEW, "", "1"))).mayForm()).isTrue();
+		assertThat(marker(FakeCluster.with(new Marker(State.FORMED, GROUP, "1"))).mayForm()).isFalse();
+		assertThat(marker(FakeCluster.with(null)).mayForm()).isTrue();
+	}
+
+	@Test
+	void mayFormWithoutAnAnswerIsFalse() {
+		FakeCluster store = FakeCluster.with(null);
+		store.whenRead = () -> {
+			throw new IllegalStateException("no answer");
+		};
+		assertThat(marker(store).mayForm()).isFalse();
+	}
+
+	@Test
+	void advanceAfterAStartWithoutAnAnswerSaysWhatToDo() {
+		FakeCluster store = FakeCluster.with(null);
+		store.whenRead = () -> {
+			throw new IllegalStateException("no answer");
+		};
+		BootstrapMarker marker = marker(store);
+		marker.mayForm();
+		Groups lost = Groups.of(3);
+		lost.groupId = Header.NO_GROUP;
+		lost.condition = new Condition(Condition.STATE_LOST, "lost");
+		assertWaits(marker.advance(lost.report()), "marker-refuses", "restart the pod (no answer)");
+	}
+
+	@Test
+	void advanceAtThePrimaryOfANewGroupRemembersIt() {
+		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
+		BootstrapMarker marker = marker(store);
+		assertThat(marker.admitsTraffic(Groups.of(3).report())).isFalse();
+		assertThat(marker.advance(Groups.of(3).report())).isEqualTo(ReconcilerAction.REST);
+		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
+		assertThat(marker.admitsTraffic(Groups.of(3).report())).isTrue();
+	}
+
+	@Test
+	void advanceAtABackupWaitsUntilThePrimaryHasRememberedIt() {
+		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
+		BootstrapMarker marker = marker(store);
+		marker.advance(Groups.of(3).backup().report());
+		assertThat(marker.admitsTraffic(Groups.of(3).backup().report())).isFalse();
+		store.marker = new Marker(State.FORMED, GROUP, "2");
+		marker.advance(Groups.of(3).backup().report());
+		assertThat(marker.admitsTraffic(Groups.of(3).backup().report())).isTrue();
+	}
+
+	@Test
+	void advanceWithoutQuorumDoesNotRemember() {
+		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
+		marker(store).advance(Groups.of(3).silent(1).silent(2).report());
+		assertThat(store.marker).isEqualTo(new Marker(State.NEW, "", "1"));
+	}
+
+	@Test
+	void advanceWhenSomebodyElseHasWrittenTriesAgain() {
+		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
+		store.conflicts = 1;
+		BootstrapMarker marker = marker(store);
+		assertWaits(marker.advance(Groups.of(3).report()), "marker-conflict", "trying again");
+		assertThat(marker.advance(Groups.of(3).report())).isEqualTo(ReconcilerAction.REST);
+		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
+	}
+
+	@Test
+	void advanceWhenMarkerNamesAnotherGroupWaitsForTheOperator() {
+		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, "another", "1"));
+		assertWaits(marker(store).advance(Groups.of(3).report()), "marker-mismatch", "group another");
+		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, "another", "1"));
+	}
+
+	@Test
+	void advanceOfAGroupThatIsOlderThanTheMarkerRemembersIt() {
+		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
+		Groups group = Groups.of(3);
+		group.formed = false;
+		BootstrapMarker marker = marker(store);
+		assertThat(marker.admitsTraffic(group.report())).isTrue();
+		marker.advance(group.report());
+		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
+	}
+
+	@Test
+	void advanceWhenAllHaveLostTheStateSaysWhatToDo() {
+		BootstrapMarker marker = marker(FakeCluster.with(new Marker(State.FORMED, GROUP, "1")));
+		marker.mayForm();
+		Groups lost = Groups.of(3);
+		lost.groupId = Header.NO_GROUP;
+		assertThat(marker.advance(lost.report())).isEqualTo(ReconcilerAction.REST);
+		lost.condition = new Condition(Condition.STATE_LOST, "lost");
+		assertWaits(marker.advance(lost.report()), "marker-refuses", "set the marker's state to NEW");
+	}
+
+	private static BootstrapMarker marker(FakeCluster store) {
+		return new BootstrapMarker(store, "ConfigMap 'vr-cluster'");
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link Cluster} for tests, with a StatefulSet of three pods and no marker.
+ */
+final class FakeCluster implements Cluster {
+
+	@Nullable Sets set = Sets.of(3);
+
+	@Nullable Marker marker;
+
+	/** How many times the marker is changed by somebody else before it is written. */
+	int conflicts;
+
+	/** Whether the disruption budget refuses evictions. */
+	boolean refuses;
+
+	/** Called when the set or the marker is read; may throw. */
+	Runnable whenRead = () -> {
+	};
+
+	int reads;
+
+	final List<String> done = new ArrayList<>();
+
+	static FakeCluster with(@Nullable Marker marker) {
+		FakeCluster cluster = new FakeCluster();
+		cluster.marker = marker;
+		return cluster;
+	}
+
+	@Override
+	public @Nullable ObservedStatefulSet read() {
+		this.reads++;
+		this.whenRead.run();
+		return (this.set != null) ? this.set.set() : null;
+	}
+
+	@Override
+	public void scale(ObservedStatefulSet set, int replicas) {
+		this.done.add("scale " + set.replicas() + " to " + replicas);
+	}
+
+	@Override
+	public boolean evict(ObservedPod pod) {
+		this.done.add("evict " + pod.name() + " " + pod.uid());
+		return !this.refuses;
+	}
+
+	@Override
+	public @Nullable Marker readMarker() {
+		this.whenRead.run();
+		return this.marker;
+	}
+
+	@Override
+	public boolean writeMarker(Marker marker) {
+		if (this.conflicts-- > 0 || this.marker == null || !this.marker.version().equals(marker.version())) {
+			return false;
+		}
+		int version = Integer.parseInt(marker.version()) + 1;
+		this.marker = new Marker(marker.state(), marker.groupId(), Integer.toString(version));
+		return true;
+	}
+
+}

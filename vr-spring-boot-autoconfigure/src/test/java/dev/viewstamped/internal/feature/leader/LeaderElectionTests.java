@@ -1,0 +1,228 @@
+package dev.viewstamped.internal.feature.leader;
+
+import java.net.SocketException;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.LeaderLifecycle;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LeaderElection} with two copies of an application.
+ */
+class LeaderElectionTests {
+
+	private static final String ROLE = "leader:application";
+
+	private final MemoryLocks locks = new MemoryLocks();
+
+	private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+
+	private final LeaderElection first = copy(new Bean("a1"), new Bean("b1"));
+
+	private final LeaderElection second = copy(new Bean("a2"), new Bean("b2"));
+
+	private LeaderElection copy(LeaderLifecycle... beans) {
+		return new LeaderElection(this.locks, MemoryLocks.LEASE, List.of(beans), Thread::new);
+	}
+
+	@AfterEach
+	void stop() {
+		this.first.stop();
+		this.second.stop();
+	}
+
+	private void assertNext(String... expected) throws InterruptedException {
+		for (String event : expected) {
+			assertThat(this.events.poll(10, TimeUnit.SECONDS)).isEqualTo(event);
+		}
+	}
+
+	@Test
+	void plannedStopHandsTheRoleOver() throws InterruptedException {
+		this.first.start();
+		assertNext("a1 starts with 1", "b1 starts with 1");
+		this.second.start();
+		this.first.stop(() -> this.events.add("first has stopped"));
+		assertNext("b1 stops", "a1 stops");
+		assertThat(List.of(this.events.take(), this.events.take(), this.events.take()))
+			.containsSubsequence("a2 starts with 2", "b2 starts with 2")
+			.contains("first has stopped");
+		assertThat(this.first.isRunning()).isFalse();
+	}
+
+	@Test
+	void beansStopBeforeALeaseEndsThatIsNotRenewed() throws InterruptedException {
+		this.first.start();
+		assertNext("a1 starts with 1", "b1 starts with 1");
+		this.locks.cutOff();
+		assertNext("b1 stops", "a1 stops");
+		this.locks.awaitLooks(ROLE, 2);
+		assertThat(this.events).as("the lock that its process has kept is no reason to start again").isEmpty();
+		this.locks.connect();
+		assertNext("a1 starts with 2", "b1 starts with 2");
+	}
+
+	@Test
+	void roleThatIsTakenAwayGoesOn() throws InterruptedException {
+		this.first.start();
+		assertNext("a1 starts with 1", "b1 starts with 1");
+		this.locks.takeAway(ROLE);
+		assertNext("b1 stops", "a1 stops", "a1 starts with 2", "b1 starts with 2");
+	}
+
+	@Test
+	void copyOnWhichABeanFailsLeavesTheRoleToOthers() throws InterruptedException {
+		LeaderElection failing = copy(new Bean("a0"), new Bean("b0") {
+			@Override
+			public void start(long fencingNumber) {
+				throw new IllegalStateException("No connection");
+			}
+		});
+		failing.start();
+		assertNext("a0 starts with 1", "b0 stops", "a0 stops");
+		this.second.start();
+		assertNext("a2 starts with 2", "b2 starts with 2");
+		failing.stop();
+	}
+
+	@Test
+	void workInTheStartMethodIsInterrupted() throws InterruptedException {
+		LeaderElection working = copy(new Bean("a0") {
+			@Override
+			public void start(long fencingNumber) throws InterruptedException {
+				LeaderElectionTests.this.events.add("works");
+				Thread.sleep(60_000);
+			}
+		});
+		working.start();
+		assertNext("works");
+		working.stop();
+		assertNext("a0 stops");
+	}
+
+	@Test
+	void workInTheStartMethodIsInterruptedWhileThereIsTimeToStop() throws InterruptedException {
+		LeaderElection working = copy(new Bean("a0") {
+			@Override
+			public void start(long fencingNumber) throws Exception {
+				super.start(fencingNumber);
+				Thread.sleep(60_000);
+			}
+		});
+		working.start();
+		assertNext("a0 starts with 1");
+		this.locks.cutOff();
+		assertNext("a0 stops");
+		working.stop();
+	}
+
+	@Test
+	void allBeansThatWorkInTheirStartMethodsAreStartedAndStopped() throws InterruptedException {
+		LeaderElection working = copy(new Blocking("a0"), new Blocking("b0"));
+		working.start();
+		assertNext("a0 starts with 1", "b0 starts with 1");
+		working.stop(() -> this.events.add("stopped"));
+		assertNext("b0 stops", "a0 stops", "stopped");
+	}
+
+	@Test
+	void beanThatIgnoresInterruptsIsStoppedWhenTheRoleIsLost() throws InterruptedException {
+		LeaderElection working = copy(new Blocking("a0"));
+		working.start();
+		assertNext("a0 starts with 1");
+		this.locks.cutOff();
+		assertNext("a0 stops");
+		working.stop();
+	}
+
+	@Test
+	void beanThatFinishesStartingAfterItsStopIsStoppedAgainBeforeTheRoleIsFree() throws InterruptedException {
+		Semaphore initialized = new Semaphore(0);
+		LeaderElection slow = copy(new Bean("a0") {
+			@Override
+			public void start(long fencingNumber) throws Exception {
+				super.start(fencingNumber);
+				initialized.acquireUninterruptibly();
+			}
+		});
+		slow.start();
+		assertNext("a0 starts with 1");
+		slow.stop(() -> this.events.add("stopped"));
+		assertNext("a0 stops");
+		assertThat(this.locks.isFree(ROLE)).isFalse();
+		initialized.release();
+		assertNext("a0 stops", "stopped");
+	}
+
+	@Test
+	void beanThatBlocksInItsStopMethodDoesNotKeepOthersRunning() throws InterruptedException {
+		Semaphore closed = new Semaphore(0);
+		LeaderElection slow = copy(new Bean("a0"), new Bean("b0") {
+			@Override
+			public void stop() {
+				closed.acquireUninterruptibly();
+			}
+		});
+		slow.start();
+		assertNext("a0 starts with 1", "b0 starts with 1");
+		slow.stop(() -> this.events.add("stopped"));
+		assertNext("a0 stops");
+		assertThat(this.locks.isFree(ROLE)).isFalse();
+		closed.release();
+		assertNext("stopped");
+	}
+
+	/**
+	 * Blocks as a read from a socket does: until the socket is closed.
+	 */
+	private final class Blocking extends Bean {
+
+		private final Semaphore closed = new Semaphore(0);
+
+		Blocking(String name) {
+			super(name);
+		}
+
+		@Override
+		public void start(long fencingNumber) throws Exception {
+			super.start(fencingNumber);
+			this.closed.acquireUninterruptibly();
+			throw new SocketException("Socket closed");
+		}
+
+		@Override
+		public void stop() {
+			super.stop();
+			this.closed.release();
+		}
+
+	}
+
+	private class Bean implements LeaderLifecycle {
+
+		private final String name;
+
+		Bean(String name) {
+			this.name = name;
+		}
+
+		@Override
+		public void start(long fencingNumber) throws Exception {
+			LeaderElectionTests.this.events.add(this.name + " starts with " + fencingNumber);
+		}
+
+		@Override
+		public void stop() {
+			LeaderElectionTests.this.events.add(this.name + " stops");
+		}
+
+	}
+
+}

@@ -1,0 +1,66 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.viewstamped.HeldLock;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for how a process gives back the locks that it has kept.
+ */
+class LockCacheTests {
+
+	private final LockWorld world = new LockWorld();
+
+	private final LockWorld.Process process = this.world.new Process(1);
+
+	@Test
+	void fullCacheEvictsTheOldestThatAreNotInUse() throws Exception {
+		takeAndRelease("a", 1);
+		HeldLock used = this.process.locks.lock("a0");
+		takeAndRelease("b", LockCache.BATCH - 1);
+		takeAndRelease("c", LockCache.CAPACITY - LockCache.BATCH);
+		long before = this.world.opNumber;
+		takeAndRelease("d", LockCache.BATCH);
+		takeAndRelease("d", LockCache.BATCH);
+		assertThat(this.world.opNumber - before).as("a claim for each, and one release").isEqualTo(LockCache.BATCH + 1);
+		assertThat(firstLocks()).containsExactly("a0", "c0");
+		assertThat(used.isHeld()).isTrue();
+	}
+
+	@Test
+	void unusedLocksAreReleasedTogether() throws Exception {
+		takeAndRelease("a", 100);
+		long before = this.world.opNumber;
+		this.world.pass(LockWorld.LEASE.plusMillis(600));
+		assertThat(firstLocks()).isEmpty();
+		assertThat(this.world.opNumber - before).as("releases and renewals").isLessThan(10);
+	}
+
+	@Test
+	void releaseThatFailedIsTriedAgain() throws Exception {
+		this.process.locks.lock("used");
+		takeAndRelease("a", 2);
+		this.world.pass(LockWorld.LEASE);
+		this.process.cutOff = true;
+		this.world.pass(Duration.ofSeconds(1));
+		assertThat(firstLocks()).containsExactly("a0", "a1");
+		this.process.cutOff = false;
+		this.world.pass(Duration.ofSeconds(1));
+		assertThat(firstLocks()).containsExactly("used");
+	}
+
+	private void takeAndRelease(String prefix, int names) throws InterruptedException {
+		for (int i = 0; i < names; i++) {
+			this.process.locks.lock(prefix + i).close();
+		}
+	}
+
+	private List<String> firstLocks() {
+		return this.world.query(new ListLocks("", 2)).stream().map(ListLocks.ListedLock::lock).toList();
+	}
+
+}

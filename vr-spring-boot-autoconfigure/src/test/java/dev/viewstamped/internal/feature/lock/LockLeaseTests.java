@@ -1,0 +1,328 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
+import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+/**
+ * Tests for leases on locks, with clocks that are driven by hand.
+ */
+class LockLeaseTests {
+
+	private static final LockRequestId WAITING = new LockRequestId(new UUID(9, 9), 1);
+
+	private static final Duration ROUND = Duration.ofMillis(100);
+
+	private final LockWorld world = new LockWorld();
+
+	private final LockWorld.Process holder = this.world.new Process(0.951);
+
+	private final LockWorld.Process watch = this.world.new Process(1.049);
+
+	@Test
+	void whoIsCutOffKnowsItBeforeAnybodyElseHasTheLock() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = take();
+		this.world.pass(LockWorld.LEASE.multipliedBy(6));
+		assertThat(lock.isHeld()).as("its lease is renewed").isTrue();
+		this.holder.cutOff = true;
+		this.world.pass(LockWorld.LEASE.dividedBy(2));
+		this.holder.cutOff = false;
+		this.world.pass(LockWorld.LEASE);
+		assertThat(lock.isHeld()).as("it was cut off for a short time").isTrue();
+		this.holder.cutOff = true;
+		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
+	}
+
+	@Test
+	void processWithoutAReplicaKeepsALockUntilOthersWantIt() throws Exception {
+		LockWorld.Process client = this.world.new Process(1, false);
+		HeldLock lock = client.locks.lock("stock");
+		lock.close();
+		this.world.pass(Duration.ofSeconds(3));
+		long commands = this.world.opNumber;
+		HeldLock again = client.locks.lock("stock");
+		again.close();
+		assertThat(this.world.opNumber).as("taken again without a command").isEqualTo(commands);
+		assertThat(timeToGrant(again)).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void processWithoutAReplicaSaysThatALockIsInUse() throws Exception {
+		LockWorld.Process client = this.world.new Process(1, false);
+		HeldLock lock = client.locks.lock("stock");
+		this.world.run(new RenewSession(WAITING.session(), "waiting", Duration.ofDays(1).toMillis(), true));
+		this.world.run(new ClaimLock(WAITING, lock.name(), "thread", true, false, 0));
+		assertThat(this.world.query(new FindClaim(WAITING, 0)).outcome()).isEqualTo(Outcome.ASKING);
+		this.world.pass(ROUND);
+		assertThat(this.world.query(new FindClaim(WAITING, 0)).outcome()).isEqualTo(Outcome.WAITING);
+		lock.close();
+		assertThat(this.world.query(new FindClaim(WAITING, 0)).outcome()).isEqualTo(Outcome.GRANTED);
+	}
+
+	@Test
+	void processWithoutAReplicaHearsThatItsLocksWereTakenAway() throws Exception {
+		LockWorld.Process client = this.world.new Process(1, false);
+		HeldLock used = client.locks.lock("used");
+		HeldLock kept = client.locks.lock("kept");
+		kept.close();
+		this.world.run(new BreakLock("used", used.fencingToken()));
+		this.world.run(new BreakLock("kept", kept.fencingToken()));
+		this.world.pass(ROUND);
+		assertThat(used.isHeld()).isFalse();
+		assertThat(client.locks.lock("kept").fencingToken()).isGreaterThan(kept.fencingToken());
+	}
+
+	@Test
+	void processWithoutAReplicaAsksOneQuestionAtATime() throws Exception {
+		LockWorld.Process client = this.world.new Process(1, false);
+		HeldLock lasting = Objects.requireNonNull(client.locks.tryLock("lasting", Duration.ZERO, Duration.ofHours(1)));
+		client.cutOff = true;
+		this.world.pass(LockWorld.LEASE.multipliedBy(2));
+		client.cutOff = false;
+		for (int i = 0; i < 3; i++) {
+			client.locks.lock("lock" + i);
+			assertThat(lasting.renew(Duration.ofHours(1))).isTrue();
+			this.world.pass(ROUND);
+		}
+		assertThat(client.polls).isEqualTo(1);
+	}
+
+	@Test
+	void leaseDoesNotBeginAnewWithANewPrimary() throws Exception {
+		HeldLock lock = take();
+		this.holder.primary = true;
+		this.holder.cutOff = true;
+		this.world.pass(Duration.ofSeconds(8));
+		this.holder.primary = false;
+		this.watch.primary = true;
+		assertThat(timeToGrant(lock)).isLessThan(Duration.ofSeconds(3));
+	}
+
+	@Test
+	void lockWithALeaseOfItsOwnIsNotRenewed() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = Objects
+			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(30)));
+		this.world.pass(Duration.ofSeconds(20));
+		assertThat(lock.renew(Duration.ofSeconds(15))).isTrue();
+		assertThat(lock.remaining()).isBetween(Duration.ofSeconds(14), Duration.ofSeconds(15));
+		assertThat(timeToGrant(lock)).isBetween(Duration.ofSeconds(14), Duration.ofSeconds(16));
+		assertThat(lock.release()).isFalse();
+	}
+
+	@Test
+	void lockWhoseOwnLeaseRanOutIsForgottenAfterAWhile() throws Exception {
+		this.watch.primary = true;
+		HeldLock lasting = take();
+		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("job", Duration.ZERO, Duration.ofSeconds(1)));
+		this.world.pass(Duration.ofSeconds(5));
+		assertThat(lock.renew(Duration.ofSeconds(1))).as("nobody else has wanted it").isTrue();
+		this.world.pass(LockWorld.LEASE.multipliedBy(2));
+		assertThat(this.world.query(new ListLocks("", 10))).hasSize(1);
+		assertThat(lasting.isHeld()).isTrue();
+	}
+
+	@Test
+	void whatNobodyUsesCostsNothingAfterAWhile() throws Exception {
+		this.watch.primary = true;
+		take().close();
+		this.world.pass(LockWorld.LEASE.multipliedBy(3));
+		assertThat(this.world.query(new ListLocks("", 1))).isEmpty();
+		assertThat(this.world.query(LockWorld.ALL_LEASES)).isEmpty();
+		long commands = this.world.opNumber;
+		this.world.pass(LockWorld.LEASE.multipliedBy(3));
+		assertThat(this.world.opNumber).isEqualTo(commands);
+	}
+
+	@Test
+	void lockThatIsLostStaysLostWhenAnAnswerComesLate() throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.watch.locks.tryLock("stock", Duration.ZERO));
+		this.watch.late = new ArrayList<>();
+		while (lock.isHeld()) {
+			this.world.pass(Duration.ofMillis(10));
+		}
+		this.watch.receive();
+		assertThat(lock.isHeld()).isFalse();
+	}
+
+	@Test
+	void renewalIsNotForgottenForAnOlderOne() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = take();
+		this.watch.late = new ArrayList<>();
+		this.watch.watch.restored();
+		this.world.pass(Duration.ofSeconds(4));
+		this.watch.receive();
+		this.holder.cutOff = true;
+		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
+	}
+
+	@Test
+	void replicaThatTakesAWholeStateLearnsOfAllLeases() {
+		for (int i = 0; i < 1001; i++) {
+			this.world.run(new RenewSession(new UUID(i, i), "client", 1000, true));
+		}
+		LockWorld.Process restored = this.world.new Process(1);
+		restored.primary = true;
+		restored.watch.restored();
+		this.world.pass(Duration.ofSeconds(2));
+		assertThat(this.world.query(LockWorld.ALL_LEASES)).isEmpty();
+	}
+
+	@Test
+	void renewalThatComesLateDoesNotShortenALaterOne() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = Objects
+			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(15)));
+		List<Command<?>> late = new ArrayList<>();
+		this.holder.underWay = late;
+		assertThatExceptionOfType(CommandOutcomeUnknownException.class)
+			.isThrownBy(() -> lock.renew(Duration.ofSeconds(1)));
+		assertThat(lock.remaining()).isLessThan(Duration.ofSeconds(1));
+		this.holder.underWay = null;
+		assertThat(lock.renew(Duration.ofSeconds(15))).isTrue();
+		late.forEach((command) -> this.world.run(command));
+		assertThat(timeToGrant(lock)).isBetween(Duration.ofSeconds(14), Duration.ofSeconds(16));
+	}
+
+	@Test
+	void sessionThatIsOpenedWhileItsProcessStopsIsEnded() {
+		CurrentSession session = new CurrentSession(this.holder, LockWorld.LEASE, () -> "process", this.holder.time,
+				WAITING::session);
+		this.holder.late = new ArrayList<>();
+		session.begin();
+		CompletableFuture<?> ended = session.end(Objects.requireNonNull(session.stop()));
+		assertThat(this.world.query(LockWorld.ALL_LEASES)).hasSize(1);
+		this.holder.receive();
+		assertThat(ended).isCompleted();
+		assertThat(this.world.query(LockWorld.ALL_LEASES)).isEmpty();
+	}
+
+	@Test
+	void processThatHasStoppedReleasesNothingAnyMore() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = Objects
+			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(15)));
+		this.holder.cutOff = true;
+		lock.release();
+		this.holder.claims.stop(Duration.ZERO);
+		this.world.pass(LockWorld.LEASE.multipliedBy(3));
+		assertThat(this.holder.isIdle()).isTrue();
+	}
+
+	@Test
+	void leaseOfAnyLengthStopsNoReplica() throws Exception {
+		this.world.run(new RenewSession(WAITING.session(), "client", Long.MAX_VALUE, true));
+		HeldLock lock = take();
+		assertThatIllegalArgumentException().isThrownBy(() -> lock.releaseAfter(Duration.ofDays(200_000)));
+		assertThat(lock.release()).isTrue();
+	}
+
+	@Test
+	void lockThatWasTakenAwayDoesNotHideTheNextOne() throws Exception {
+		this.watch.primary = true;
+		HeldLock taken = take();
+		this.world.run(new BreakLock(taken.name(), taken.fencingToken()));
+		take().close();
+		assertThat(taken.release()).isFalse();
+		assertThat(timeToGrant(taken)).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@Test
+	@Tag("slow")
+	void grantIsLearnedAlsoIfTheOwnReplicaFollowsTheGroupNoMore() throws Exception {
+		HeldLock lock = take();
+		this.watch.behind = () -> this.world.run(new BreakLock(lock.name(), lock.fencingToken()));
+		HeldLock next = this.watch.locks.tryLock("stock", Duration.ofSeconds(20));
+		assertThat(next).isNotNull();
+	}
+
+	@Test
+	@Tag("slow")
+	void whoAsksABusyReplicaKeepsItsPlace() throws Exception {
+		HeldLock lock = take();
+		this.watch.behind = () -> {
+			long claimed = this.world.opNumber;
+			this.watch.behind = () -> {
+				assertThat(this.world.opNumber).as("nothing is claimed anew").isEqualTo(claimed);
+				this.world.run(new BreakLock(lock.name(), lock.fencingToken()));
+			};
+			this.watch.claims.news().restored();
+			throw new CommandRejectedException("Busy", true);
+		};
+		assertThat(this.watch.locks.tryLock("stock", Duration.ofSeconds(20))).isNotNull();
+	}
+
+	@Test
+	void whoDoesNotGetALockInTimeIsNotInTheWayOfTheNextOne() throws Exception {
+		HeldLock lock = Objects
+			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofMinutes(1)));
+		this.watch.behind = () -> this.world.pass(Duration.ofMillis(10));
+		assertThat(this.watch.locks.tryLock("stock", Duration.ofMillis(1))).isNull();
+		lock.close();
+		assertThat(this.holder.locks.tryLock("stock", Duration.ZERO)).isNotNull();
+	}
+
+	@Test
+	@Tag("slow")
+	void whoDoesNotGetALockInTimeDoesNotWaitForAGroupThatIsSilent() throws Exception {
+		take();
+		assertThat(this.watch.locks.tryLock("other", Duration.ZERO)).as("it has a session").isNotNull();
+		this.watch.behind = () -> {
+			this.watch.late = new ArrayList<>();
+			this.world.pass(Duration.ofSeconds(2));
+		};
+		assertTimeoutPreemptively(Duration.ofSeconds(20),
+				() -> assertThat(this.watch.locks.tryLock("stock", Duration.ofMillis(1))).isNull());
+		this.watch.receive();
+	}
+
+	@Test
+	@Tag("slow")
+	void whoReleasesALockDoesNotWaitForASilentGroup() throws Exception {
+		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofHours(1)));
+		this.holder.late = new ArrayList<>();
+		assertThat(lock.release()).isTrue();
+	}
+
+	private HeldLock take() throws InterruptedException {
+		return Objects.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO));
+	}
+
+	/**
+	 * Let somebody wait for the lock until he has it.
+	 */
+	private Duration timeToGrant(HeldLock lock) {
+		this.world.run(new RenewSession(WAITING.session(), "waiting", Duration.ofDays(1).toMillis(), true));
+		this.world.run(new ClaimLock(WAITING, lock.name(), "thread", true, false, 0));
+		Duration passed = Duration.ZERO;
+		while (this.world.query(new FindClaim(WAITING, 0)).outcome() != Outcome.GRANTED) {
+			assertThat(passed).as("time without a grant").isLessThan(LockWorld.LEASE.multipliedBy(3));
+			this.world.pass(ROUND);
+			passed = passed.plus(ROUND);
+		}
+		assertThat(lock.isHeld()).isFalse();
+		return passed;
+	}
+
+}

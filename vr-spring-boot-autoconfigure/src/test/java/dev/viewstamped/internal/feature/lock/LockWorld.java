@@ -1,0 +1,319 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
+import dev.viewstamped.internal.protocol.replica.SettableTime;
+import dev.viewstamped.internal.service.common.LongPoll;
+import dev.viewstamped.internal.service.execution.ChangeFeed;
+import dev.viewstamped.internal.service.execution.ServiceReplica;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Processes that use locks, with clocks that run differently, on one thread.
+ */
+final class LockWorld {
+
+	static final Duration LEASE = Duration.ofSeconds(10);
+
+	private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	static final ListLeases ALL_LEASES = new ListLeases(LockRequestId.ofSession(new UUID(0, 0)), 10);
+
+	private final ServiceReplica group = new ServiceReplica(this::table);
+
+	private final List<Process> processes = new ArrayList<>();
+
+	private @Nullable LockTable table;
+
+	long opNumber;
+
+	private LockTable table(ReplicatedState state) {
+		LockTable created = new LockTable(state);
+		this.table = created;
+		return created;
+	}
+
+	synchronized <R> R run(Command<R> command) {
+		return Objects.requireNonNull(this.group.run(++this.opNumber, command));
+	}
+
+	synchronized <R> R query(Query<R> query) {
+		return Objects.requireNonNull(this.group.query(query));
+	}
+
+	/**
+	 * Let time pass.
+	 */
+	void pass(Duration time) {
+		for (long nanos = 0; nanos < time.toNanos(); nanos += STEP_NANOS) {
+			this.processes.forEach(Process::step);
+		}
+	}
+
+	/**
+	 * A process, with a replica or without.
+	 */
+	final class Process implements VrOperations {
+
+		final SettableTime time = new SettableTime();
+
+		private final double rate;
+
+		private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos));
+
+		final LocalLockRequests claims;
+
+		final LeasedLocks locks;
+
+		final LeaseWatch watch;
+
+		boolean primary;
+
+		boolean cutOff;
+
+		/**
+		 * What happens when the replica of the process is asked, which has nothing new
+		 * any more; {@code null} if it follows the group.
+		 */
+		@Nullable Runnable behind;
+
+		/** Whether calls that do not block stay pending, as they do without a quorum. */
+		boolean unanswered;
+
+		private final List<CompletableFuture<?>> pending = new ArrayList<>();
+
+		/** What happens after the group has executed a command, and before it replies. */
+		@Nullable Consumer<Command<?>> beforeReply;
+
+		/** Long polls under way. */
+		int polls;
+
+		/** What the group has answered, while answers take long. */
+		@Nullable List<Runnable> late;
+
+		/** Commands that the group has not got yet, while these take too long. */
+		@Nullable List<Command<?>> underWay;
+
+		/**
+		 * Start a process with a replica.
+		 * @param rate how quickly its clocks run
+		 */
+		Process(double rate) {
+			this(rate, true);
+		}
+
+		/**
+		 * Start a process.
+		 * @param rate how quickly its clocks run
+		 * @param replica whether it has a replica, which tells it what changes
+		 */
+		Process(double rate, boolean replica) {
+			this(rate, replica ? LockWorld.this.group.service().changes() : null);
+		}
+
+		/**
+		 * Start a process.
+		 * @param rate how quickly its clocks run
+		 * @param feed tells it what changes, if it has a replica
+		 */
+		Process(double rate, @Nullable ChangeFeed feed) {
+			this.rate = rate;
+			LockTable shared = Objects.requireNonNull(LockWorld.this.table);
+			UUID id = new UUID(7, LockWorld.this.processes.size());
+			this.claims = new LocalLockRequests(this, LEASE, () -> "process", this.time,
+					() -> new UUID(id.getLeastSignificantBits(), LockWorld.this.opNumber), new Background(this));
+			if (feed != null) {
+				this.claims.listen(feed, shared);
+			}
+			this.locks = new LeasedLocks(this.claims, this, this.time);
+			this.watch = new LeaseWatch(this, () -> this.primary, this.time, new Background(this));
+			this.watch.listen(LockWorld.this.group.service().changes(), shared);
+			LockWorld.this.processes.add(this);
+		}
+
+		private void step() {
+			this.time.nanos += (long) (STEP_NANOS * this.rate);
+			for (Task task = this.tasks.peek(); task != null
+					&& task.dueNanos() <= this.time.nanos; task = this.tasks.peek()) {
+				this.tasks.remove(task);
+				task.action().run();
+			}
+		}
+
+		@Override
+		public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
+			checkLink();
+			if (this.underWay != null) {
+				this.underWay.add(command);
+				throw new CommandOutcomeUnknownException("No answer");
+			}
+			R result = run(command);
+			if (this.beforeReply != null) {
+				this.beforeReply.accept(command);
+			}
+			return new CommandResult<>(result, new Viewstamp(0, 0, LockWorld.this.opNumber), "");
+		}
+
+		@Override
+		public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command) {
+			return submit(command, LEASE);
+		}
+
+		@Override
+		public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
+				Duration timeout) {
+			if (this.unanswered) {
+				CompletableFuture<CommandResult<R>> call = new CompletableFuture<>();
+				this.pending.add(call);
+				return call;
+			}
+			try {
+				return answer(executeForResult(command));
+			}
+			catch (VrException ex) {
+				return CompletableFuture.failedFuture(ex);
+			}
+		}
+
+		@Override
+		public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
+			checkLink();
+			if (this.behind != null && options.consistency() == Consistency.STALE) {
+				R old = LockWorld.this.query(query);
+				this.behind.run();
+				return new QueryResult<>(old, 0, "");
+			}
+			return new QueryResult<>(LockWorld.this.query(query), LockWorld.this.opNumber, "");
+		}
+
+		@Override
+		public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
+				ReadOptions options) {
+			try {
+				if (query instanceof LongPoll<R> poll) {
+					CompletableFuture<QueryResult<R>> answer = new CompletableFuture<>();
+					this.polls++;
+					answer.whenComplete((found, failure) -> this.polls--);
+					poll(poll, options, this.time.nanos + TimeUnit.MILLISECONDS.toNanos(poll.waitMillis()), answer);
+					return answer;
+				}
+				return answer(queryForResult(query, options));
+			}
+			catch (ReplicaUnavailableException ex) {
+				return CompletableFuture.failedFuture(ex);
+			}
+		}
+
+		private <R> void poll(LongPoll<R> poll, ReadOptions options, long endNanos,
+				CompletableFuture<QueryResult<R>> answer) {
+			if (this.cutOff) {
+				answer.completeExceptionally(new ReplicaUnavailableException("Cut off"));
+				return;
+			}
+			QueryResult<R> found = queryForResult(poll, options);
+			if (poll.isNews(found.value()) || this.time.nanos >= endNanos) {
+				answer(found).thenAccept(answer::complete);
+			}
+			else {
+				this.tasks.add(new Task(this.time.nanos + STEP_NANOS, () -> poll(poll, options, endNanos, answer)));
+			}
+		}
+
+		private <T> CompletableFuture<T> answer(T result) {
+			CompletableFuture<T> answer = new CompletableFuture<>();
+			if (this.late != null) {
+				this.late.add(() -> answer.complete(result));
+			}
+			else {
+				answer.complete(result);
+			}
+			return answer;
+		}
+
+		/**
+		 * Whether nothing is to be done later.
+		 */
+		boolean isIdle() {
+			return this.tasks.isEmpty();
+		}
+
+		/**
+		 * Let the answers come that took long.
+		 */
+		void receive() {
+			List<Runnable> answers = Objects.requireNonNull(this.late);
+			this.late = null;
+			answers.forEach(Runnable::run);
+		}
+
+		/**
+		 * Let the unanswered calls time out, and answer new ones.
+		 */
+		void endOutage() {
+			this.unanswered = false;
+			this.pending.forEach((call) -> call.completeExceptionally(new ReplicaUnavailableException("Timed out")));
+			this.pending.clear();
+		}
+
+		private void checkLink() {
+			if (this.cutOff) {
+				throw new ReplicaUnavailableException("Cut off");
+			}
+		}
+
+	}
+
+	private record Task(long dueNanos, Runnable action) {
+
+	}
+
+	/**
+	 * Runs tasks when the process's clock says so.
+	 */
+	private static final class Background extends ScheduledThreadPoolExecutor {
+
+		private final Process process;
+
+		Background(Process process) {
+			super(0);
+			this.process = process;
+		}
+
+		@Override
+		public void execute(Runnable action) {
+			this.process.tasks.add(new Task(this.process.time.nanos, action));
+		}
+
+		@Override
+		public @Nullable ScheduledFuture<?> schedule(Runnable action, long delay, TimeUnit unit) {
+			this.process.tasks.add(new Task(this.process.time.nanos + unit.toNanos(delay), action));
+			return null;
+		}
+
+	}
+
+}

@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.feature.timer;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntToLongFunction;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.client.QueryCall;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.Reply;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link TimerDispatcher}, with a clock of their own.
+ */
+class TimerDispatcherTests {
+
+	private static final long SECOND = 1_000_000_000;
+
+	private static final long MILLI = 1_000_000;
+
+	private final List<CompletableFuture<Reply>> sent = new ArrayList<>();
+
+	private long nowNanos = 1000 * SECOND;
+
+	private boolean primary = true;
+
+	private final TimerDispatcher dispatcher = new TimerDispatcher(new Client(), Duration.ofSeconds(5),
+			() -> this.primary, () -> this.nowNanos);
+
+	@Test
+	void sendsWhatIsDueOnceAndOnTime() {
+		assertThat(this.dispatcher.send()).isEqualTo(SECOND);
+		this.dispatcher.accept(this.nowNanos + 5 * MILLI);
+		assertThat(this.dispatcher.send()).isEqualTo(5 * MILLI);
+		this.nowNanos += 5 * MILLI;
+		this.dispatcher.send();
+		this.dispatcher.send();
+		assertThat(answer(Long.MAX_VALUE)).isEqualTo(1);
+		this.dispatcher.send();
+		assertThat(this.sent).isEmpty();
+	}
+
+	@Test
+	void backupLeavesThemToThePrimaryUntilItIsOne() {
+		this.primary = false;
+		this.dispatcher.accept(0);
+		assertThat(this.dispatcher.send()).isEqualTo(50 * MILLI);
+		assertThat(this.sent).isEmpty();
+		this.primary = true;
+		this.dispatcher.send();
+		assertThat(this.sent).hasSize(1);
+	}
+
+	@Test
+	void manyAreSentAtOnceAsLongAsThatIsQuick() {
+		this.dispatcher.accept(0);
+		List<Integer> sizes = new ArrayList<>();
+		for (int i = 0; i < 9; i++) {
+			this.dispatcher.send();
+			this.nowNanos += (i == 7) ? SECOND : MILLI;
+			sizes.add(answer(0));
+		}
+		assertThat(sizes).containsExactly(1, 2, 4, 8, 16, 32, 64, 64, 1);
+	}
+
+	@Test
+	void manyAreSentAtOnceThoughEachCommitTakesLong() {
+		assertThat(sizes((size) -> (size == 1) ? 30 * MILLI : 60 * MILLI)).containsExactly(1, 2, 4, 8, 16, 32, 64, 64);
+	}
+
+	@Test
+	void fewAreSentAtOnceIfTheirHandlersTakeLong() {
+		assertThat(sizes((size) -> size * 50 * MILLI)).allMatch((size) -> size <= 4);
+	}
+
+	private List<Integer> sizes(IntToLongFunction nanosOfBatch) {
+		this.dispatcher.accept(0);
+		List<Integer> sizes = new ArrayList<>();
+		for (int i = 0; i < 8; i++) {
+			this.dispatcher.send();
+			this.nowNanos += nanosOfBatch.applyAsLong(this.sent.size());
+			sizes.add(answer(0));
+		}
+		return sizes;
+	}
+
+	@Test
+	void whatWasInVainIsNotRepeatedAtOnce() {
+		this.dispatcher.accept(0);
+		this.dispatcher.send();
+		this.sent.remove(0).completeExceptionally(new IllegalStateException("nobody there"));
+		this.nowNanos += 300 * MILLI;
+		assertThat(this.dispatcher.send()).isEqualTo(700 * MILLI);
+		assertThat(this.sent).isEmpty();
+		this.nowNanos += 700 * MILLI;
+		this.dispatcher.send();
+		assertThat(this.sent).hasSize(1);
+	}
+
+	/**
+	 * The replicas have executed what was sent.
+	 * @param nextNanos when the next one is due now
+	 * @return how many commands that were
+	 */
+	private int answer(long nextNanos) {
+		this.dispatcher.accept(nextNanos);
+		List<CompletableFuture<Reply>> answered = List.copyOf(this.sent);
+		this.sent.clear();
+		answered.forEach((reply) -> reply.complete(null));
+		return answered.size();
+	}
+
+	private final class Client implements VrClient {
+
+		@Override
+		public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
+			CompletableFuture<Reply> reply = new CompletableFuture<>();
+			TimerDispatcherTests.this.sent.add(reply);
+			return reply;
+		}
+
+		@Override
+		public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+				Duration timeout) {
+			throw new UnsupportedOperationException("The dispatcher asks nothing");
+		}
+
+	}
+
+}

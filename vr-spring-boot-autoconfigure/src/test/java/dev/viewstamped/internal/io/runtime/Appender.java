@@ -1,0 +1,74 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.replica.EchoService;
+import dev.viewstamped.internal.protocol.state.StateReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends each command to a text, once it may.
+ */
+class Appender implements EchoService {
+
+	private final StringBuilder text = new StringBuilder();
+
+	private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
+
+	private volatile boolean held;
+
+	/** Who has executed the last command. */
+	volatile @Nullable Thread executor;
+
+	/** The last caller that answered a query itself. */
+	volatile @Nullable Thread reader;
+
+	static byte[] bytes(String text) {
+		return text.getBytes(StandardCharsets.UTF_8);
+	}
+
+	static String text(byte[] bytes) {
+		return new String(bytes, StandardCharsets.UTF_8);
+	}
+
+	void hold() {
+		this.gate = new CompletableFuture<>();
+	}
+
+	void release() {
+		this.gate.complete(true);
+	}
+
+	boolean isHeld() {
+		return this.held;
+	}
+
+	@Override
+	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] command) {
+		this.held = true;
+		this.executor = Thread.currentThread();
+		this.gate.join();
+		String added = text(command);
+		if (added.equals("error")) {
+			throw new AssertionError("broken");
+		}
+		return bytes(this.text.append(added).toString());
+	}
+
+	@Override
+	public byte[] query(byte[] query) {
+		return bytes(this.text.toString());
+	}
+
+	@Override
+	public StateReader reader() {
+		byte[] now = bytes(this.text.toString());
+		return (query) -> {
+			this.reader = Thread.currentThread();
+			return now;
+		};
+	}
+
+}

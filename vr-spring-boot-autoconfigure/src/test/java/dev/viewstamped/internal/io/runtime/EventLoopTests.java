@@ -1,0 +1,292 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+import dev.viewstamped.internal.protocol.replica.SettableTime;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class EventLoopTests {
+
+	private static final long MILLI = 1_000_000;
+
+	private static final long GAP = 100 * MILLI;
+
+	private final SettableTime time = new SettableTime();
+
+	private final Mailbox<String> mailbox = new Mailbox<>((event) -> 0);
+
+	private final RecordingHandler handler = new RecordingHandler();
+
+	private final LoopTime loopTime = new LoopTime(this.time);
+
+	private final EventLoop<String> loop = new EventLoop<>("test-loop", this.mailbox, this.handler, this.loopTime, GAP);
+
+	@Test
+	void roundHandsEventsOverInOrderThenFlushes() {
+		put("a", "b");
+		assertThat(this.loop.round()).isFalse();
+		assertThat(this.handler.calls).containsExactly("a", "b", "flush");
+	}
+
+	@Test
+	void roundOfManyEventsFlushesBeforeTheLast() {
+		putMany(EventLoop.BATCH + 1);
+		assertThat(this.loop.round()).isTrue();
+		assertThat(this.handler.calls).hasSize(EventLoop.BATCH + 1).endsWith("flush");
+		assertThat(this.loop.round()).isFalse();
+		assertThat(this.handler.calls).endsWith("flush", "event " + EventLoop.BATCH, "flush");
+	}
+
+	@Test
+	void roundTakesAsManyEventsAsItsHandlerSays() {
+		this.handler.batch = 2;
+		put("a", "b", "c");
+		assertThat(this.loop.round()).isTrue();
+		assertThat(this.handler.calls).containsExactly("a", "b", "flush");
+	}
+
+	@Test
+	void roundAfterUnfinishedOneTakesMoreEvents() {
+		this.handler.more = true;
+		this.loop.round();
+		this.handler.calls.clear();
+		putMany(EventLoop.LARGEST_BATCH);
+		this.loop.round();
+		assertThat(this.handler.calls).hasSize(EventLoop.LARGEST_BATCH + 1).endsWith("flush");
+	}
+
+	@Test
+	void roundWhenVeryManyEventsWaitTakesMoreOfThem() {
+		putMany(EventLoop.LARGEST_BATCH + 1);
+		assertThat(this.loop.round()).isTrue();
+		assertThat(this.handler.calls).hasSize(EventLoop.LARGEST_BATCH + 1).endsWith("flush");
+	}
+
+	@Test
+	void roundWhenHandlerHasMoreToDoSaysSo() {
+		this.handler.more = true;
+		assertThat(this.loop.round()).isTrue();
+	}
+
+	@Test
+	void roundTicksOnlyWhenTimeHasPassed() {
+		this.loop.round();
+		this.time.nanos += EventLoop.TICK_NANOS;
+		this.loop.round();
+		this.loop.round();
+		assertThat(this.handler.calls).containsExactly("flush", "tick", "flush", "flush");
+	}
+
+	@Test
+	void roundAfterGapReportsItBeforeAnyEvent() {
+		put("old");
+		this.time.nanos += GAP + 1;
+		this.loop.round();
+		assertThat(this.handler.calls.get(0)).isEqualTo("gap 1");
+		assertThat(this.handler.calls).doesNotContain("old");
+		assertThat(this.handler.gapNanos).isEqualTo(GAP + 1);
+	}
+
+	@Test
+	void batchThatTakesLongIsAGapOfThatLength() {
+		this.handler.onFlush = () -> this.time.nanos += 3 * GAP;
+		this.loop.round();
+		this.handler.onFlush = () -> {
+		};
+		this.loop.round();
+		assertThat(this.handler.calls).contains("gap 0");
+		assertThat(this.handler.gapNanos).isEqualTo(3 * GAP);
+	}
+
+	@Test
+	void startThatTakesLongIsNoGap() {
+		this.handler.onStart = () -> this.time.nanos += 10 * GAP;
+		this.handler.onFlush = () -> {
+			this.time.nanos += 10 * GAP;
+			this.handler.onFlush = () -> {
+			};
+		};
+		put("a");
+		this.loop.start();
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> this.handler.calls.contains("a"));
+		assertThat(this.loop.stop(Duration.ofSeconds(20))).isTrue();
+		assertThat(this.handler.calls).startsWith("start", "flush").noneMatch((call) -> call.startsWith("gap"));
+	}
+
+	@Test
+	void roundAtTheGapItselfIsNoGap() {
+		put("a");
+		this.time.nanos += GAP;
+		this.loop.round();
+		assertThat(this.handler.calls).containsExactly("a", "tick", "flush");
+	}
+
+	@Test
+	void gapWithinABatchIsSeenBeforeTheNextEvent() {
+		this.handler.onHandle = () -> this.time.nanos += GAP + 1;
+		put("a", "b");
+		this.loop.round();
+		assertThat(this.handler.calls.subList(0, 2)).containsExactly("a", "gap 1");
+		assertThat(this.handler.calls).doesNotContain("b");
+	}
+
+	@Test
+	void timeOfAnEventIsThatAfterTheOneBefore() {
+		this.handler.onHandle = () -> {
+			this.handler.calls.add("at " + this.loopTime.inputNanos());
+			this.time.nanos += 7;
+		};
+		put("a", "b");
+		this.loop.round();
+		assertThat(this.handler.calls).containsExactly("a", "at 0", "b", "at 7", "flush");
+		assertThat(this.loopTime.inputNanos()).isEqualTo(14);
+	}
+
+	@Test
+	void timeOfAnEventThatCameInAGapIsNotBeforeItCame() {
+		put("old");
+		this.time.nanos += GAP + 1;
+		this.handler.onGap = () -> {
+			this.time.nanos += 7;
+			put("new");
+		};
+		this.handler.onHandle = () -> this.handler.calls.add("at " + (this.loopTime.inputNanos() - GAP));
+		this.loop.round();
+		assertThat(this.handler.calls).containsSubsequence("new", "at 8").doesNotContain("old");
+	}
+
+	@Test
+	void threadStartsHandlesAndEndsHandler() {
+		this.loop.start();
+		put("a");
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> this.handler.calls.contains("a"));
+		assertThat(this.loop.isRunning()).isTrue();
+		assertThat(this.loop.stop(Duration.ofSeconds(20))).isTrue();
+		assertThat(this.loop.isRunning()).isFalse();
+		assertThat(this.handler.calls).startsWith("start").endsWith("end null");
+	}
+
+	@Test
+	void threadWhenHandlerThrowsEndsItWithTheFailure() {
+		this.handler.onHandle = () -> {
+			throw new StackOverflowError("deep");
+		};
+		this.loop.start();
+		put("a");
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(20))
+			.until(() -> this.handler.calls.contains("end java.lang.StackOverflowError: deep"));
+		assertThat(this.loop.isRunning()).isFalse();
+	}
+
+	@Test
+	void threadTicksWithoutEvents() {
+		this.loop.start();
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> {
+			this.time.nanos += EventLoop.TICK_NANOS;
+			return this.handler.calls.contains("tick");
+		});
+		assertThat(this.loop.stop(Duration.ofSeconds(20))).isTrue();
+	}
+
+	@Test
+	void standInWhenThereIsLittleToDoRunsAFewRounds() {
+		tickTwice();
+		put("a");
+		this.handler.onFlush = () -> put("b");
+		this.loop.standIn();
+		assertThat(this.handler.calls).containsExactly("a", "flush", "results", "b", "flush", "results", "b", "flush",
+				"results");
+		assertThat(this.mailbox.isEmpty()).isFalse();
+	}
+
+	@Test
+	void standInBeforeTheStartLeavesEventsToTheLoop() {
+		put("a");
+		this.loop.standIn();
+		assertThat(this.handler.calls).isEmpty();
+	}
+
+	@Test
+	void standInWhenManyEventsWaitLeavesThemToTheLoop() {
+		tickTwice();
+		putMany(EventLoop.FEW_EVENTS + 1);
+		this.loop.standIn();
+		assertThat(this.handler.calls).isEmpty();
+		tickTwice();
+		put("c");
+		this.loop.standIn();
+		assertThat(this.handler.calls).containsExactly("c", "flush", "results");
+	}
+
+	@Test
+	void standInDuringARoundLeavesEventsToWhoeverRunsIt() {
+		tickTwice();
+		put("a");
+		this.handler.onFlush = () -> {
+			this.handler.onFlush = () -> {
+			};
+			put("b");
+			this.loop.standIn();
+			CompletableFuture.runAsync(this.loop::standIn).join();
+			this.handler.calls.add("flushed");
+		};
+		this.loop.standIn();
+		assertThat(this.handler.calls).containsExactly("a", "flush", "flushed", "results", "b", "flush", "results");
+	}
+
+	@Test
+	void standInWhenHandlerThrowsEndsTheLoopAndNotTheCaller() {
+		AtomicReference<Thread> caller = new AtomicReference<>();
+		this.handler.onHandle = () -> {
+			if (Thread.currentThread() == caller.get()) {
+				throw new StackOverflowError("deep");
+			}
+		};
+		this.loop.start();
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> {
+			caller.set(Thread.currentThread());
+			this.time.nanos += EventLoop.TICK_NANOS;
+			put("a");
+			this.loop.standIn();
+			return !this.loop.isRunning();
+		});
+		assertThat(this.loop.stop(Duration.ofSeconds(20))).isTrue();
+		put("late");
+		this.loop.standIn();
+		assertThat(this.handler.calls).containsSubsequence("a", "end java.lang.StackOverflowError: deep")
+			.doesNotContain("late");
+	}
+
+	@Test
+	void stopWhenNotStartedReturnsAtOnce() {
+		assertThat(this.loop.stop(Duration.ofHours(1))).isTrue();
+	}
+
+	private void tickTwice() {
+		for (int i = 0; i < 2; i++) {
+			this.time.nanos += EventLoop.TICK_NANOS;
+			this.loop.round();
+		}
+		this.handler.calls.clear();
+	}
+
+	private void putMany(int events) {
+		for (int i = 0; i < events; i++) {
+			put("event " + i);
+		}
+	}
+
+	private void put(String... events) {
+		for (String event : events) {
+			this.mailbox.put(event);
+		}
+	}
+
+}

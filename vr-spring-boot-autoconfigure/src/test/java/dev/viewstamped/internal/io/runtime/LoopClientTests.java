@@ -1,0 +1,215 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.QueryCall;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.replica.SettableTime;
+import dev.viewstamped.internal.protocol.replica.port.ReadableState;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LoopClientTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	private final SettableTime time = new SettableTime();
+
+	private final ClientSession session = new ClientSession(new ClientOptions(1, 10, 100, 1000, 1000, 1000),
+			new NoNetwork(), this.time, new Random(1), new Random(2));
+
+	private final EventLoop<LoopEvent> loop = new EventLoop<>("test-loop", new Mailbox<>(LoopEvent::bytes),
+			new NoHandler(), new LoopTime(this.time), 1);
+
+	@Test
+	void callThatTheSessionHasIsLeftToItWhenTheLoopStops() {
+		CompletableFuture<Reply> reply = client((call) -> {
+			call.begin(this.session, null);
+			this.loop.requestStop();
+			return true;
+		}).submit(new byte[1], TIMEOUT);
+		assertThat(reply).isNotDone();
+		assertThat(this.session.pending()).isOne();
+	}
+
+	@Test
+	void callThatNobodyTakesAnyMoreFailsOnceAndIsNeverBegun() {
+		List<LoopEvent.Call> taken = new ArrayList<>();
+		this.loop.requestStop();
+		CompletableFuture<Reply> reply = client(taken::add).submit(new byte[1], TIMEOUT);
+		assertThat(reply).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withCauseInstanceOf(ReplicaUnavailableException.class)
+			.withMessageContaining("did not happen");
+		taken.get(0).begin(this.session, null);
+		assertThat(this.session.pending()).isZero();
+	}
+
+	@Test
+	void callWithoutRoomIsRejected() {
+		List<LoopEvent.Call> calls = new ArrayList<>();
+		CompletableFuture<Reply> reply = client((call) -> !calls.add(call)).submit(new byte[7], TIMEOUT);
+		assertThat(reply).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withCauseInstanceOf(CommandRejectedException.class);
+		assertThat(calls).singleElement().satisfies((call) -> assertThat(call.bytes()).isEqualTo(7));
+	}
+
+	@Test
+	void callEndsEarlyEnoughForItsCallerToHaveTheOutcomeInTime() {
+		assertThat(ends(Duration.ofSeconds(5))).isEqualTo(Duration.ofMillis(4750));
+		assertThat(ends(Duration.ofMinutes(1))).isEqualTo(Duration.ofMillis(59_750));
+		assertThat(ends(Duration.ofMillis(1000))).isEqualTo(Duration.ofMillis(950));
+	}
+
+	@Test
+	void whoOnlyWaitsIsToldByTheLoopItself() {
+		VrClient client = client((call) -> {
+			call.begin(this.session, null);
+			return true;
+		});
+		assertThat(ended(client.waiting())).isCompletedExceptionally();
+		assertThat(ended(client)).isNotDone();
+	}
+
+	@Test
+	void queryThatIsTurnedAwayAndCannotBeWrittenFailsAlone() {
+		LoopClient client = client((call) -> {
+			call.begin(this.session, null);
+			return true;
+		});
+		assertThat(client.waiting().query(new UnwritableQuestion(), Consistency.LINEARIZABLE, 0, TIMEOUT))
+			.failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withMessageContaining("too large");
+	}
+
+	/**
+	 * A call that the session has ended, and told its client so.
+	 */
+	private CompletableFuture<Reply> ended(VrClient client) {
+		CompletableFuture<Reply> reply = client.submit(new byte[1], TIMEOUT);
+		this.time.nanos += TIMEOUT.toNanos();
+		this.session.tick();
+		assertThat(this.session.pending()).isZero();
+		return reply;
+	}
+
+	/**
+	 * When the session gives up a command that it cannot send, seen from the call.
+	 */
+	private Duration ends(Duration timeout) {
+		this.time.nanos = 1;
+		client((call) -> {
+			call.begin(this.session, null);
+			return true;
+		}).submit(new byte[1], timeout);
+		long step = Duration.ofMillis(1).toNanos();
+		while (this.session.pending() > 0) {
+			this.time.nanos += step;
+			this.session.tick();
+		}
+		return Duration.ofNanos(this.time.nanos - 1);
+	}
+
+	private LoopClient client(Predicate<LoopEvent.Call> mailbox) {
+		return new LoopClient(this.loop, new CompletionThreads(), this.time, mailbox, new LatestState(this.time));
+	}
+
+	private static final class NoNetwork implements ClientNetwork {
+
+		@Override
+		public int targets() {
+			return 1;
+		}
+
+		@Override
+		public boolean isConnected(int target) {
+			return false;
+		}
+
+		@Override
+		public int memberId(int target) {
+			return -1;
+		}
+
+		@Override
+		public boolean send(int target, ClientMessage message) {
+			return false;
+		}
+
+	}
+
+	private static final class NoHandler implements EventLoop.Handler<LoopEvent> {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void handle(LoopEvent event) {
+		}
+
+		@Override
+		public void tick() {
+		}
+
+		@Override
+		public boolean flush() {
+			return false;
+		}
+
+		@Override
+		public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+		}
+
+		@Override
+		public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+		}
+
+	}
+
+	/**
+	 * A query that no replica can be asked.
+	 */
+	private record UnwritableQuestion() implements QueryCall<QueryReply> {
+
+		@Override
+		public byte[] payload() {
+			throw new IllegalStateException("too large");
+		}
+
+		@Override
+		public boolean isLeftToCallers() {
+			return true;
+		}
+
+		@Override
+		public QueryReply ask(ReadableState open) {
+			throw new IllegalStateException("asked");
+		}
+
+		@Override
+		public QueryReply answered(QueryReply reply) {
+			return reply;
+		}
+
+	}
+
+}

@@ -1,0 +1,82 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes what a loop does with it.
+ */
+class RecordingHandler implements EventLoop.Handler<String> {
+
+	final List<String> calls = Collections.synchronizedList(new ArrayList<>());
+
+	volatile Runnable onStart = () -> {
+	};
+
+	volatile Runnable onHandle = () -> {
+	};
+
+	volatile Runnable onFlush = () -> {
+	};
+
+	volatile Runnable onGap = () -> {
+	};
+
+	int batch = EventLoop.BATCH;
+
+	boolean more;
+
+	long gapNanos;
+
+	@Override
+	public void start() {
+		this.calls.add("start");
+		this.onStart.run();
+	}
+
+	@Override
+	public void handle(String event) {
+		this.calls.add(event);
+		this.onHandle.run();
+	}
+
+	@Override
+	public int batch() {
+		return this.batch;
+	}
+
+	@Override
+	public void tick() {
+		this.calls.add("tick");
+	}
+
+	@Override
+	public boolean flush() {
+		this.calls.add("flush");
+		this.onFlush.run();
+		return this.more;
+	}
+
+	@Override
+	public void giveResults() {
+		this.calls.add("results");
+	}
+
+	@Override
+	public void gap(Mailbox<String> mailbox, long nanos) {
+		this.calls.add("gap " + mailbox.size());
+		this.gapNanos = nanos;
+		mailbox.drain((event) -> {
+		});
+		this.onGap.run();
+	}
+
+	@Override
+	public void end(Mailbox<String> mailbox, @Nullable Throwable failure) {
+		this.calls.add("end " + failure);
+	}
+
+}

@@ -1,0 +1,347 @@
+package dev.viewstamped.internal.io.runtime;
+
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Checkpointing;
+import dev.viewstamped.internal.protocol.replica.NoReaders;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static dev.viewstamped.internal.io.runtime.Appender.bytes;
+import static dev.viewstamped.internal.io.runtime.Appender.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+@Tag("slow")
+@Timeout(60)
+@ExtendWith(OutputCaptureExtension.class)
+class ReplicaRuntimeTests {
+
+	private static final WrittenQuestion QUESTION = new WrittenQuestion(new byte[0]);
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+	private final Appender service = new Appender();
+
+	private final ReplicaRuntime runtime = runtime(this.service);
+
+	@AfterEach
+	void stop() {
+		this.runtime.stop(TIMEOUT);
+	}
+
+	@Test
+	void reportBeforeStartIsRecovering() {
+		NodeReport report = this.runtime.report();
+		assertThat(report.group()).isEqualTo("test");
+		assertThat(replica(report).status()).isEqualTo(Status.RECOVERING);
+		assertThat(report.condition()).isNotNull();
+	}
+
+	@Test
+	void groupOfOneExecutesCommandsInTheirOrder(CapturedOutput output) throws Exception {
+		this.runtime.start();
+		CompletableFuture<Reply> last = CompletableFuture.failedFuture(new IllegalStateException());
+		for (int i = 0; i < 500; i++) {
+			last = this.runtime.submit(bytes(i + ","), TIMEOUT);
+		}
+		Reply reply = last.get(20, TimeUnit.SECONDS);
+		StringBuilder expected = new StringBuilder();
+		for (int i = 0; i < 500; i++) {
+			expected.append(i).append(',');
+		}
+		assertThat(text(reply.result())).isEqualTo(expected.toString());
+		QueryReply read = this.runtime.query(QUESTION, Consistency.LINEARIZABLE, 0, TIMEOUT).get(20, TimeUnit.SECONDS);
+		assertThat(text(read.result())).isEqualTo(expected.toString());
+		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).commitNumber() >= 500);
+		ReplicaReport replica = replica(this.runtime.report());
+		assertThat(replica.status()).isEqualTo(Status.NORMAL);
+		assertThat(replica.role()).isEqualTo(Role.PRIMARY);
+		assertThat(replica.groupId()).isNotEqualTo(Header.NO_GROUP);
+		assertThat(this.runtime.report().condition()).isNull();
+		assertThat(output).contains("Formed a new, empty group")
+			.contains("keeps everything in memory, and nothing on disk");
+	}
+
+	@Test
+	void futuresCompleteOnThreadsOfTheClient() throws Exception {
+		this.service.hold();
+		this.runtime.start();
+		CompletableFuture<String> thread = this.runtime.submit(bytes("a"), TIMEOUT)
+			.thenApply((reply) -> Thread.currentThread().getName());
+		this.service.release();
+		assertThat(thread.get(20, TimeUnit.SECONDS)).startsWith("vr-client-");
+	}
+
+	@Test
+	void continuationMayWaitForAnotherCall() throws Exception {
+		this.service.hold();
+		this.runtime.start();
+		CompletableFuture<String> both = this.runtime.submit(bytes("a"), TIMEOUT)
+			.thenApply((reply) -> text(this.runtime.submit(bytes("b"), TIMEOUT).join().result()));
+		this.service.release();
+		assertThat(both.get(20, TimeUnit.SECONDS)).isEqualTo("ab");
+	}
+
+	@Test
+	void callerAnswersQuickQueriesItselfWhileTheReplicaRuns() {
+		this.runtime.start();
+		write("a");
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.until(() -> read(Consistency.STALE).equals("a") && this.service.reader == Thread.currentThread());
+		this.runtime.stop(TIMEOUT);
+		assertThat(this.runtime.query(QUESTION, Consistency.STALE, 0, TIMEOUT)).failsWithin(TIMEOUT)
+			.withThrowableOfType(ExecutionException.class)
+			.withCauseInstanceOf(ReplicaUnavailableException.class);
+	}
+
+	@Test
+	void commandsAreNeverExecutedByTheirCallers() {
+		this.runtime.start();
+		for (int i = 0; i < 2000; i++) {
+			this.runtime.waiting().submit(bytes(""), TIMEOUT).join();
+			assertThat(this.service.executor).isNotNull().isNotEqualTo(Thread.currentThread());
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "STALE", "LINEARIZABLE" })
+	void everyCallerReadsWhatItHasWritten(Consistency consistency) {
+		this.runtime.start();
+		List<CompletableFuture<Boolean>> callers = Stream.of("a", "b", "c")
+			.map((letter) -> CompletableFuture.supplyAsync(() -> readsItsWrites(letter, consistency)))
+			.toList();
+		assertThat(callers).allSatisfy((caller) -> assertThat(caller).succeedsWithin(TIMEOUT).isEqualTo(true));
+	}
+
+	private boolean readsItsWrites(String letter, Consistency consistency) {
+		for (int i = 1; i <= 500; i++) {
+			write(letter);
+			// The loop answers the first one, and opens the state for the next ones
+			for (int reads = 0; reads < 3; reads++) {
+				if (read(consistency).chars().filter((character) -> character == letter.charAt(0)).count() != i) {
+					return false;
+				}
+			}
+		}
+		return true;
+	}
+
+	private void write(String text) {
+		this.runtime.submit(bytes(text), TIMEOUT).join();
+	}
+
+	private String read(Consistency consistency) {
+		return text(this.runtime.waiting().query(QUESTION, consistency, 0, TIMEOUT).join().result());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "STALE, 100000, 1", "STALE, 100000, 2", "STALE, 100000, 32", "LINEARIZABLE, 10000, 1",
+			"LINEARIZABLE, 10000, 32" })
+	void continuationsThatAskTheNextQueriesComeToAnEnd(Consistency consistency, int times, int queriesAtOnce) {
+		this.runtime.start();
+		CompletableFuture<Integer> end = new CompletableFuture<>();
+		readAgain(consistency, times, queriesAtOnce, end);
+		assertThat(end).succeedsWithin(TIMEOUT).isEqualTo(0);
+	}
+
+	private void readAgain(Consistency consistency, int times, int queriesAtOnce, CompletableFuture<Integer> end) {
+		for (int i = 1; i < queriesAtOnce; i++) {
+			this.runtime.query(QUESTION, consistency, 0, TIMEOUT);
+		}
+		this.runtime.query(QUESTION, consistency, 0, TIMEOUT).whenComplete((reply, failure) -> {
+			if (failure != null) {
+				end.completeExceptionally(failure);
+			}
+			else if (times == 0) {
+				end.complete(0);
+			}
+			else {
+				readAgain(consistency, times - 1, queriesAtOnce, end);
+			}
+		});
+	}
+
+	@Test
+	void errorOfTheServiceStopsTheReplica(CapturedOutput output) {
+		AtomicBoolean wornOut = new AtomicBoolean();
+		this.runtime.whenWornOut(() -> wornOut.set(true));
+		this.runtime.start();
+		CompletableFuture<Reply> reply = this.runtime.submit(bytes("error"), TIMEOUT);
+		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
+		assertThat(this.runtime.report().condition()).isNotNull()
+			.extracting(Condition::code)
+			.isEqualTo(Condition.HANDLER_ERROR);
+		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> reply.get(20, TimeUnit.SECONDS));
+		Awaitility.await().atMost(TIMEOUT).until(() -> !this.runtime.isRunning());
+		assertThat(wornOut).as("a restart is the cure").isTrue();
+		assertThat(this.runtime.submit(bytes("a"), TIMEOUT)).failsWithin(TIMEOUT)
+			.withThrowableOfType(ExecutionException.class)
+			.withCauseInstanceOf(ReplicaUnavailableException.class);
+		assertThat(output).contains("AssertionError: broken").contains("at dev.viewstamped");
+	}
+
+	@Test
+	void listenerThatFailsLeavesNoCallPending() {
+		this.runtime.whenWornOut(() -> {
+			throw new IllegalStateException("The listener is broken");
+		});
+		this.runtime.start();
+		assertThat(this.runtime.submit(bytes("error"), Duration.ofHours(1))).failsWithin(TIMEOUT)
+			.withThrowableOfType(ExecutionException.class);
+	}
+
+	@Test
+	void stopFailsWhatIsPendingAndWhatComesLater() {
+		this.service.hold();
+		this.runtime.start();
+		CompletableFuture<Reply> running = this.runtime.submit(bytes("a"), Duration.ofHours(1));
+		Awaitility.await().atMost(TIMEOUT).until(this.service::isHeld);
+		CompletableFuture<Reply> waiting = this.runtime.submit(bytes("b"), Duration.ofHours(1));
+		CompletableFuture<QueryReply> looking = this.runtime.query(QUESTION, Consistency.LINEARIZABLE, 0,
+				Duration.ofHours(1));
+		Thread stopper = new Thread(() -> this.runtime.stop(TIMEOUT));
+		stopper.start();
+		Awaitility.await().atMost(TIMEOUT).until(() -> stopper.getState() == Thread.State.TIMED_WAITING);
+		this.service.release();
+		assertThat(waiting).failsWithin(TIMEOUT)
+			.withThrowableOfType(ExecutionException.class)
+			.withCauseInstanceOf(ReplicaUnavailableException.class);
+		Awaitility.await().atMost(TIMEOUT).until(() -> running.isDone() && looking.isDone());
+		assertThat(this.runtime.isRunning()).isFalse();
+		assertThat(this.runtime.submit(bytes("c"), TIMEOUT)).failsWithin(TIMEOUT);
+	}
+
+	@Test
+	void repairOfReplicaThatIsWellIsRefused() {
+		this.runtime.start();
+		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.NORMAL);
+		RepairResult answer = this.runtime.repair();
+		assertThat(answer.begun()).isFalse();
+		assertThat(answer.message()).isEqualTo("Member 0 has not stopped, so there is nothing to repair");
+	}
+
+	@Test
+	void repairAfterAnErrorOfTheServiceIsRefused() {
+		this.runtime.start();
+		this.runtime.submit(bytes("error"), TIMEOUT);
+		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
+		RepairResult answer = this.runtime.repair();
+		assertThat(answer.begun()).isFalse();
+		assertThat(answer.message()).startsWith("Member 0 has stopped because of 'handler-error'")
+			.containsIgnoringCase("restart it");
+	}
+
+	@Test
+	void startAfterStopIsRefused() {
+		this.runtime.start();
+		this.runtime.stop(TIMEOUT);
+		assertThatIllegalStateException().isThrownBy(this.runtime::start).withMessageContaining("start another one");
+	}
+
+	@Test
+	void closeWithoutAStartLeavesNoThread() {
+		Set<Thread> before = transportThreads();
+		ReplicaRuntime replica = runtime(this.service);
+		assertThat(transportThreads()).hasSizeGreaterThan(before.size());
+		replica.close();
+		Awaitility.await().atMost(TIMEOUT).until(() -> before.containsAll(transportThreads()));
+	}
+
+	@Test
+	void logSaysAtTraceWhichMessagesAreIgnoredAndWhy(CapturedOutput output) {
+		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+		logging.setLogLevel("dev.viewstamped.internal.protocol.replica", LogLevel.TRACE);
+		try {
+			Replica replica = new Replica(options(), new ReplicaNetwork(this.runtime.transport()),
+					new SystemTime(Clock.systemUTC()), new SecureRandom(), this.service, Checkpointing.atOnce(),
+					new NoReaders(), Storage.NONE);
+			replica.start();
+			replica.onMessage(new PrepareOk(new Header(new UUID(1, 2), 3, 4, 0, 0), 1));
+		}
+		finally {
+			logging.setLogLevel("dev.viewstamped.internal.protocol.replica", null);
+		}
+		assertThat(output)
+			.contains("Ignored PrepareOk of member 0 in epoch 3, view 4: it names this member as its sender");
+	}
+
+	static Set<Thread> transportThreads() {
+		return Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.filter((thread) -> thread.getName().equals("vr-timer"))
+			.collect(Collectors.toSet());
+	}
+
+	private static ReplicaReport replica(NodeReport report) {
+		return Objects.requireNonNull(report.replica());
+	}
+
+	private static ReplicaOptions options() {
+		Configuration configuration = new Configuration(0, List.of(new Member(0, "localhost:8080")));
+		return new ReplicaOptions(0, UUID.randomUUID(), configuration, true,
+				new ReplicaTiming(TimeUnit.MILLISECONDS.toNanos(100), TIMEOUT.toNanos(), false),
+				new ReplicaLimits(1000, 100, 1 << 19, 1000, 10, 1 << 24, TIMEOUT.toNanos(), 1 << 20, 2_000_000_000),
+				Checkpointing.never());
+	}
+
+	private static ReplicaRuntime runtime(StateMachine service) {
+		SecureRandom random = new SecureRandom();
+		Duration timeout = Duration.ofSeconds(30);
+		ReplicaOptions options = options();
+		ClientOptions client = new ClientOptions(1000, 1000, 1 << 20, timeout.toNanos(), timeout.toNanos(),
+				timeout.toNanos());
+		TransportSettings transport = new TransportSettings("test", 0, options.boot(), 1, null, null, null, 1 << 20,
+				1 << 20, timeout);
+		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
+				service, null, new SystemTime(Clock.systemUTC()), random, null);
+	}
+
+}

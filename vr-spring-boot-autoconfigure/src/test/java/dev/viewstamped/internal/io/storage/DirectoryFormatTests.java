@@ -1,0 +1,285 @@
+package dev.viewstamped.internal.io.storage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.io.storage.MemoryDirectory.Died;
+import dev.viewstamped.internal.io.storage.MemoryDirectory.PowerLoss;
+import dev.viewstamped.internal.io.storage.ScriptedRun.Expected;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for {@link DirectoryFormat}: what earlier releases have written, and what they
+ * find. The resources are directories, as text, that the first release with their format
+ * has written; they never change.
+ */
+class DirectoryFormatTests {
+
+	private static final int LINE_BYTES = 32;
+
+	private static final int LATER_PROTOCOL = DirectoryFormat.FORMAT_3.protocol();
+
+	@Test
+	void eachVersionOfTheProtocolHasItsFormat() {
+		assertThat(DirectoryFormat.newest().protocol()).isEqualTo(Versions.NEWEST_PROTOCOL);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void directoryHasTheBytesOfItsFormat(DirectoryFormat format) throws IOException {
+		String text = text(live(format).directory);
+		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(format)), text);
+		assertThat(text)
+			.as("Only if no release has written the format yet, copy %s to the resources of this test", written)
+			.isEqualTo(read(format));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void directoryOfEachFormatIsRead(DirectoryFormat format) throws IOException {
+		ScriptedRun next = new ScriptedRun(directory(read(format)), Expected.NOTHING);
+		assertThat(live(format).last().matches(next.open(), false)).isTrue();
+		assertThat(next.notices).isEmpty();
+	}
+
+	@Test
+	void laterFormatIsRefusedWithTheReleaseThatReadsIt() {
+		MemoryDirectory directory = live(DirectoryFormat.newest()).directory;
+		int next = DirectoryFormat.newest().number() + 1;
+		directory.change(SuperblockFile.FILE, (bytes) -> FileDirectoryTests.withVersion(bytes, next));
+		assertThatThrownBy(() -> StorageIdentity.peek(directory)).isInstanceOf(StorageException.class)
+			.hasMessage(
+					"The directory memory was written in format %s, and this version of the library reads formats 2 to %s",
+					next, next - 1)
+			.extracting((ex) -> ((StorageException) ex).getCure())
+			.isEqualTo("Run the application with vr-spring-boot " + DirectoryFormat.newest().release()
+					+ " or later; or set vr.storage.directory to another directory");
+	}
+
+	/**
+	 * A release must stop at an entry that agrees on what it cannot do. The next one goes
+	 * on from its directory.
+	 */
+	@Test
+	void formatFollowsWhatAnEarlierReleaseHasStoppedAt() throws IOException {
+		MemoryDirectory directory = live(DirectoryFormat.FORMAT_3).directory;
+		SuperblockFile file = new SuperblockFile(directory);
+		Superblock found = Objects.requireNonNull(file.read());
+		file.write(new Superblock(DirectoryFormat.FORMAT_2, found.identity(), found.state(), found.generation(),
+				found.firstSegment(), found.journalBase(), found.checkpoints()));
+		assertThat(formats(directory)).containsExactly(DirectoryFormat.FORMAT_2);
+		new ScriptedRun(directory, Expected.NOTHING).open();
+		assertThat(formats(directory)).containsExactly(DirectoryFormat.FORMAT_3);
+	}
+
+	@Test
+	void whenProcessDiesWhileTheLogComesToALaterVersionTheReleaseBeforeReadsAllOrRefuses() {
+		forEachDeath((run) -> {
+			run.open();
+			run.promise(1);
+			run.append(1, 3);
+			run.flushAndRun();
+			run.upgrade(1, LATER_PROTOCOL);
+			run.append(1, 2);
+			run.flushAndRun();
+			run.replace(3, Samples.entries(2, 4, 12), 2);
+			run.flushAndRun();
+			run.checkpoint(9);
+			run.lanes.runAll();
+		});
+	}
+
+	@Test
+	void whenProcessDiesWhileAViewBringsALaterVersionTheReleaseBeforeReadsAllOrRefuses() {
+		forEachDeath((run) -> {
+			run.open();
+			run.promise(1);
+			run.append(1, 3);
+			run.flushAndRun();
+			run.protocol = LATER_PROTOCOL;
+			run.replace(2, List.of(Samples.entry(2, 3, Operation.UPGRADE)), 2);
+			run.flushAndRun();
+		});
+	}
+
+	@Test
+	void whenProcessDiesWhileItTakesACheckpointOfALaterVersionTheReleaseBeforeReadsAllOrRefuses() {
+		forEachDeath((run) -> {
+			run.open();
+			run.promise(1);
+			run.append(1, 3);
+			run.flushAndRun();
+			run.protocol = LATER_PROTOCOL;
+			run.install(9, List.of(Samples.entry(2, 10, Operation.UPGRADE)), 2);
+			run.flushAndRun();
+			run.append(2, 1);
+			run.flushAndRun();
+		});
+	}
+
+	/**
+	 * Who takes the state of the others anew is as free as they are.
+	 */
+	@Test
+	void newLifeBeginsWithTheFormatOfItsGroup() {
+		ScriptedRun run = live(DirectoryFormat.FORMAT_3);
+		run.distrust();
+		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FORMAT_3);
+		ScriptedRun next = new ScriptedRun(run.directory, Expected.LOST);
+		next.open();
+		next.promise(3);
+		next.flushAndRun();
+		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FORMAT_2);
+	}
+
+	private static void forEachDeath(Consumer<ScriptedRun> life) {
+		ScriptedRun whole = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+		life.accept(whole);
+		Set<Boolean> refused = new HashSet<>();
+		for (int operation = 1; operation <= whole.directory.operations() + 1; operation++) {
+			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+			run.directory.dieAt(operation);
+			try {
+				life.accept(run);
+			}
+			catch (Died ex) {
+				assertThat(run.failures).isEmpty();
+			}
+			refused.add(isRefusedOrWhole(run, run.directory.nextProcess()));
+			for (PowerLoss loss : PowerLoss.values()) {
+				refused.add(isRefusedOrWhole(run, run.directory.nextMachine(loss)));
+			}
+		}
+		assertThat(refused).containsExactlyInAnyOrder(true, false);
+	}
+
+	/**
+	 * See that this release reads the directory, and that the one before does or refuses
+	 * it.
+	 */
+	private static boolean isRefusedOrWhole(ScriptedRun run, MemoryDirectory directory) {
+		boolean refused = formats(directory).contains(DirectoryFormat.FORMAT_3);
+		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
+		StoredState found = next.open();
+		run.check(found, next);
+		if (!refused && found != null) {
+			assertThat(found.promises().protocol()).isEqualTo(Versions.OLDEST_PROTOCOL);
+			assertThat(found.entries()).noneMatch((entry) -> entry.operation() == Operation.UPGRADE);
+		}
+		return refused;
+	}
+
+	/**
+	 * The formats that the copies of the superblock name. A release refuses a directory
+	 * if it does not know one of them.
+	 */
+	private static Set<DirectoryFormat> formats(MemoryDirectory directory) {
+		Set<DirectoryFormat> formats = EnumSet.noneOf(DirectoryFormat.class);
+		for (int copy = 0; copy < SuperblockFile.COPIES && directory.size(SuperblockFile.FILE) >= 0; copy++) {
+			int begin = copy * SuperblockFile.BLOCK_BYTES;
+			MemoryDirectory one = new MemoryDirectory();
+			try {
+				ByteBuffer block = ByteBuffer.allocate(SuperblockFile.BLOCK_BYTES);
+				directory.read(SuperblockFile.FILE, begin, block);
+				one.write(SuperblockFile.FILE, 0, block.flip());
+				Superblock superblock = new SuperblockFile(one).read();
+				if (superblock != null) {
+					formats.add(superblock.format());
+				}
+			}
+			catch (IOException ex) {
+				throw new AssertionError(ex);
+			}
+		}
+		return formats;
+	}
+
+	/**
+	 * A life that leaves each kind of record.
+	 */
+	private static ScriptedRun live(DirectoryFormat format) {
+		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+		run.open();
+		run.promise(1);
+		run.append(1, 5);
+		run.commit(4);
+		run.flushAndRun();
+		run.checkpoint(4);
+		run.lanes.runAll();
+		run.replace(4, Samples.entries(2, 5, 6), 2);
+		run.flushAndRun();
+		if (format.protocol() > Versions.OLDEST_PROTOCOL) {
+			run.upgrade(2, format.protocol());
+		}
+		for (Operation operation : List.of(Operation.REGISTER, Operation.ACKNOWLEDGE, Operation.ADMIT,
+				Operation.RECONFIGURE, Operation.CHECK_EPOCH)) {
+			run.append(Samples.entry(2, run.last().log().size() + 1, operation));
+		}
+		run.flushAndRun();
+		return run;
+	}
+
+	private static String resource(DirectoryFormat format) {
+		return "format-" + format.number() + ".txt";
+	}
+
+	private static String read(DirectoryFormat format) throws IOException {
+		try (InputStream in = DirectoryFormatTests.class.getResourceAsStream(resource(format))) {
+			return (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
+		}
+	}
+
+	/**
+	 * The files, each with its name, its size, and the lines that are not zero.
+	 */
+	private static String text(MemoryDirectory directory) {
+		StringBuilder text = new StringBuilder();
+		directory.contents().forEach((name, content) -> {
+			text.append("%s %d\n".formatted(name, content.length()));
+			byte[] bytes = content.getBytes(StandardCharsets.ISO_8859_1);
+			for (int from = 0; from < bytes.length; from += LINE_BYTES) {
+				String line = HexFormat.of().formatHex(bytes, from, Math.min(from + LINE_BYTES, bytes.length));
+				if (!line.matches("0*")) {
+					text.append("%6d %s\n".formatted(from, line));
+				}
+			}
+		});
+		return text.toString();
+	}
+
+	private static MemoryDirectory directory(String text) throws IOException {
+		MemoryDirectory directory = new MemoryDirectory();
+		String name = "";
+		for (String line : text.lines().toList()) {
+			String[] words = line.strip().split(" ");
+			if (line.startsWith(" ")) {
+				directory.write(name, Long.parseLong(words[0]), ByteBuffer.wrap(HexFormat.of().parseHex(words[1])));
+			}
+			else {
+				name = words[0];
+				directory.write(name, 0, ByteBuffer.allocate(Integer.parseInt(words[1])));
+			}
+		}
+		return directory;
+	}
+
+}

@@ -1,0 +1,21 @@
+package dev.viewstamped.internal.io.transport;
+
+import org.junit.jupiter.api.Test;
+
+import org.springframework.web.socket.CloseStatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ConnectionHandlerTests {
+
+	@Test
+	void closeIsDescribedInWords() {
+		assertThat(ConnectionHandler.describe(CloseStatus.NORMAL)).isEqualTo("closed normally by the other end");
+		assertThat(ConnectionHandler.describe(CloseStatus.GOING_AWAY))
+			.isEqualTo("closed by the other end, which stops");
+		assertThat(ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME)).isEqualTo("connection broke");
+		assertThat(ConnectionHandler.describe(CloseStatus.POLICY_VIOLATION))
+			.isEqualTo("closed by the other end with code 1008");
+	}
+
+}

@@ -1,0 +1,181 @@
+package dev.viewstamped.internal.io.transport;
+
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
+import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Versions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.web.socket.CloseStatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for a handshake with somebody in between who changes what both ends say.
+ */
+class LoweredVersionTests {
+
+	private final List<TransportContext> contexts = new ArrayList<>();
+
+	@AfterEach
+	void closeAll() {
+		this.contexts.forEach(TransportContext::close);
+	}
+
+	@Test
+	void versionIsRaisedAgainIfOnlyTheSubprotocolWasDropped() {
+		OutboundConnection dialled = dial(UnaryOperator.identity(), UnaryOperator.identity());
+		assertThat(dialled.outcome()).isCompleted();
+		assertThat(dialled.version()).isEqualTo(Versions.NEWEST_PROTOCOL);
+	}
+
+	@Test
+	void helloThatWasLoweredIsUnauthorized() {
+		assertUnauthorized(dial((frame) -> {
+			Hello hello = read(() -> HandshakeFrames.readHello(frame));
+			assertThat(hello.newest()).isEqualTo(Versions.NEWEST_PROTOCOL);
+			return ByteBuffer
+				.wrap(HandshakeFrames.hello(new Hello(9, hello.role(), true, new byte[HandshakeFrames.NONCE_BYTES])));
+		}, UnaryOperator.identity()));
+	}
+
+	@Test
+	void challengeThatWasLoweredIsUnauthorized() {
+		assertUnauthorized(dial(UnaryOperator.identity(), (frame) -> {
+			Challenge challenge = read(() -> HandshakeFrames.readChallenge(frame));
+			return ByteBuffer.wrap(HandshakeFrames.challenge(new Challenge(9, true, challenge.nonce())));
+		}));
+	}
+
+	private static void assertUnauthorized(OutboundConnection dialled) {
+		assertThat(dialled.outcome()).isCompletedExceptionally();
+		assertThat(dialled.end()).contains("does not have the same vr.client.secret");
+	}
+
+	/**
+	 * Dial without a subprotocol.
+	 * @param onHello changes the first frame that is dialled
+	 * @param onChallenge changes the first frame of the answer
+	 */
+	private OutboundConnection dial(UnaryOperator<ByteBuffer> onHello, UnaryOperator<ByteBuffer> onChallenge) {
+		TransportContext member = context(0);
+		InboundConnections links = new InboundConnections(member,
+				new MemberFence(member.roster(), (id) -> new CompletableFuture<>(), (id, boot) -> {
+				}), new Ignoring(), (peer) -> {
+				});
+		links.open();
+		Connection accepted = Objects.requireNonNull(links.begin(true));
+		TransportContext client = context(TransportSettings.NO_MEMBER);
+		OutboundConnection dialled = new OutboundConnection(client, ConnectionRole.CLIENT, 0, "here", (self, other) -> {
+		});
+		accepted.opened(new Changed(dialled, onChallenge, () -> member.remove(accepted)));
+		dialled.selected(9);
+		dialled.opened(new Changed(accepted, onHello, () -> client.remove(dialled)));
+		return dialled;
+	}
+
+	private TransportContext context(int memberId) {
+		TransportContext context = new TransportContext(TransportNode.settings(memberId, 1), new Ports(1),
+				new SecureRandom(), System::nanoTime, () -> {
+				});
+		this.contexts.add(context);
+		return context;
+	}
+
+	private static <T> T read(Reading<T> reading) {
+		try {
+			return reading.read();
+		}
+		catch (MalformedFrameException ex) {
+			throw new AssertionError(ex);
+		}
+	}
+
+	@FunctionalInterface
+	private interface Reading<T> {
+
+		T read() throws MalformedFrameException;
+
+	}
+
+	/**
+	 * Leads to another conversation, and changes the first frame on the way there.
+	 */
+	private static final class Changed implements FrameSocket {
+
+		private final Connection to;
+
+		private final Runnable onClose;
+
+		private UnaryOperator<ByteBuffer> change;
+
+		Changed(Connection to, UnaryOperator<ByteBuffer> change, Runnable onClose) {
+			this.to = to;
+			this.change = change;
+			this.onClose = onClose;
+		}
+
+		@Override
+		public void send(ByteBuffer frame) {
+			ByteBuffer changed = this.change.apply(ByteBuffer.wrap(HandshakeFrames.copy(frame)));
+			this.change = UnaryOperator.identity();
+			this.to.received(changed, true);
+		}
+
+		@Override
+		public void close(CloseStatus status) {
+			this.onClose.run();
+		}
+
+		@Override
+		public void abandon() {
+			this.onClose.run();
+		}
+
+	}
+
+	private static final class Ignoring implements TransportListener {
+
+		@Override
+		public boolean onPeerMessage(PeerMessage message) {
+			return true;
+		}
+
+		@Override
+		public boolean onClientMessage(long link, ClientMessage message) {
+			return true;
+		}
+
+		@Override
+		public void onClientClosed(long link) {
+		}
+
+		@Override
+		public void onPeerGone(int memberId) {
+		}
+
+		@Override
+		public void onSuperseded(String why) {
+		}
+
+		@Override
+		public void onServerRead() {
+		}
+
+		@Override
+		public void onRead() {
+		}
+
+	}
+
+}

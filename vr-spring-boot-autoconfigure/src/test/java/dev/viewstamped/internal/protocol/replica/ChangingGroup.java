@@ -1,0 +1,301 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.GroupFound;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+
+import org.jspecify.annotations.Nullable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A group whose members may change, and what a client and an operator ask of it. The
+ * process of id n is at address {@code hn:1}.
+ */
+public final class ChangingGroup extends TickedProcesses {
+
+	public static final int MAX_IN_FLIGHT = 64;
+
+	private static final UUID CLIENT = new UUID(7, 7);
+
+	private final CheckpointOptions checkpoints;
+
+	private final Configuration first;
+
+	/** What the processes run that are started next. */
+	private final Map<Integer, Build> builds = new HashMap<>();
+
+	private long session;
+
+	private long requestNumber;
+
+	private long operatorNumber;
+
+	public ChangingGroup(int size, CheckpointOptions checkpoints) {
+		this.checkpoints = checkpoints;
+		List<Member> members = new ArrayList<>();
+		for (int i = 0; i < size; i++) {
+			members.add(new Member(i, address(i)));
+		}
+		this.first = new Configuration(0, members);
+	}
+
+	public static ChangingGroup ofThree() {
+		return new ChangingGroup(3, Checkpointing.never()).formed();
+	}
+
+	static String address(int id) {
+		return "h" + id + ":1";
+	}
+
+	public static List<String> addresses(int... ids) {
+		List<String> addresses = new ArrayList<>();
+		for (int id : ids) {
+			addresses.add(address(id));
+		}
+		return addresses;
+	}
+
+	/**
+	 * Say what the processes of a member run from the next one on.
+	 */
+	public ChangingGroup with(int id, String release) {
+		this.builds.put(id, new Build(Versions.FIRST, release));
+		return this;
+	}
+
+	public ChangingGroup formed() {
+		for (Member member : this.first.members()) {
+			start(member.memberId(), options(member.memberId()));
+		}
+		runUntil(() -> this.first.members().stream().allMatch((member) -> isNormal(member.memberId())));
+		send(primary(), new Request(Header.NO_GROUP, CLIENT, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
+		runUntil(() -> latest(Reply.class) != null);
+		Reply registered = latest(Reply.class);
+		this.session = (registered != null) ? registered.viewstamp().opNumber() : 0;
+		return this;
+	}
+
+	private ReplicaOptions options(int id) {
+		return new ReplicaOptions(id, new UUID(0, nextBoot()), this.first, true,
+				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+				new ReplicaLimits(MAX_IN_FLIGHT, 10, 1 << 16, 32, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
+				this.checkpoints)
+			.withUpgrades(new UpgradeOptions(this.builds.getOrDefault(id, Build.OLDEST), UpgradeOptions.NEVER));
+	}
+
+	/**
+	 * Start a process at the address of an id that is to be a standby, and wait until it
+	 * is one.
+	 * @param via the replica that it asks
+	 * @return its id
+	 */
+	public int join(int address, int via) {
+		UUID boot = new UUID(1, nextBoot());
+		Standby[] found = new Standby[1];
+		forgetReplies();
+		long[] askedNanos = { nowNanos() - TIMEOUT_NANOS };
+		runUntil(() -> {
+			if (nowNanos() - askedNanos[0] > 20 * TICK_NANOS) {
+				askedNanos[0] = nowNanos();
+				Standby before = locate(via).location().membership().standbyAt(address(address));
+				send(via, new Join(boot, address(address), boot, (before != null) ? before.boot() : Join.NOBODY));
+			}
+			GroupFound location = latest(GroupFound.class);
+			found[0] = (location != null) ? location.location().membership().standbyAt(address(address)) : null;
+			return found[0] != null && found[0].boot().equals(boot);
+		});
+		GroupFound location = Objects.requireNonNull(latest(GroupFound.class));
+		int id = found[0].memberId();
+		start(id, options(0).inGroup(location.location(), id, boot));
+		return id;
+	}
+
+	/**
+	 * Have the newest processes at some addresses as standbys that have the state.
+	 */
+	public void warmStandbys(int... ids) {
+		for (int id : ids) {
+			assertThat(join(id, primary())).isEqualTo(id);
+		}
+		runUntil(() -> {
+			for (int id : ids) {
+				if (!hasCaughtUp(id)) {
+					return false;
+				}
+			}
+			return true;
+		});
+	}
+
+	/**
+	 * Start a further life of a member without its state.
+	 */
+	public void restart(int id, int via) {
+		UUID boot = new UUID(1, nextBoot());
+		start(id, options(0).inGroup(locate(via).location(), id, boot));
+	}
+
+	public GroupFound locate(int via) {
+		forgetReplies();
+		send(via, new LocateGroup(CLIENT));
+		return Objects.requireNonNull(latest(GroupFound.class));
+	}
+
+	/**
+	 * Start another process of a member, with nothing but the settings of the first
+	 * configuration.
+	 */
+	public void restart(int id) {
+		start(id, options(id));
+	}
+
+	/**
+	 * Replace the process of a member by one that can do more or less.
+	 */
+	public void begin(int id, UpgradeOptions upgrades) {
+		start(id, options(id).withUpgrades(upgrades));
+	}
+
+	/**
+	 * Start another life of a member in the group that its process was told of.
+	 */
+	public void restartIn(GroupLocation location, int id) {
+		start(id, options(0).inGroup(location, id, new UUID(1, nextBoot())));
+	}
+
+	/**
+	 * Execute commands, one after the other.
+	 */
+	public void write(int count) {
+		for (int i = 0; i < count; i++) {
+			long number = begin(primary());
+			runUntil(() -> replied(number));
+		}
+	}
+
+	/**
+	 * Send the next command to a replica.
+	 * @return the number of the request
+	 */
+	public long begin(int via) {
+		long number = ++this.requestNumber;
+		send(via, number);
+		return number;
+	}
+
+	/**
+	 * Send a command, maybe again.
+	 */
+	public void send(int via, long number) {
+		byte[] command = ("k" + number % 10 + "=" + number).getBytes(StandardCharsets.UTF_8);
+		send(via, new Request(report(via).groupId(), CLIENT, this.session, number, number - 1, 1, Operation.COMMAND,
+				command));
+	}
+
+	/**
+	 * Send the next command, which only the newest release knows.
+	 * @return the number of the request
+	 */
+	public long beginNew(int via) {
+		long number = ++this.requestNumber;
+		send(via, new Request(report(via).groupId(), CLIENT, this.session, number, number - 1, 1, Operation.COMMAND,
+				"new=1".getBytes(StandardCharsets.UTF_8)));
+		return number;
+	}
+
+	public boolean replied(long number) {
+		return replies().stream()
+			.anyMatch((message) -> message instanceof Reply reply && reply.requestNumber() == number);
+	}
+
+	public void query(int via) {
+		query(via, "k1");
+	}
+
+	public void query(int via, String key) {
+		send(via, new QueryRequest(CLIENT, ++this.operatorNumber, Consistency.LINEARIZABLE, 0, 1000,
+				key.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/**
+	 * Ask a replica for other members and do not wait for the answer.
+	 * @return the number of the request
+	 */
+	public long beginChange(int via, long expectedEpoch, Collection<String> members) {
+		long number = ++this.operatorNumber;
+		send(via,
+				new OperatorRequest(CLIENT, number, OperatorCommand.RECONFIGURE, expectedEpoch, List.copyOf(members)));
+		return number;
+	}
+
+	public OperatorReply change(int via, long expectedEpoch, Collection<String> members) {
+		return await(beginChange(via, expectedEpoch, members));
+	}
+
+	/**
+	 * Change the group, and wait until the change is complete.
+	 */
+	public void complete(long expectedEpoch, Collection<String> members) {
+		assertThat(change(primary(), expectedEpoch, members).outcome()).isEqualTo(Outcome.ACCEPTED);
+		runUntil(() -> hasPrimaryIn(expectedEpoch + 1)
+				&& report(primary()).membership().change().phase() == Phase.COMPLETE);
+	}
+
+	public OperatorReply command(int via, OperatorCommand command) {
+		long number = ++this.operatorNumber;
+		send(via, new OperatorRequest(CLIENT, number, command, 0, List.of()));
+		return await(number);
+	}
+
+	public OperatorReply await(long number) {
+		OperatorReply[] reply = new OperatorReply[1];
+		runUntil(() -> {
+			reply[0] = answer(number);
+			return reply[0] != null;
+		});
+		return reply[0];
+	}
+
+	@Nullable OperatorReply answer(long number) {
+		for (ClientMessage message : replies()) {
+			if (message instanceof OperatorReply reply && reply.number() == number) {
+				return reply;
+			}
+		}
+		return null;
+	}
+
+}

@@ -1,0 +1,197 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+
+/**
+ * A group of three without a simulator: messages arrive at once and in order, and a
+ * member's address leads to one process at a time, also when several processes of the
+ * member run.
+ */
+public final class DirectGroup {
+
+	public static final long TIMEOUT_NANOS = 100_000_000;
+
+	public static final int CLIENT_WINDOW = 200;
+
+	private static final long TICK_NANOS = 5_000_000;
+
+	private final Replica[] addresses = new Replica[3];
+
+	/** Which process answers at each member's address. */
+	private final int[] bootAt = new int[3];
+
+	private final Queue<Runnable> deliveries = new ArrayDeque<>();
+
+	private final List<Replica> running = new ArrayList<>();
+
+	private final List<ClientMessage> replies = new ArrayList<>();
+
+	private final Map<Replica, ScriptedStorage> disks = new HashMap<>();
+
+	private long nowNanos;
+
+	private int boots;
+
+	/**
+	 * Start a process, to which the member's address leads from now on.
+	 * @param memberId the member
+	 * @return the process
+	 */
+	public Replica start(int memberId) {
+		return start(memberId, Storage.NONE);
+	}
+
+	/**
+	 * Start a process on a disk that is done with all that it was given at the end of
+	 * each tick.
+	 */
+	Replica start(int memberId, ScriptedStorage storage) {
+		Replica replica = start(memberId, (Storage) storage);
+		this.disks.put(replica, storage);
+		return replica;
+	}
+
+	private Replica start(int memberId, Storage storage) {
+		List<Member> members = List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"));
+		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, ++this.boots), new Configuration(0, members),
+				true, new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+				new ReplicaLimits(CLIENT_WINDOW, 10, 1 << 16, CLIENT_WINDOW, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
+				Checkpointing.never());
+		Replica replica = new Replica(options, new Wire(memberId, this.boots), new VirtualTime(),
+				new Random(this.boots), new EchoService() {
+				}, Checkpointing.atOnce(), new NoReaders(), storage);
+		this.addresses[memberId] = replica;
+		this.bootAt[memberId] = this.boots;
+		this.running.add(replica);
+		replica.start();
+		return replica;
+	}
+
+	/**
+	 * Let an address lead to an earlier process.
+	 * @param memberId the member
+	 * @param boot number of the process, the first one started has number 1
+	 */
+	public void leadTo(int memberId, int boot) {
+		this.bootAt[memberId] = boot;
+	}
+
+	public void resume(Replica replica) {
+		this.running.add(replica);
+	}
+
+	public void pause(Replica replica) {
+		this.running.remove(replica);
+	}
+
+	public void pauseAll() {
+		this.running.clear();
+	}
+
+	boolean isRunning(Replica replica) {
+		return this.running.contains(replica);
+	}
+
+	public Replica at(int memberId) {
+		return this.addresses[memberId];
+	}
+
+	List<ClientMessage> replies() {
+		return this.replies;
+	}
+
+	public void run(long durationNanos) {
+		long end = this.nowNanos + durationNanos;
+		while (this.nowNanos < end) {
+			runTick();
+		}
+	}
+
+	/**
+	 * Let time pass by a tick. What a replica leaves to do is done in the next one.
+	 */
+	void runTick() {
+		this.nowNanos += TICK_NANOS;
+		for (Replica replica : List.copyOf(this.running)) {
+			replica.tick();
+			replica.flush();
+		}
+		while (!this.deliveries.isEmpty()) {
+			this.deliveries.remove().run();
+		}
+		for (Replica replica : this.running) {
+			ScriptedStorage disk = this.disks.get(replica);
+			while (disk != null && !disk.isComplete()) {
+				replica.onStored(disk.complete());
+			}
+		}
+	}
+
+	/**
+	 * Delivers to whatever runs at an address; what comes from a process that nobody
+	 * dials is not heard.
+	 */
+	private final class Wire implements Network {
+
+		private final int from;
+
+		private final int boot;
+
+		private Wire(int from, int boot) {
+			this.from = from;
+			this.boot = boot;
+		}
+
+		@Override
+		public void send(int memberId, PeerMessage message) {
+			DirectGroup.this.deliveries.add(() -> {
+				if (DirectGroup.this.bootAt[this.from] == this.boot) {
+					for (Replica replica : DirectGroup.this.running) {
+						if (replica.report().memberId() == memberId) {
+							replica.onMessage(message);
+						}
+					}
+				}
+			});
+		}
+
+		@Override
+		public void reply(long origin, ClientMessage message) {
+			DirectGroup.this.replies.add(message);
+		}
+
+	}
+
+	private final class VirtualTime implements Time {
+
+		@Override
+		public long monotonicNanos() {
+			return DirectGroup.this.nowNanos;
+		}
+
+		@Override
+		public long wallClockNanos() {
+			return DirectGroup.this.nowNanos;
+		}
+
+	}
+
+}

@@ -1,0 +1,212 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
+
+/**
+ * A replica whose disk is a {@link ScriptedStorage}. The test is the rest of the group.
+ */
+public final class DurableReplica implements Network, Time, EchoService {
+
+	public static final UUID GROUP = new UUID(7, 7);
+
+	public static final long TIMEOUT_NANOS = 1000;
+
+	private static final long ORIGIN = 5;
+
+	/** What was sent and not looked at yet, but for signs of life. */
+	public final List<PeerMessage> sent = new ArrayList<>();
+
+	public final List<ClientMessage> replies = new ArrayList<>();
+
+	public final ScriptedStorage storage;
+
+	public final Replica replica;
+
+	private final int size;
+
+	private long nowNanos = 1;
+
+	public DurableReplica(int memberId, int size, ScriptedStorage storage) {
+		this(memberId, size, storage, 0);
+	}
+
+	public DurableReplica(int memberId, int size, ScriptedStorage storage, long formationDelayNanos) {
+		this.size = size;
+		this.storage = storage;
+		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, 1), configuration(size), true,
+				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+				new ReplicaLimits(100, 100, 1 << 16, 10, 10, 1 << 16, 0, 1 << 16, 2_000_000_000), Checkpointing.never())
+			.withFormationDelay(formationDelayNanos);
+		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.atOnce(), new NoReaders(),
+				storage);
+		this.replica.start();
+	}
+
+	/**
+	 * A member that has restarted with a disk of the given content.
+	 */
+	public static DurableReplica restarted(int memberId, int size, long view, long lastNormalView, long commitNumber,
+			Entry... entries) {
+		return new DurableReplica(memberId, size, new ScriptedStorage(
+				new StoredState(promises(size, view, lastNormalView, commitNumber), null, List.of(entries))));
+	}
+
+	public static PersistentState promises(int size, long view, long lastNormalView, long commitNumber) {
+		return new PersistentState(GROUP, configuration(size), view, lastNormalView, 0, CrashVector.of(new long[size]),
+				commitNumber, Versions.OLDEST_PROTOCOL);
+	}
+
+	public static Configuration configuration(int size) {
+		List<Member> members = new ArrayList<>();
+		for (int id = 0; id < size; id++) {
+			members.add(new Member(id, "member" + id));
+		}
+		return new Configuration(0, members);
+	}
+
+	public static Header header(long view, int from) {
+		return new Header(GROUP, 0, view, from, 0);
+	}
+
+	public static Entry entry(long view, long opNumber) {
+		return new Entry(0, view, opNumber, opNumber, Operation.REGISTER, new UUID(1, opNumber), 0, 0, 0,
+				new SessionLimits(100, 1 << 20).encode());
+	}
+
+	/**
+	 * The next process of the member, on what this one leaves if it crashes now.
+	 */
+	public DurableReplica crash() {
+		return new DurableReplica(this.replica.report().memberId(), this.size, this.storage.crash());
+	}
+
+	/** An input, and the end of the round of the loop. */
+	public void receive(PeerMessage message) {
+		this.replica.onMessage(message);
+		this.replica.flush();
+	}
+
+	public void prepare(long view, Viewstamp parent, Entry... entries) {
+		int primary = configuration(this.size).primary(view);
+		receive(new Prepare(header(view, primary), CrashVector.of(), parent, parent.opNumber(), List.of(entries),
+				Request.PRIMARY));
+	}
+
+	public void prepareOk(long view, int from, long opNumber) {
+		receive(new PrepareOk(header(view, from), opNumber));
+	}
+
+	public void startViewChange(long view, int from) {
+		receive(new StartViewChange(header(view, from), true));
+	}
+
+	public void doViewChange(long view, int from, long lastNormalView, History history) {
+		receive(new DoViewChange(header(view, from), CrashVector.of(new long[this.size]), lastNormalView, history, 0));
+	}
+
+	public void register(UUID client) {
+		takeRegistration(client);
+		this.replica.flush();
+	}
+
+	/** An input, and not yet the end of the round of the loop. */
+	public void takeRegistration(UUID client) {
+		this.replica.onClientMessage(ORIGIN, new Request(GROUP, client, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
+	}
+
+	/** Time passes, and the loop does not run. */
+	public void sleep(long durationNanos) {
+		this.nowNanos += durationNanos;
+	}
+
+	public void pass(long durationNanos) {
+		this.nowNanos += durationNanos;
+		this.replica.tick();
+		this.replica.flush();
+	}
+
+	/** The next flush that is under way is done. */
+	public void stored() {
+		stored(this.storage.complete());
+	}
+
+	void stored(long sequence) {
+		this.replica.onStored(sequence);
+		this.replica.flush();
+	}
+
+	/** All is done that was handed over, also what no flush has asked for yet. */
+	public void storedAhead() {
+		stored(this.storage.completeAhead());
+	}
+
+	public void storedAll() {
+		while (!this.storage.isComplete()) {
+			stored();
+		}
+	}
+
+	/** What was sent since the last look, of some kind. */
+	public <T extends PeerMessage> List<T> sent(Class<T> type) {
+		List<T> found = this.sent.stream().filter(type::isInstance).map(type::cast).toList();
+		this.sent.removeIf(type::isInstance);
+		return found;
+	}
+
+	public ReplicaReport report() {
+		return this.replica.report();
+	}
+
+	@Override
+	public void send(int memberId, PeerMessage message) {
+		if (!(message instanceof Ping)) {
+			this.sent.add(message);
+		}
+	}
+
+	@Override
+	public void reply(long origin, ClientMessage message) {
+		this.replies.add(message);
+	}
+
+	@Override
+	public long monotonicNanos() {
+		return this.nowNanos;
+	}
+
+	@Override
+	public long wallClockNanos() {
+		return this.nowNanos;
+	}
+
+}

@@ -1,0 +1,37 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+
+/**
+ * A service without state that answers with what it is given.
+ */
+public interface EchoService extends StateMachine {
+
+	@Override
+	default boolean knows(byte[] command) {
+		return true;
+	}
+
+	@Override
+	default byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
+		return payload;
+	}
+
+	@Override
+	default byte[] query(byte[] query) {
+		return query;
+	}
+
+	@Override
+	default Snapshot snapshot() {
+		throw new UnsupportedOperationException();
+	}
+
+	@Override
+	default void restore(long opNumber, Snapshot snapshot) {
+		throw new UnsupportedOperationException();
+	}
+
+}

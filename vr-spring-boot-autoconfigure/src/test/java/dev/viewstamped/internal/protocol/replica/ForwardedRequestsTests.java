@@ -1,0 +1,233 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
+
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.internal.protocol.replica.Entries.command;
+import static dev.viewstamped.internal.protocol.replica.Entries.register;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ClientRequests} that come through a backup: which of the two replicas
+ * answers. Client A has session 1, client B session 2. With leases, the primary tells
+ * nobody of a commit before it knows of it.
+ */
+class ForwardedRequestsTests {
+
+	private static final UUID A = new UUID(0, 1);
+
+	private static final UUID B = new UUID(0, 2);
+
+	/** As in the options of {@link Entries}. */
+	private static final int MAX_BATCH = 100;
+
+	private final LoneReplica primary = replica(0);
+
+	private final LoneReplica backup = replica(1);
+
+	@Test
+	void backupAnswersWhatItHasHandedOn() {
+		this.backup.request(A, 1, 2, 0, "x");
+		this.backup.request(A, 1, 1, 0, "w");
+		assertHandedOn(true);
+		this.backup.executeAll(command(3, A, 1, 1, 0, "w"), command(4, A, 1, 2, 0, "x"), command(5, A, 1, 3, 0, "y"),
+				command(6, B, 2, 1, 0, "z"));
+		assertThat(this.backup.replies).extracting(ClientMessage::client).containsExactly(A, A);
+		assertThat(this.backup.replies).extracting((reply) -> Entries.text(((Reply) reply).result()))
+			.containsExactly("1w", "2x");
+	}
+
+	@Test
+	void backupAnswersOnce() {
+		this.backup.request(A, 1, 1, 0, "x");
+		this.backup.executeAll(command(3, A, 1, 1, 0, "x"), command(4, A, 1, 1, 0, "x"));
+		assertThat(this.backup.replies).hasSize(1);
+	}
+
+	@Test
+	void backupThatIsBehindLeavesTheAnswerToThePrimary() {
+		this.backup.normalCase.on(new Commit(new Header(LoneReplica.GROUP, 0, 0, 0, 0), CrashVector.of(), 103, 2));
+		this.backup.sent.clear();
+		this.backup.request(A, 1, 1, 0, "x");
+		assertHandedOn(false);
+		this.backup.executeAll(command(3, A, 1, 1, 0, "x"));
+		assertThat(this.backup.replies).isEmpty();
+	}
+
+	@Test
+	void backupThatHasMuchToExecuteLeavesTheAnswerToThePrimary() {
+		for (int n = 1; n <= MAX_BATCH + 1; n++) {
+			this.backup.append(command(n + 2, B, 2, n, n - 1, "x"));
+		}
+		this.backup.state.commit(3 + MAX_BATCH);
+		this.backup.request(A, 1, 1, 0, "x");
+		assertHandedOn(false);
+		this.backup.executeAll();
+		this.backup.request(A, 1, 1, 0, "x");
+		assertHandedOn(true);
+	}
+
+	/**
+	 * Nor would it remember all that it is to answer.
+	 */
+	@Test
+	void backupLeavesWhatIsBeyondItsOwnWindowToThePrimary() {
+		this.backup.request(A, 1, Entries.WINDOW + 1, 0, "x");
+		assertHandedOn(false);
+	}
+
+	/**
+	 * Its session may begin with an entry that is not executed here yet.
+	 */
+	@Test
+	void backupLeavesTheAnswerIfItDoesNotKnowTheSession() {
+		this.backup.request(A, 3, 1, 0, "x");
+		assertHandedOn(false);
+	}
+
+	@Test
+	void primaryAnswersUnlessTheBackupDoes() {
+		forward(1, A, 1, 0, true);
+		forward(1, B, 1, 0, false);
+		this.primary.executeAll();
+		assertThat(this.primary.sent).singleElement()
+			.isInstanceOfSatisfying(Forward.class, (forward) -> assertThat(forward.message().client()).isEqualTo(B));
+	}
+
+	@Test
+	void primaryAnswersWhatIsAskedAgainBeforeItIsExecuted() {
+		forward(1, A, 1, 0, true);
+		forward(2, A, 1, 0, true);
+		this.primary.executeAll();
+		assertThat(this.primary.sent).singleElement().isInstanceOf(Forward.class);
+		assertThat(this.primary.lastReceiver).isEqualTo(2);
+	}
+
+	@Test
+	void primaryAnswersWhatIsAskedAgainAfterItWasExecuted() {
+		forward(1, A, 1, 0, true);
+		this.primary.executeAll();
+		assertThat(this.primary.sent).isEmpty();
+		forward(1, A, 1, 0, true);
+		assertThat(this.primary.sent).singleElement().isInstanceOf(Forward.class);
+	}
+
+	/**
+	 * A client that has sent most of its requests to the primary, and one to a backup.
+	 */
+	@Test
+	void oneRequestThroughABackupLeavesTheOthersToThePrimary() {
+		this.primary.request(A, 1, 2, 0, "y");
+		forward(1, A, 1, 0, true);
+		this.primary.request(A, 1, 3, 0, "z");
+		this.primary.executeAll();
+		assertThat(this.primary.replies).extracting((reply) -> ((Reply) reply).requestNumber()).containsExactly(2L, 3L);
+	}
+
+	@Test
+	void backupThatIsToAnswerHearsOfTheCommitAtOnce() {
+		forward(1, A, 1, 0, true);
+		this.primary.normalCase.flush();
+		this.primary.sent.clear();
+		this.primary.normalCase.announceCommit();
+		assertThat(this.primary.sent).isEmpty();
+		this.primary.state.commit(3);
+		this.primary.normalCase.announceCommit();
+		assertThat(this.primary.sent).hasSize(2)
+			.allSatisfy((message) -> assertThat(message).isInstanceOf(Commit.class));
+		this.primary.normalCase.announceCommit();
+		assertThat(this.primary.sent).hasSize(2);
+	}
+
+	@Test
+	void backupOfThreeHearsOfTheCommitWithTheCommand() {
+		LoneReplica withoutLeases = new LoneReplica(0);
+		withoutLeases.executeAll(register(1, A));
+		withoutLeases.request(A, 1, 1, 0, "x");
+		withoutLeases.normalCase.flush();
+		assertThat(withoutLeases.sent).last()
+			.isInstanceOfSatisfying(Prepare.class, (prepare) -> assertThat(prepare.commitNumber()).isEqualTo(2));
+		assertThat(withoutLeases.state.commitNumber()).isEqualTo(1);
+	}
+
+	@Test
+	void commitThatNoBackupWaitsForIsToldWithWhatFollows() {
+		forward(1, A, 1, 0, false);
+		this.primary.normalCase.flush();
+		this.primary.sent.clear();
+		this.primary.state.commit(3);
+		this.primary.normalCase.announceCommit();
+		assertThat(this.primary.sent).isEmpty();
+	}
+
+	/**
+	 * Clients at backups would go on without it.
+	 */
+	@Test
+	void backupsHearOfLittleMoreThanThePrimaryHasExecuted() {
+		for (int n = 1; n <= MAX_BATCH + 10; n++) {
+			this.primary.append(command(n + 2, A, 1, n, n - 1, "x"));
+		}
+		this.primary.state.commit(this.primary.state.log().opNumber());
+		forward(1, B, 1, 0, true);
+		assertThat(this.primary.sent).last()
+			.isInstanceOfSatisfying(Prepare.class,
+					(prepare) -> assertThat(prepare.commitNumber()).isEqualTo(2 + MAX_BATCH));
+		this.primary.executeAll();
+		assertThat(announcedCommitNumber()).isEqualTo(13 + MAX_BATCH);
+	}
+
+	/**
+	 * What the view began with may take long to execute, and nobody waits for it.
+	 */
+	@Test
+	void backupsHearOfAllThatTheViewBeganWith() {
+		for (int n = 1; n <= MAX_BATCH + 10; n++) {
+			this.primary.append(command(n + 2, A, 1, n, n - 1, "x"));
+		}
+		this.primary.becameNormal();
+		this.primary.state.commit(this.primary.state.log().opNumber());
+		forward(1, B, 1, 0, true);
+		assertThat(announcedCommitNumber()).isEqualTo(12 + MAX_BATCH);
+	}
+
+	private long announcedCommitNumber() {
+		this.primary.sent.clear();
+		this.primary.normalCase.announceCommit();
+		return ((Commit) this.primary.sent.get(0)).commitNumber();
+	}
+
+	private static LoneReplica replica(int memberId) {
+		LoneReplica replica = new LoneReplica(Entries.options(memberId, true));
+		replica.executeAll(register(1, A), register(2, B));
+		replica.normalCase.flush();
+		replica.replies.clear();
+		replica.sent.clear();
+		return replica;
+	}
+
+	private void forward(int member, UUID client, long requestNumber, long acknowledged, boolean answered) {
+		long session = client.equals(A) ? 1 : 2;
+		this.primary.requests.onForwarded(ReplyRoutes.ofMember(member), new Request(LoneReplica.GROUP, client, session,
+				requestNumber, acknowledged, 1, Operation.COMMAND, Entries.bytes("x")), answered);
+	}
+
+	private void assertHandedOn(boolean answered) {
+		assertThat(this.backup.sent).last()
+			.isInstanceOfSatisfying(Forward.class, (forward) -> assertThat(forward.answered()).isEqualTo(answered));
+	}
+
+}

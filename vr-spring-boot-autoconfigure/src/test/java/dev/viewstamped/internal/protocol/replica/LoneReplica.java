@@ -1,0 +1,211 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
+import dev.viewstamped.internal.protocol.replica.checkpoint.FetchingMembers;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.Releases;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
+import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
+import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
+import dev.viewstamped.internal.protocol.replica.read.ReadLease;
+import dev.viewstamped.internal.protocol.replica.read.Reads;
+import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
+import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
+import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
+import dev.viewstamped.internal.protocol.replica.view.ViewChange;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+
+/**
+ * What a replica has to take requests and to execute its log, normal in view 0, where
+ * member 0 is primary. The test is the rest of the group.
+ */
+public final class LoneReplica implements Network, Time, StateMachine {
+
+	public static final UUID GROUP = new UUID(7, 7);
+
+	public static final long ORIGIN = 5;
+
+	public final List<ClientMessage> replies = new ArrayList<>();
+
+	public final List<PeerMessage> sent = new ArrayList<>();
+
+	/** Who was sent a message last. */
+	public int lastReceiver = -1;
+
+	/** How many commands had been executed whenever messages were let go. */
+	public final List<Integer> executedAtFlush = new ArrayList<>();
+
+	public final List<String> executed = new ArrayList<>();
+
+	final List<Entry> whenExecuted = new ArrayList<>();
+
+	public final ReplicaState state;
+
+	public final ReplyRoutes routes;
+
+	public final LogApplier execution;
+
+	final Checkpoints checkpoints;
+
+	public final StateTransfer stateTransfer;
+
+	public final NormalCase normalCase;
+
+	public final ClientRequests requests;
+
+	public long wallClockNanos;
+
+	/** How long each command takes. */
+	public long nanosPerCommand;
+
+	private long monotonicNanos;
+
+	public LoneReplica(int memberId) {
+		this(Entries.options(memberId));
+	}
+
+	public LoneReplica(ReplicaOptions options) {
+		this.state = new ReplicaState(options, this, this, new Random(1), new NoReaders(), Storage.NONE);
+		this.routes = new ReplyRoutes(this.state);
+		this.execution = new LogApplier(this.state, this, this.routes, this.whenExecuted::add);
+		BackgroundExecutor background = Checkpointing.atOnce();
+		this.checkpoints = new Checkpoints(this.state, this, background, this.execution,
+				new FetchingMembers(this.state));
+		FailureDetector liveness = new FailureDetector(this.state);
+		this.stateTransfer = new StateTransfer(this.state, this.checkpoints, new TransferSources(this.state, liveness),
+				background, this::becameNormal);
+		this.normalCase = new NormalCase(this.state, this.stateTransfer, this.execution);
+		LeaseGrant grant = new LeaseGrant(this.state);
+		Reads reads = new Reads(this.state, this.execution, this.normalCase, new ReadLease(this.state), grant);
+		ViewChange viewChange = new ViewChange(this.state, liveness, this.normalCase, this.stateTransfer, reads, grant);
+		Releases releases = new Releases(this.state, liveness);
+		CommandSequencer admission = new CommandSequencer(this.state, this, this.execution, this.normalCase, releases,
+				new FailureDetector(this.state), background);
+		this.requests = new ClientRequests(
+				this.state, this.routes, this.execution, this.normalCase, admission, new LeadershipTransfer(this.state,
+						liveness, releases, this.normalCase, admission, viewChange)::isUnderWay,
+				this.checkpoints, releases);
+		this.state.join(GROUP, 0, this.state.crashVector());
+		this.state.becomeNormal(0);
+		becameNormal();
+	}
+
+	public void becameNormal() {
+		this.execution.becameNormal();
+		this.normalCase.enteredView();
+	}
+
+	/**
+	 * Entries come into the log; their clients are known.
+	 */
+	public void append(Entry... entries) {
+		for (Entry entry : entries) {
+			this.routes.learn(entry.client(), ORIGIN);
+			this.state.log().append(entry);
+		}
+	}
+
+	/**
+	 * All that is in the log is committed and executed.
+	 */
+	public void executeAll() {
+		this.state.commit(this.state.log().opNumber());
+		this.execution.execute(Integer.MAX_VALUE);
+	}
+
+	public void executeAll(Entry... entries) {
+		append(entries);
+		executeAll();
+	}
+
+	public void request(UUID client, long session, long requestNumber, long acknowledged, String payload) {
+		request(new Request(GROUP, client, session, requestNumber, acknowledged, 3, Operation.COMMAND,
+				Entries.bytes(payload)));
+	}
+
+	public void request(Request request) {
+		this.requests.on(ORIGIN, request);
+	}
+
+	public <T extends ClientMessage> T onlyReply(Class<T> type) {
+		if (this.replies.size() != 1) {
+			throw new AssertionError("There should be one reply: " + this.replies);
+		}
+		return type.cast(this.replies.get(0));
+	}
+
+	@Override
+	public Snapshot snapshot() {
+		throw new UnsupportedOperationException();
+	}
+
+	@Override
+	public void restore(long opNumber, Snapshot snapshot) {
+		throw new UnsupportedOperationException();
+	}
+
+	@Override
+	public void send(int memberId, PeerMessage message) {
+		this.sent.add(message);
+		this.lastReceiver = memberId;
+	}
+
+	@Override
+	public void flush() {
+		this.executedAtFlush.add(this.executed.size());
+	}
+
+	@Override
+	public void reply(long origin, ClientMessage message) {
+		this.replies.add(message);
+	}
+
+	@Override
+	public long monotonicNanos() {
+		return this.monotonicNanos;
+	}
+
+	@Override
+	public long wallClockNanos() {
+		return this.wallClockNanos;
+	}
+
+	@Override
+	public boolean knows(byte[] command) {
+		return !Entries.text(command).equals("nonsense");
+	}
+
+	@Override
+	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] command) {
+		this.executed.add(Entries.text(command));
+		this.monotonicNanos += this.nanosPerCommand;
+		return Entries.bytes(this.executed.size() + Entries.text(command));
+	}
+
+	@Override
+	public byte[] query(byte[] query) {
+		return query;
+	}
+
+}

@@ -1,0 +1,22 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import dev.viewstamped.internal.protocol.replica.port.Time;
+
+/**
+ * Clocks that a test sets.
+ */
+public class SettableTime implements Time {
+
+	public volatile long nanos;
+
+	@Override
+	public long monotonicNanos() {
+		return this.nanos;
+	}
+
+	@Override
+	public long wallClockNanos() {
+		return this.nanos;
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.simulator.naive.NaiveRule;
+
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for two processes of one member, the earlier of which goes on after the later one
+ * has recovered.
+ */
+class SupersededLifeTests {
+
+	private static final int EARLIER_BOOT = 3;
+
+	private final DirectGroup group = new DirectGroup();
+
+	@Test
+	void earlierLifeThatComesBackStops() {
+		this.group.start(0);
+		this.group.start(1);
+		Replica earlier = this.group.start(2);
+		this.group.run(5 * TIMEOUT_NANOS);
+		assertThat(earlier.report().available()).isTrue();
+		this.group.pause(earlier);
+		Replica later = this.group.start(2);
+		this.group.run(5 * TIMEOUT_NANOS);
+		assertThat(later.report().available()).isTrue();
+
+		this.group.pause(later);
+		this.group.leadTo(2, EARLIER_BOOT);
+		this.group.resume(earlier);
+		this.group.run(TIMEOUT_NANOS);
+
+		assertThat(earlier.report().condition()).as("what stopped it").satisfies((condition) -> {
+			assertThat(condition).isNotNull();
+			assertThat(condition.code()).isEqualTo(Condition.SUPERSEDED);
+		});
+		assertThat(this.group.at(0).report().available()).isTrue();
+	}
+
+	/**
+	 * With the primary it would take itself for a quorum of three, and answer clients.
+	 */
+	@Test
+	void earlierLifeThatOnlyHearsCommitsNothing() {
+		this.group.start(0);
+		this.group.start(1);
+		Replica earlier = this.group.start(2);
+		this.group.run(5 * TIMEOUT_NANOS);
+		this.group.pause(earlier);
+		this.group.start(2);
+		this.group.run(5 * TIMEOUT_NANOS);
+
+		this.group.resume(earlier);
+		UUID client = new UUID(5, 5);
+		this.group.at(0)
+			.onClientMessage(1, new Request(Header.NO_GROUP, client, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
+		this.group.run(TIMEOUT_NANOS / 2);
+
+		assertThat(this.group.at(0).report().commitNumber()).isEqualTo(1);
+		assertThat(earlier.report().commitNumber()).as("what it commits").isZero();
+	}
+
+	@Test
+	void committingAsAnEarlierLifeIsCaught() {
+		NaiveRule.replace("learn(prepare.crashVector()) && ", "")
+			.and("learn(commit.crashVector()) && ", "")
+			.isCaughtBy(getClass(), "earlierLifeThatOnlyHearsCommitsNothing", "what it commits");
+	}
+
+	@Test
+	void goingOnAsAnEarlierLifeIsCaught() {
+		NaiveRule
+			.replace("this.state.stop(Condition.superseded(\"A newer",
+					"java.util.Objects.requireNonNull(Condition.superseded(\"A newer")
+			.isCaughtBy(getClass(), "earlierLifeThatComesBackStops", "what stopped it");
+	}
+
+}

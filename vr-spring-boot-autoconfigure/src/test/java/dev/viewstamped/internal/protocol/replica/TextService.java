@@ -1,0 +1,93 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateMap;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+
+/**
+ * A service with one map of texts, whose commands are {@code key=value}. Those with the
+ * key {@value #NEW} came with release {@value #NEW_RELEASE}.
+ */
+public class TextService implements StateMachine {
+
+	static final String NEW = "new";
+
+	static final String NEW_RELEASE = "1.10";
+
+	private final String release;
+
+	private final StateMaps maps = new StateMaps();
+
+	private final StateMap values = this.maps.map("values");
+
+	private int restored;
+
+	TextService() {
+		this("");
+	}
+
+	TextService(String release) {
+		this.release = release;
+	}
+
+	/**
+	 * How often the state was replaced by that of a checkpoint.
+	 */
+	public int restored() {
+		return this.restored;
+	}
+
+	Map<String, String> contents() {
+		Map<String, String> contents = new TreeMap<>();
+		Cursor cursor = this.values.entries().cursor(null, null);
+		while (cursor.next()) {
+			contents.put(text(cursor.key()), text(cursor.value()));
+		}
+		return contents;
+	}
+
+	private static String text(byte[] bytes) {
+		return new String(bytes, StandardCharsets.UTF_8);
+	}
+
+	@Override
+	public boolean knows(byte[] command) {
+		return this.release.equals(NEW_RELEASE) || !text(command).startsWith(NEW);
+	}
+
+	@Override
+	public boolean answers(byte[] query) {
+		return knows(query);
+	}
+
+	@Override
+	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
+		String[] parts = text(payload).split("=", 2);
+		this.values.put(parts[0].getBytes(StandardCharsets.UTF_8), parts[1].getBytes(StandardCharsets.UTF_8));
+		return new byte[0];
+	}
+
+	@Override
+	public byte[] query(byte[] query) {
+		return query;
+	}
+
+	@Override
+	public Snapshot snapshot() {
+		return this.maps.snapshot();
+	}
+
+	@Override
+	public void restore(long opNumber, Snapshot snapshot) {
+		this.restored++;
+		this.maps.restore(snapshot);
+	}
+
+}

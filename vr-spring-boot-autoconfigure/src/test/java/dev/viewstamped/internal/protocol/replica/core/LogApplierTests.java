@@ -1,0 +1,240 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Evicted;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Reply.Outcome;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.Entries;
+import dev.viewstamped.internal.protocol.replica.LoneReplica;
+import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
+
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.internal.protocol.replica.Entries.command;
+import static dev.viewstamped.internal.protocol.replica.Entries.register;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LogApplier}: logs that a primary with our rules does not make, or
+ * makes seldom. What is executed must not depend on who made the log.
+ */
+class LogApplierTests {
+
+	private static final UUID A = new UUID(0, 1);
+
+	private static final UUID B = new UUID(0, 2);
+
+	private static final UUID C = new UUID(0, 3);
+
+	private final LoneReplica replica = new LoneReplica(0);
+
+	/**
+	 * Later entries were made on what each of them leads to.
+	 */
+	@Test
+	void everyCommittedEntryIsApplied() {
+		this.replica.executeAll(register(1, A), command(2, A, 1, 1, 0, "x"), command(3, A, 1, 2, 1, "y"),
+				command(4, A, 1, 1, 0, "again"), command(5, B, 4, 1, 0, "unknown"));
+		assertThat(this.replica.executed).containsExactly("x", "y", "again", "unknown");
+		assertThat(this.replica.replies).hasSize(4).last().isEqualTo(new Evicted(LoneReplica.GROUP, B, 4));
+		assertThat(session(A, 1).find(1)).isNull();
+	}
+
+	@Test
+	void commandsThatTakeLongLeaveTimeForTheLoop() {
+		this.replica.nanosPerCommand = 15_000_000;
+		this.replica.append(register(1, A), command(2, A, 1, 1, 0, "x"), command(3, A, 1, 2, 0, "y"),
+				command(4, A, 1, 3, 0, "z"));
+		this.replica.state.commit(4);
+		assertThat(this.replica.execution.execute(100)).isTrue();
+		assertThat(this.replica.executed).containsExactly("x", "y");
+		assertThat(this.replica.execution.execute(100)).isFalse();
+		assertThat(this.replica.executed).containsExactly("x", "y", "z");
+	}
+
+	@Test
+	void messagesGoOutBeforeCommandsAreExecuted() {
+		this.replica.executeAll(register(1, A), command(2, A, 1, 1, 0, "x"), command(3, A, 1, 2, 0, "y"));
+		this.replica.executeAll();
+		this.replica.executeAll(command(4, A, 1, 3, 0, "z"));
+		assertThat(this.replica.executedAtFlush).containsExactly(0, 2);
+	}
+
+	/**
+	 * The primary that took it allowed more.
+	 */
+	@Test
+	void requestBeyondTheReplicasOwnWindowIsExecuted() {
+		this.replica.executeAll(register(1, A), command(2, A, 1, Entries.WINDOW + 1, 0, "z"),
+				command(3, A, 1, Entries.WINDOW, 0, "y"));
+		assertThat(this.replica.executed).containsExactly("z", "y");
+	}
+
+	/**
+	 * A client that is broken, or means harm, hurts nobody but itself.
+	 */
+	@Test
+	void largestNumbersThereAreDoNoHarm() {
+		long most = Long.MAX_VALUE;
+		this.replica.executeAll(register(1, A), command(2, A, 1, 1, 0, "x"), Entries.acknowledge(3, A, 1, most - 1),
+				command(4, A, 1, most, most - Entries.WINDOW, "y"), command(5, A, 1, most, most, "z"));
+		assertThat(this.replica.executed).containsExactly("x", "y", "z");
+		assertThat(session(A, 1).replyBytes()).isZero();
+		assertThat(session(A, 1).isBeyondWindow(Entries.WINDOW, most, 0)).isFalse();
+	}
+
+	@Test
+	void whatAnEntryAcknowledgesCountsForItself() {
+		this.replica.executeAll(register(1, A), command(2, A, 1, Entries.WINDOW + 2, 2, "x"));
+		assertThat(this.replica.executed).containsExactly("x");
+		assertThat(session(A, 1).isFinished(2)).isTrue();
+	}
+
+	@Test
+	void secondRegisterOfAClientIsToldOfItsSession() {
+		this.replica.executeAll(register(1, A), command(2, A, 1, 1, 0, "x"), register(3, A),
+				command(4, A, 1, 2, 0, "y"));
+		assertReply(0, 0, 1, Outcome.EXECUTED, "");
+		assertReply(2, 0, 1, Outcome.EXECUTED, "");
+		assertThat(this.replica.executed).containsExactly("x", "y");
+		assertThat(this.replica.execution.clientTable().size()).isEqualTo(1);
+	}
+
+	@Test
+	void clientWithoutRoomIsTold() {
+		this.replica.executeAll(register(1, A), register(2, B), register(3, C));
+		assertReply(2, 0, 3, Outcome.TOO_MANY_SESSIONS, "");
+		assertThat(this.replica.execution.clientTable().find(C)).isNull();
+	}
+
+	@Test
+	void clientIsToldThatItsSessionWasEvicted() {
+		this.replica.executeAll(register(1, A), register(2, B), command(3, A, 1, 1, 0, "x"), register(4, A));
+		this.replica.append(command(5, A, 1, 2, 0, "y"), command(6, A, 1, 3, 0, "z"), register(7, C));
+		this.replica.append(command(8, B, 2, 1, 0, "gone"));
+		this.replica.becameNormal();
+		assertThat(this.replica.execution.inFlight().isKnown(2, 1)).isTrue();
+		this.replica.replies.clear();
+		this.replica.executeAll();
+		assertThat(this.replica.executed).containsExactly("x", "y", "z", "gone");
+		assertThat(this.replica.execution.clientTable().find(B)).isNull();
+		assertThat(this.replica.replies).hasSize(4).last().isEqualTo(new Evicted(LoneReplica.GROUP, B, 2));
+		assertThat(this.replica.execution.inFlight().isKnown(2, 1)).isFalse();
+	}
+
+	@Test
+	void nothingOfAnEvictedClientIsKeptInFlight() {
+		this.replica.executeAll(register(1, A), register(2, B), command(3, A, 1, 1, 0, "x"),
+				command(4, A, 1, 2, 0, "y"), command(5, A, 1, 3, 0, "z"));
+		this.replica.append(command(6, A, 1, 4, 3, "w"), register(7, C), command(8, B, 2, 1, 0, "gone"));
+		this.replica.becameNormal();
+		InFlightRequests inFlight = this.replica.execution.inFlight();
+		assertThat(inFlight.isKnown(2, 1)).isTrue();
+		this.replica.state.commit(7);
+		this.replica.execution.execute(10);
+		assertThat(this.replica.execution.clientTable().find(B)).isNull();
+		assertThat(inFlight.isKnown(2, 1)).isFalse();
+	}
+
+	@Test
+	void backupExecutesTheSameAndSaysNothing() {
+		LoneReplica backup = new LoneReplica(1);
+		Entry[] log = { register(1, A), command(2, A, 1, 2, 0, "y"), register(3, A), command(4, A, 1, 9, 0, "far"),
+				command(5, A, 1, 1, 0, "x"), command(6, A, 1, 3, 1, "w"), command(7, B, 1, 1, 0, "z") };
+		for (Entry entry : log) {
+			this.replica.executeAll(entry);
+		}
+		backup.executeAll(log);
+		assertThat(this.replica.replies).hasSize(7);
+		assertThat(backup.replies).isEmpty();
+		assertThat(backup.sent).isEmpty();
+		assertThat(backup.executed).isEqualTo(this.replica.executed).containsExactly("y", "far", "x", "w", "z");
+		ClientTableEntry session = session(A, 1);
+		ClientTableEntry same = Objects.requireNonNull(backup.execution.clientTable().find(A, 1));
+		assertThat(same.lastOpNumber()).isEqualTo(session.lastOpNumber()).isEqualTo(6);
+		assertThat(same.replyBytes()).isEqualTo(session.replyBytes()).isEqualTo(8);
+		for (long n = 1; n <= 9; n++) {
+			assertThat(same.isFinished(n)).isEqualTo(session.isFinished(n)).isEqualTo(n == 1);
+			assertThat(same.find(n)).usingRecursiveComparison().isEqualTo(session.find(n));
+		}
+	}
+
+	@Test
+	void whatIsNotCommittedIsNotExecuted() {
+		this.replica.append(register(1, A), command(2, A, 1, 1, 0, "x"), command(3, A, 1, 2, 0, "y"));
+		this.replica.state.commit(2);
+		assertThat(this.replica.execution.execute(1)).isTrue();
+		assertThat(this.replica.executed).isEmpty();
+		assertThat(this.replica.execution.execute(5)).isFalse();
+		assertThat(this.replica.executed).containsExactly("x");
+		assertThat(this.replica.execution.executedNumber()).isEqualTo(2);
+	}
+
+	@Test
+	void requestsInTheLogAreInFlightUntilTheyAreExecuted() {
+		this.replica.executeAll(register(1, A));
+		this.replica.append(command(2, A, 1, 1, 0, "x"), command(3, A, 1, 2, 0, "y"), register(4, B));
+		this.replica.state.commit(2);
+		this.replica.becameNormal();
+		InFlightRequests inFlight = this.replica.execution.inFlight();
+		assertThat(inFlight.isKnown(1, 1)).isTrue();
+		assertThat(inFlight.isKnown(1, 2)).isTrue();
+		assertThat(inFlight.isRegistering(A)).isFalse();
+		assertThat(inFlight.isRegistering(B)).isTrue();
+		this.replica.executeAll();
+		assertThat(inFlight.isKnown(1, 1)).isFalse();
+		assertThat(inFlight.isKnown(1, 2)).isFalse();
+		assertThat(inFlight.isRegistering(B)).isFalse();
+	}
+
+	@Test
+	void whatLeftTheLogIsNotInFlight() {
+		this.replica.append(register(1, A), command(2, A, 1, 1, 0, "x"), register(3, B));
+		this.replica.becameNormal();
+		this.replica.state.log().replaceAfter(1, List.of());
+		this.replica.becameNormal();
+		InFlightRequests inFlight = this.replica.execution.inFlight();
+		assertThat(inFlight.isKnown(1, 1)).isFalse();
+		assertThat(inFlight.isRegistering(B)).isFalse();
+		assertThat(inFlight.isRegistering(A)).isTrue();
+	}
+
+	@Test
+	void requestIsNotTakenForAnotherOneInFlight() {
+		InFlightRequests inFlight = new InFlightRequests();
+		inFlight.add(command(2, A, 1, 1, 0, "x"));
+		for (long other = 2; other <= 20; other++) {
+			assertThat(inFlight.isKnown(1, other)).isFalse();
+		}
+		assertThat(inFlight.isKnown(2, 1)).isFalse();
+		for (long n = 2; n <= Entries.WINDOW; n++) {
+			inFlight.add(command(n + 1, A, 1, n, 0, "x"));
+		}
+		for (long n = 1; n <= Entries.WINDOW; n++) {
+			assertThat(inFlight.isKnown(1, n)).isTrue();
+		}
+		inFlight.applied(command(2, A, 1, 1, 0, "x"));
+		assertThat(inFlight.isKnown(1, 1)).isFalse();
+		assertThat(inFlight.isKnown(1, 2)).isTrue();
+	}
+
+	private ClientTableEntry session(UUID client, long session) {
+		return Objects.requireNonNull(this.replica.execution.clientTable().find(client, session));
+	}
+
+	private void assertReply(int index, long requestNumber, long opNumber, Outcome outcome, String result) {
+		ClientMessage message = this.replica.replies.get(index);
+		assertThat(message).isInstanceOfSatisfying(Reply.class, (reply) -> {
+			assertThat(reply.requestNumber()).isEqualTo(requestNumber);
+			assertThat(reply.viewstamp().opNumber()).isEqualTo(opNumber);
+			assertThat(reply.outcome()).isEqualTo(outcome);
+			assertThat(Entries.text(reply.result())).isEqualTo(result);
+		});
+	}
+
+}

@@ -1,0 +1,37 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.replica.Entries;
+import dev.viewstamped.internal.protocol.replica.LoneReplica;
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.internal.protocol.replica.Entries.register;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+/**
+ * Tests for {@link RequestNumbers} at a backup, with a client that is broken or means
+ * harm.
+ */
+class RequestNumbersTests {
+
+	private static final UUID A = new UUID(0, 1);
+
+	/**
+	 * Request 1 went through the backup, and the primary has refused it. Then the client
+	 * tells the primary that it is finished with a great many, and comes back with the
+	 * next one, in which it acknowledges nothing.
+	 */
+	@Test
+	void backupHasRoomForRequestsThatAreFarFromEachOther() {
+		LoneReplica backup = new LoneReplica(1);
+		backup.executeAll(register(1, A));
+		backup.request(A, 1, 1, 0, "x");
+		long many = 1L << 40;
+		backup.executeAll(Entries.acknowledge(2, A, 1, many));
+		assertThatCode(() -> backup.request(A, 1, many + 1, 0, "y")).doesNotThrowAnyException();
+		assertThat(backup.execution.inFlight().isLeftToBackup(1, many + 1)).isTrue();
+	}
+
+}

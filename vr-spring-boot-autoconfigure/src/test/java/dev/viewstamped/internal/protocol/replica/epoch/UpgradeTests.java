@@ -1,0 +1,129 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.Objects;
+
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.ChangingGroup;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What operators are told of an upgrade, and how they decide on it.
+ */
+class UpgradeTests {
+
+	private static final Versions NEWER = new Versions(Versions.NEWEST_PROTOCOL, 1);
+
+	private final ChangingGroup group = ChangingGroup.ofThree();
+
+	@Test
+	void operatorLearnsWhoKeepsTheGroupFromGoingOn() {
+		replace(UpgradeOptions.NEVER, 1, 2);
+		this.group.run(ChangingGroup.TIMEOUT_NANOS);
+		assertThat(upgrade(0).waitingFor())
+			.isEqualTo("member 0 at h0:1 runs a release that can do no more than protocol 9. "
+					+ "Others can do protocol 11 and application level 1");
+		assertThat(ask(0).message()).isEqualTo("The group stays with protocol 9: member 0 at h0:1 runs a release "
+				+ "that can do no more than protocol 9. Others can do protocol 11 and application level 1. "
+				+ "Replace these by the newer release, and ask again.");
+		OperatorReply reply = ask(1);
+		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
+		assertThat(reply.message()).isEqualTo("The group stays with protocol 9: its primary, member 0, runs a release "
+				+ "that can do no more. Replace it by the newer release, and ask again.");
+	}
+
+	@Test
+	void groupWaitsForAnOperator() {
+		replace(UpgradeOptions.NEVER, 1, 2, 0);
+		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
+		int primary = this.group.primary();
+		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER,
+				"an operator to have the group go on to " + "protocol 11 and application level 1 [UPGRADE]"));
+		OperatorReply reply = ask(0);
+		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
+		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 11 and application level 1.");
+		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER, null));
+		assertThat(ask(0).message()).isEqualTo(reply.message());
+	}
+
+	@Test
+	void operatorLearnsHowLongTheGroupWaits() {
+		replace(600_000_000_000L, 1, 2, 0);
+		this.group.run(30_000_000_000L);
+		assertThat(upgrade(this.group.primary()).waitingFor()).isEqualTo("9 min to pass until the group goes on to "
+				+ "protocol 11 and application level 1; until then each copy can be replaced by the release before");
+	}
+
+	@Test
+	void silentMemberIsNamed() {
+		replace(UpgradeOptions.NEVER, 1, 2, 0);
+		this.group.isolate(0);
+		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
+		OperatorReply reply = ask(1);
+		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
+		assertThat(reply.message()).isEqualTo("Nothing is heard of member 0 at h0:1, which could not come back with "
+				+ "an older release any more. See that it runs, and ask again.");
+	}
+
+	@Test
+	void memberThatIsAboutToStopIsWaitedFor() {
+		replace(3 * ChangingGroup.TIMEOUT_NANOS, 1, 2, 0);
+		this.group.replica(0).stopping();
+		this.group.run(10 * ChangingGroup.TIMEOUT_NANOS);
+		assertThat(this.group.report(1).membership().versions()).isEqualTo(Versions.FIRST);
+		replace(0, 0);
+		this.group.runUntil(() -> this.group.report(0).membership().versions().equals(NEWER));
+	}
+
+	@Test
+	void timeBeginsAnewWithAMemberThatStartsAnew() {
+		long soakNanos = 10 * ChangingGroup.TIMEOUT_NANOS;
+		replace(soakNanos, 1, 2, 0);
+		for (int i = 0; i < 5; i++) {
+			this.group.run(soakNanos / 2);
+			replace(soakNanos, 0);
+		}
+		assertThat(this.group.report(1).membership().versions()).isEqualTo(Versions.FIRST);
+		this.group.runUntil(() -> this.group.report(0).membership().versions().equals(NEWER));
+	}
+
+	@Test
+	void processWithALowerLevelStopsAndSaysWhy() {
+		replace(0, 1, 2, 0);
+		this.group.runUntil(() -> this.group.report(0).membership().versions().equals(NEWER));
+		this.group.write(3);
+		this.group.begin(2, new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""), 0));
+		this.group.runUntil(() -> this.group.report(2).status() == Status.STOPPED);
+		Condition condition = Objects.requireNonNull(this.group.report(2).condition());
+		assertThat(condition.code()).isEqualTo(Condition.OUTDATED);
+		assertThat(condition.message()).isEqualTo("The group has agreed on protocol 11 and application level 1, and "
+				+ "this process can do no more than protocol 11. It has stopped. Start a release here that is as new "
+				+ "as that of the other members.");
+	}
+
+	private void replace(long soakNanos, int... members) {
+		for (int member : members) {
+			this.group.begin(member, new UpgradeOptions(new Build(NEWER, ""), soakNanos));
+			this.group.runUntil(() -> this.group.isNormal(member) && this.group.hasCaughtUp(member));
+		}
+	}
+
+	private UpgradeReport upgrade(int member) {
+		return this.group.report(member).membership().upgrade();
+	}
+
+	private OperatorReply ask(int via) {
+		return this.group.command(via, OperatorCommand.UPGRADE);
+	}
+
+}

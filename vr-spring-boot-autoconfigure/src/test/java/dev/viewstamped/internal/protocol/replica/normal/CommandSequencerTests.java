@@ -1,0 +1,183 @@
+package dev.viewstamped.internal.protocol.replica.normal;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.Checkpointing;
+import dev.viewstamped.internal.protocol.replica.EchoService;
+import dev.viewstamped.internal.protocol.replica.Entries;
+import dev.viewstamped.internal.protocol.replica.NoReaders;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link CommandSequencer}: commands that wait for one that runs on another
+ * thread.
+ */
+class CommandSequencerTests implements Network, Time, EchoService, BackgroundExecutor {
+
+	private static final UUID CLIENT = new UUID(0, 1);
+
+	private static final long MILLI = 1_000_000;
+
+	private static final long VIEW_CHANGE_TIMEOUT = 1000 * MILLI;
+
+	private final List<ClientMessage> replies = new ArrayList<>();
+
+	private final Deque<Runnable> ends = new ArrayDeque<>();
+
+	private long nowNanos = MILLI;
+
+	private int givenUp;
+
+	private final Replica replica = new Replica(new ReplicaOptions(0, new UUID(0, 9),
+			new Configuration(0, List.of(new Member(0, "a"))), true,
+			new ReplicaTiming(100 * MILLI, VIEW_CHANGE_TIMEOUT, false),
+			new ReplicaLimits(8192, 512, 1 << 19, 8192, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
+			this, this, new Random(1), this, this, new NoReaders(), Storage.NONE);
+
+	private UUID group = new UUID(0, 0);
+
+	private long session;
+
+	CommandSequencerTests() {
+		this.replica.start();
+		for (int i = 0; i < 10; i++) {
+			this.nowNanos += 5 * MILLI;
+			this.replica.tick();
+			this.replica.flush();
+		}
+		this.replica.onClientMessage(5, new Request(this.group, CLIENT, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
+		this.replica.flush();
+		Reply registered = (Reply) this.replies.get(this.replies.size() - 1);
+		this.group = registered.groupId();
+		this.session = registered.viewstamp().opNumber();
+	}
+
+	/**
+	 * 3000 commands of 0.5 ms, which is quick, wait for one of 900 ms, which is allowed.
+	 * The loop must hear and say something meanwhile.
+	 */
+	@Test
+	void loopIsNotHeldUpByAllThatHasWaited() {
+		request(1, "slow");
+		for (int n = 2; n <= 3001; n++) {
+			request(n, "quick");
+		}
+		this.nowNanos += 900 * MILLI;
+		this.ends.remove().run();
+		long before = this.nowNanos;
+		this.replica.flush();
+		assertThat(this.nowNanos - before).isLessThan(VIEW_CHANGE_TIMEOUT / 2);
+	}
+
+	/**
+	 * A replica that has stopped cuts off the command that still runs.
+	 */
+	@Test
+	void commandOfAStoppedReplicaIsGivenUp() {
+		request(1, "slow");
+		this.replica.stop(new Condition(Condition.DIVERGED, "for example"));
+		tick(1000, 5 * MILLI);
+		assertThat(this.givenUp).isEqualTo(1);
+	}
+
+	@Test
+	void pauseOfTheProcessDoesNotCountAgainstACommand() {
+		request(1, "slow");
+		tick(8, 5 * MILLI);
+		tick(3, 3000 * MILLI);
+		tick(8, 5 * MILLI);
+		assertThat(this.givenUp).isZero();
+		this.ends.remove().run();
+		this.replica.flush();
+		assertThat(((Reply) this.replies.get(this.replies.size() - 1)).result()).isEqualTo(Entries.bytes("slow"));
+	}
+
+	@Test
+	void commandTimesOutWhenTheProcessHasRunForTheLimit() {
+		request(1, "slow");
+		tick(400, 5 * MILLI);
+		assertThat(this.givenUp).isZero();
+		tick(1, 5 * MILLI);
+		assertThat(this.givenUp).isEqualTo(1);
+	}
+
+	private void tick(int times, long intervalNanos) {
+		for (int i = 0; i < times; i++) {
+			this.nowNanos += intervalNanos;
+			this.replica.tick();
+			this.replica.flush();
+		}
+	}
+
+	private void request(long number, String command) {
+		this.replica.onClientMessage(5,
+				new Request(this.group, CLIENT, this.session, number, 0, 1, Operation.COMMAND, Entries.bytes(command)));
+	}
+
+	@Override
+	public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+		this.ends.add(() -> done.accept(work.get()));
+	}
+
+	@Override
+	public HandlerResult execute(Invocation invocation, byte[] command) {
+		if (Entries.text(command).equals("slow")) {
+			return HandlerResult.by(() -> command);
+		}
+		this.nowNanos += MILLI / 2;
+		return HandlerResult.of(command);
+	}
+
+	@Override
+	public byte[] giveUp() {
+		this.givenUp++;
+		return new byte[0];
+	}
+
+	@Override
+	public void send(int memberId, PeerMessage message) {
+	}
+
+	@Override
+	public void reply(long origin, ClientMessage message) {
+		this.replies.add(message);
+	}
+
+	@Override
+	public long monotonicNanos() {
+		return this.nowNanos;
+	}
+
+	@Override
+	public long wallClockNanos() {
+		return this.nowNanos;
+	}
+
+}

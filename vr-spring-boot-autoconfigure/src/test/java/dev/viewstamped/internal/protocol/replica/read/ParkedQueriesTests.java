@@ -1,0 +1,170 @@
+package dev.viewstamped.internal.protocol.replica.read;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRefused;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Checkpointing;
+import dev.viewstamped.internal.protocol.replica.EchoService;
+import dev.viewstamped.internal.protocol.replica.NoReaders;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ParkedQueries}, with a service that has nothing new until it is told
+ * so.
+ */
+class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
+
+	private static final UUID CLIENT = new UUID(0, 1);
+
+	private static final long MILLI = 1_000_000;
+
+	private static final int MOST = 4;
+
+	private final List<ClientMessage> replies = new ArrayList<>();
+
+	private final Set<Runnable> listeners = new LinkedHashSet<>();
+
+	private long nowNanos = MILLI;
+
+	private boolean isNew;
+
+	private final Replica replica = new Replica(
+			new ReplicaOptions(0, new UUID(0, 9), new Configuration(0, List.of(new Member(0, "a"))), true,
+					new ReplicaTiming(100 * MILLI, 1000 * MILLI, false),
+					new ReplicaLimits(MOST, 512, 1 << 19, MOST, 8, 1 << 26, 0, 1 << 16, 2_000_000_000),
+					Checkpointing.never()),
+			this, this, new Random(1), this, Checkpointing.atOnce(), new NoReaders(), Storage.NONE);
+
+	ParkedQueriesTests() {
+		this.replica.start();
+		pass(50);
+	}
+
+	@Test
+	void queryIsAnsweredOnceThereIsSomethingToTell() {
+		query(5, 1);
+		pass(350);
+		assertThat(this.replies).as("so that nobody asks again")
+			.hasSizeBetween(3, 4)
+			.allMatch(QueryInProgress.class::isInstance);
+		this.replies.clear();
+		tell(false);
+		assertThat(this.replies).as("it was about something else").isEmpty();
+		tell(true);
+		assertThat(this.replies).singleElement().isInstanceOf(QueryReply.class);
+		assertThat(this.listeners).isEmpty();
+	}
+
+	@Test
+	void queryIsAnsweredWhenItHasWaitedForLongEnough() {
+		query(5, 1);
+		pass(495);
+		assertThat(replies(QueryReply.class)).isEmpty();
+		pass(5);
+		assertThat(replies(QueryReply.class)).hasSize(1);
+		assertThat(this.listeners).isEmpty();
+	}
+
+	@Test
+	void nothingIsLeftOfAQueryWhoseClientHasGone() {
+		query(5, 1);
+		query(6, 2);
+		this.replica.onClientClosed(5);
+		assertThat(this.listeners).hasSize(1);
+		tell(true);
+		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).containsExactly(2L);
+	}
+
+	@Test
+	void clientsAskElsewhereWhenTheReplicaLeavesOrHasTooMany() {
+		for (int number = 1; number <= MOST + 1; number++) {
+			query(5, number);
+		}
+		assertThat(replies(QueryRefused.class)).extracting(QueryRefused::queryNumber).containsExactly(MOST + 1L);
+		this.replica.leave();
+		assertThat(replies(QueryRefused.class)).hasSize(MOST + 1);
+		assertThat(this.listeners).isEmpty();
+	}
+
+	private <T extends ClientMessage> List<T> replies(Class<T> type) {
+		return this.replies.stream().filter(type::isInstance).map(type::cast).toList();
+	}
+
+	private void query(long origin, long number) {
+		this.replica.onClientMessage(origin, new QueryRequest(CLIENT, number, Consistency.STALE, 0, 1000, new byte[0]));
+		this.replica.flush();
+	}
+
+	private void tell(boolean something) {
+		this.isNew = something;
+		List.copyOf(this.listeners).forEach(Runnable::run);
+		this.replica.flush();
+	}
+
+	private void pass(int millis) {
+		for (int i = 0; i < millis; i += 5) {
+			this.nowNanos += 5 * MILLI;
+			this.replica.tick();
+			this.replica.flush();
+		}
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query) {
+		return this.isNew ? HandlerResult.of(query) : HandlerResult.unless(query, this, 5000);
+	}
+
+	@Override
+	public void listen(Runnable listener) {
+		this.listeners.add(listener);
+	}
+
+	@Override
+	public void leave(Runnable listener) {
+		this.listeners.remove(listener);
+	}
+
+	@Override
+	public void send(int memberId, PeerMessage message) {
+	}
+
+	@Override
+	public void reply(long origin, ClientMessage message) {
+		this.replies.add(message);
+	}
+
+	@Override
+	public long monotonicNanos() {
+		return this.nowNanos;
+	}
+
+	@Override
+	public long wallClockNanos() {
+		return this.nowNanos;
+	}
+
+}

@@ -1,0 +1,85 @@
+package dev.viewstamped.internal.protocol.replica.startup;
+
+import java.util.List;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.DurableReplica;
+import dev.viewstamped.internal.protocol.replica.ScriptedStorage;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Bootstrap} with a founder that was alone.
+ */
+class BootstrapTests {
+
+	private static final long HEARTBEAT_NANOS = DurableReplica.TIMEOUT_NANOS / 10;
+
+	private static final int HEARTBEATS = 30;
+
+	private static final long DELAY_NANOS = HEARTBEATS * HEARTBEAT_NANOS;
+
+	private final DurableReplica founder = new DurableReplica(0, 1, new ScriptedStorage(), DELAY_NANOS);
+
+	@Test
+	void loneFounderFormsAGroupWhenItHasListened() {
+		assertThat(this.founder.report().condition()).isNotNull()
+			.satisfies((condition) -> assertThat(condition.message()).startsWith("Listening"));
+		run(HEARTBEATS - 1);
+		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		run(1);
+		assertThat(this.founder.report().status()).isEqualTo(Status.NORMAL);
+	}
+
+	@Test
+	void founderThatDoesNotRunDoesNotListen() {
+		this.founder.pass(10 * DELAY_NANOS);
+		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		run(HEARTBEATS - 2);
+		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		run(1);
+		assertThat(this.founder.report().status()).isEqualTo(Status.NORMAL);
+	}
+
+	@Test
+	void strangerGetsAsLongToSayWhereTheGroupIs() {
+		run(HEARTBEATS - 1);
+		this.founder.replica.onStranger(new Member(4, "member4"));
+		run(HEARTBEATS - 1);
+		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		run(1);
+		assertThat(this.founder.report().status()).isEqualTo(Status.NORMAL);
+	}
+
+	/**
+	 * Its owner may let it go on, since it has no place there.
+	 */
+	@Test
+	void founderThatWasReplacedFormsNothing() {
+		Configuration next = new Configuration(1, List.of(new Member(4, "member4")));
+		Viewstamp start = new Viewstamp(0, 0, 2);
+		this.founder.receive(new StartEpoch(new Header(DurableReplica.GROUP, 1, 0, 4, 0),
+				new Membership(next, List.of(0L), null, start, List.of(), 5, 0, Versions.FIRST),
+				new History(start, List.of())));
+		assertThat(this.founder.replica.relocation()).isNotNull();
+		run(10 * HEARTBEATS);
+		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+	}
+
+	private void run(int heartbeats) {
+		for (int i = 0; i < heartbeats; i++) {
+			this.founder.pass(HEARTBEAT_NANOS);
+		}
+	}
+
+}

@@ -1,0 +1,64 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly.MissingPages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Sends checkpoints on their ways.
+ */
+final class Checkpoints {
+
+	private Checkpoints() {
+	}
+
+	/**
+	 * Write a checkpoint and read it back.
+	 */
+	static Checkpoint written(Checkpoint checkpoint) throws IOException {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		checkpoint.write(bytes);
+		return Checkpoint.read(checkpoint.digest(), new ByteArrayInputStream(bytes.toByteArray()));
+	}
+
+	/**
+	 * Fetch a checkpoint.
+	 */
+	static Checkpoint fetched(Checkpoint checkpoint, List<Checkpoint> atHand) {
+		CheckpointAssembly assembly = new CheckpointAssembly(checkpoint.digest(), atHand, null);
+		fetch(checkpoint, assembly, Integer.MAX_VALUE);
+		return assembly.checkpoint();
+	}
+
+	/**
+	 * Fetch pages until there are enough or all.
+	 * @return the number of pages that came
+	 */
+	static int fetch(Checkpoint from, CheckpointAssembly to, int most) {
+		int pages = 0;
+		while (!to.isComplete() && pages < most) {
+			List<byte[]> next = pages(from, to.missing(Math.min(100, most - pages)));
+			assertThat(to.accept(next, 0)).isEqualTo(next.size()).isPositive();
+			pages += next.size();
+		}
+		return pages;
+	}
+
+	static List<byte[]> pages(Checkpoint from, List<MissingPages> missing) {
+		List<byte[]> pages = new ArrayList<>();
+		for (MissingPages range : missing) {
+			for (int child = range.from(); child < range.to(); child++) {
+				pages.add(Objects.requireNonNull(from.page(range.path(), child)));
+			}
+		}
+		return pages;
+	}
+
+}

@@ -1,0 +1,173 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.StateReader;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link ServiceStateMachine#answer}.
+ */
+class ConcurrentQueryTests {
+
+	private long nowNanos;
+
+	private long nanosPerLook;
+
+	private final ServiceReplica copy = new ServiceReplica(Store::new, () -> this.nowNanos += this.nanosPerLook);
+
+	private long opNumber;
+
+	@BeforeEach
+	void start() {
+		put("0");
+		put("1");
+	}
+
+	@Test
+	void queryOfMapsSeesTheMomentInWhichItWasAsked() {
+		HandlerResult answer = answer(new Find());
+		put("2");
+		assertThat(value(elsewhere(answer))).isEqualTo("1 1");
+		assertThat(value(elsewhere(answer(new Find())))).isEqualTo("2 2");
+	}
+
+	@Test
+	void quickQueriesAreAnsweredInPlaceUntilTheyAreSlow() {
+		this.nanosPerLook = 1000;
+		int asked = 0;
+		while (answer(new Find()).work() != null) {
+			elsewhere(answer(new Find()));
+			asked++;
+		}
+		assertThat(asked).isBetween(2, 100);
+		assertThat(answer(new Find()).work()).isNull();
+		this.nanosPerLook = 1_000_000;
+		assertThat(answer(new Find()).result()).isNotNull();
+		assertThat(answer(new Find()).result()).as("after a lone slow one").isNotNull();
+		assertThat(answer(new Find()).work()).isNotNull();
+	}
+
+	@Test
+	void readerAnswersQuickQueriesFromItsMoment() {
+		assertThat(read(reader(), new Find())).as("a query that may be slow").isNull();
+		while (answer(new Find()).work() != null) {
+			elsewhere(answer(new Find()));
+		}
+		StateReader before = reader();
+		put("2");
+		assertThat(value(Objects.requireNonNull(read(before, new Find())))).isEqualTo("1 1");
+		assertThat(value(Objects.requireNonNull(read(reader(), new Find())))).isEqualTo("2 2");
+	}
+
+	@Test
+	void failureOfAQueryIsItsResult() {
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> value(elsewhere(answer(new Fail(false)))))
+			.withMessageContaining("refused");
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> value(elsewhere(answer(new Fail(true)))))
+			.withMessage("The query 'Fail' calls itself too often");
+		put("2");
+		assertThat(value(elsewhere(answer(new Find())))).isEqualTo("2 2");
+	}
+
+	@Test
+	void errorOfAQuickQueryIsItsResultToo() {
+		while (answer(new Fail(false)).work() != null) {
+			elsewhere(answer(new Fail(false)));
+		}
+		byte[] result = Objects.requireNonNull(answer(new Fail(true)).result());
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> value(result))
+			.withMessageContaining("calls itself");
+	}
+
+	private void put(String value) {
+		this.opNumber++;
+		this.copy.apply(this.opNumber, this.copy.execute(this.opNumber, new Put(value)));
+	}
+
+	private HandlerResult answer(Query<?> query) {
+		return this.copy.service().answer(this.copy.payload(query));
+	}
+
+	private StateReader reader() {
+		return this.copy.service().reader();
+	}
+
+	private byte @Nullable [] read(StateReader reader, Query<?> query) {
+		return reader.read(this.copy.payload(query));
+	}
+
+	private static byte[] elsewhere(HandlerResult answer) {
+		Supplier<byte[]> work = answer.work();
+		assertThat(work).isNotNull();
+		return CompletableFuture.supplyAsync(work).join();
+	}
+
+	private @Nullable Object value(byte[] result) {
+		return this.copy.decode(new Find(), result);
+	}
+
+	record Put(String value) implements Command<Void> {
+
+	}
+
+	record Find() implements Query<String> {
+
+	}
+
+	record Fail(boolean hard) implements Query<String> {
+
+	}
+
+	static class Store {
+
+		private static final String KEY = "key";
+
+		private final ReplicatedMap<String, String> one;
+
+		private final ReplicatedMap<String, String> other;
+
+		Store(ReplicatedState state) {
+			this.one = state.map("one", String.class, String.class);
+			this.other = state.map("other", String.class, String.class);
+		}
+
+		@ReplicatedCommand("Put")
+		void put(Put command) {
+			this.one.put(KEY, command.value());
+			this.other.put(KEY, command.value());
+		}
+
+		@ReplicatedQuery("Find")
+		String find(Find query) {
+			return this.one.get(KEY) + " " + this.other.get(KEY);
+		}
+
+		@ReplicatedQuery("Fail")
+		String fail(Fail query) {
+			if (query.hard()) {
+				throw new StackOverflowError();
+			}
+			throw new IllegalArgumentException("refused");
+		}
+
+	}
+
+}

@@ -1,0 +1,107 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Handlers that fail in unusual ways: that must not reach the replica.
+ */
+class HandlerFailureTests {
+
+	private final ServiceReplica copy = new ServiceReplica(Shop::new);
+
+	/** What execute throws stops the replica, and the client asks the next one. */
+	@Test
+	void exceptionWithoutAReadableMessageIsAResult() {
+		byte[] payload = this.copy.execute(1, new Break());
+		assertThat(payload).isNotEmpty();
+	}
+
+	/** The role was lost, or the time was up, before a thread had begun. */
+	@Test
+	void commandThatWasGivenUpDoesNotBegin() {
+		Shop.last = null;
+		HandlerResult answer = this.copy.service()
+			.execute(ServiceReplica.invocation(1, true), this.copy.payload(new Fill()));
+		this.copy.service().giveUp();
+		Objects.requireNonNull(answer.work()).get();
+		assertThat(Shop.last).isNull();
+	}
+
+	/** On the loop, which would never sleep again. */
+	@Test
+	void interruptionThatAHandlerLeavesBehindIsCleared() {
+		this.copy.execute(1, new Interrupt());
+		assertThat(Thread.interrupted()).isFalse();
+	}
+
+	record Interrupt() implements Command<Void> {
+
+	}
+
+	record Break() implements Command<Void> {
+
+	}
+
+	record Fill() implements Command<Void> {
+
+	}
+
+	record Item(List<String> texts) {
+
+	}
+
+	static class DetailedException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		private final transient List<String> details = List.of();
+
+		@Override
+		public String getMessage() {
+			return "Not possible: " + this.details.get(0);
+		}
+
+	}
+
+	static class Shop {
+
+		static @Nullable Object last;
+
+		private final ReplicatedMap<String, Item> items;
+
+		Shop(ReplicatedState state) {
+			this.items = state.map("items", String.class, Item.class);
+		}
+
+		@ReplicatedCommand
+		void breakDown(Break command) {
+			throw new DetailedException();
+		}
+
+		@ReplicatedCommand
+		void interrupt(Interrupt command) {
+			Thread.currentThread().interrupt();
+		}
+
+		@ReplicatedCommand
+		void fill(Fill command) {
+			Item item = new Item(new ArrayList<>(List.of("a")));
+			last = item;
+			this.items.put("a", item);
+		}
+
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.viewstamped.internal.service.execution;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.VrOperations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link VrOperations} that calls copies of a service on the caller's thread. The first
+ * copy executes commands, and all apply them. The group's time begins at the Unix epoch.
+ */
+@SuppressWarnings("NullAway")
+public final class LocalOperations implements VrOperations {
+
+	private final List<ServiceReplica> copies;
+
+	private ServiceReplica asked;
+
+	private long opNumber;
+
+	public LocalOperations(ServiceReplica... copies) {
+		this.copies = new ArrayList<>(List.of(copies));
+		this.asked = copies[0];
+	}
+
+	/**
+	 * Let the group's time pass.
+	 */
+	public void pass(Duration time) {
+		this.opNumber += time.toNanos() / 1000;
+	}
+
+	/**
+	 * Have another copy answer queries.
+	 */
+	public void ask(ServiceReplica copy) {
+		this.asked = copy;
+	}
+
+	/**
+	 * Add a copy that takes the state of the first one, as after a restart.
+	 */
+	public void add(ServiceReplica copy) {
+		this.copies.add(copy);
+		copy.service().restore(this.opNumber, this.copies.get(0).service().snapshot());
+	}
+
+	@Override
+	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
+		ServiceReplica primary = this.copies.get(0);
+		byte[] entry = primary.execute(++this.opNumber, command);
+		byte[] reply = primary.apply(this.opNumber, entry);
+		this.copies.stream().skip(1).forEach((backup) -> backup.apply(this.opNumber, entry));
+		return new CommandResult<>(primary.decode(command, reply), new Viewstamp(0, 0, this.opNumber), "token");
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command) {
+		return CompletableFuture.completedFuture(command).thenApply(this::executeForResult);
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
+			Duration timeout) {
+		return submit(command);
+	}
+
+	@Override
+	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
+		return new QueryResult<>(this.asked.query(query), this.opNumber, "token");
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
+			ReadOptions options) {
+		return CompletableFuture.completedFuture(queryForResult(query, options));
+	}
+
+}

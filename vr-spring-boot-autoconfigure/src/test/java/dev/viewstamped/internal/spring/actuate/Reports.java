@@ -1,0 +1,145 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
+import dev.viewstamped.internal.io.transport.TransportCounters;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.TransferReport;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports of nodes for tests.
+ */
+public final class Reports {
+
+	/** Identity of the group in these reports. */
+	public static final UUID GROUP_ID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
+
+	private static final Configuration CONFIGURATION = new Configuration(0,
+			List.of(new Member(0, "localhost:8080"), new Member(1, "localhost:8081"), new Member(2, "localhost:0")));
+
+	private static final List<ConnectionReport> LINKS = List.of(new ConnectionReport(1, "localhost:8081", true, null),
+			new ConnectionReport(2, "localhost:0", false, "connection refused"));
+
+	private static final TransportCounters COUNTERS = new TransportCounters(11, 12, 13, 14);
+
+	private Reports() {
+	}
+
+	/**
+	 * A primary in view 6 that is in contact with one of two others.
+	 */
+	public static NodeReport primary() {
+		return replica(Role.PRIMARY, Status.NORMAL, 2, null);
+	}
+
+	/**
+	 * A replica that is in contact with nobody.
+	 */
+	public static NodeReport noQuorum() {
+		return replica(Role.BACKUP, Status.NORMAL, 1, new Condition(Condition.NO_QUORUM, "Waiting for 1 more"));
+	}
+
+	static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition) {
+		UUID groupId = (status == Status.RECOVERING) ? Header.NO_GROUP : GROUP_ID;
+		int primary = (status == Status.NORMAL) ? 0 : -1;
+		List<PeerReport> peers = List.of(new PeerReport(1, 3, 412_345, 1, false, 0, Build.OLDEST),
+				new PeerReport(2, -1, -1, -1, false, 0, Build.OLDEST));
+		return new NodeReport("config", new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125,
+				CONFIGURATION, new QuorumReport(2, reachable), condition, peers,
+				new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE), false),
+				primary, condition, LINKS, COUNTERS, null);
+	}
+
+	/**
+	 * A durable replica with a checkpoint, which fetches another one.
+	 */
+	public static NodeReport durable() {
+		CheckpointReport checkpoints = new CheckpointReport(100, new Digest(1, 2, 3, 4), 2_500_000_000L, 7, 1_500_000,
+				3);
+		TransferReport transfer = new TransferReport(300, 2, 0.4567, 65536, 12);
+		StorageReport storage = new StorageReport("/data", false, false, 1 << 20, 2, 42, 1_234_567, 90, 4711, 10, 0, 0);
+		return new NodeReport("config", new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125,
+				CONFIGURATION, new QuorumReport(2, 2), null, List.of(),
+				new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, 0, StateQuota.NONE), false),
+				1, null, LINKS, COUNTERS, storage);
+	}
+
+	/**
+	 * A primary in the second epoch, with members 3 and 4 for 1 and 2, and a standby.
+	 */
+	public static NodeReport reconfigured() {
+		return reconfigured(Role.PRIMARY, Status.NORMAL, GroupChange.Phase.COMPLETE);
+	}
+
+	public static NodeReport reconfigured(Role role, Status status, GroupChange.Phase phase) {
+		Configuration configuration = new Configuration(1, List.of(new Member(0, "localhost:8080"),
+				new Member(3, "localhost:8083"), new Member(4, "localhost:8084")));
+		List<Standby> standbys = List.of(new Standby(5, "localhost:8085", new UUID(5, 5), 0));
+		List<PeerReport> peers = List.of(new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9")),
+				new PeerReport(5, 70, 500_000, 1, false, 0, Build.OLDEST));
+		List<ConnectionReport> links = List.of(new ConnectionReport(3, "localhost:8083", true, null),
+				new ConnectionReport(4, "localhost:8084", false, "connection refused"),
+				new ConnectionReport(5, "localhost:8085", true, null));
+		int primary = (status == Status.NORMAL) ? 0 : -1;
+		return new NodeReport("config",
+				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
+						new QuorumReport(2, 2), null, peers,
+						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
+						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
+								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
+				primary, null, links, COUNTERS, null);
+	}
+
+	/**
+	 * The change that led to {@link #reconfigured()}.
+	 */
+	public static GroupChange change(GroupChange.Phase phase) {
+		return new GroupChange(1, phase,
+				List.of(new MemberProgress(0, "localhost:8080", "member", 0),
+						new MemberProgress(1, "localhost:8084", "replaced", -1),
+						new MemberProgress(3, "localhost:8083", "member", 3),
+						new MemberProgress(4, "localhost:8084", "unreachable", -1)),
+				(phase == GroupChange.Phase.COMPLETE) ? null : "Waiting for member 3");
+	}
+
+	/**
+	 * A replica that looks for its group.
+	 */
+	public static NodeReport joining() {
+		Configuration itself = new Configuration(0, List.of(new Member(-1, "localhost:8086")));
+		Condition condition = new Condition(Condition.RECOVERING, "Asking localhost:8080 for the group");
+		return new NodeReport("config",
+				new ReplicaReport(Header.NO_GROUP, -1, Role.NONE, Status.RECOVERING, 0, -1, 0, 0, 0, itself,
+						new QuorumReport(1, 0), condition, List.of(), ReplicaStatistics.NONE, false),
+				-1, condition, List.of(new ConnectionReport(-1, "localhost:8080", true, null)), COUNTERS, null);
+	}
+
+	static NodeReport client(int primary) {
+		return new NodeReport("config", null, primary, null, LINKS, COUNTERS, null);
+	}
+
+}
