@@ -10,7 +10,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -18,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -33,6 +38,10 @@ class ArchitectureTests {
 	private static final String ROOT = "dev.viewstamped";
 
 	private static final String PROTOCOL = ROOT + ".internal.protocol";
+
+	/** The only classes of the auto-configuration that the Spring support may read. */
+	private static final DescribedPredicate<HasName> PROPERTIES = nameMatching(
+			ROOT + "\\.autoconfigure\\.Vr(\\w*Properties(\\$.+)?|ConnectionDetails)");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -98,8 +107,8 @@ class ArchitectureTests {
 					noClasses().that()
 						.resideInAPackage(ROOT + "." + name + "..")
 						.should()
-						.dependOnClassesThat()
-						.resideInAnyPackage(forbidden)
+						.dependOnClassesThat(name.startsWith("internal.spring.")
+								? resideInAnyPackage(forbidden).and(not(PROPERTIES)) : resideInAnyPackage(forbidden))
 						.allowEmptyShould(true)
 						.check(CLASSES);
 				}

@@ -22,7 +22,8 @@ public final class Layers {
 				below("internal.io.", "storage transport", "runtime"),
 				below("internal.service.", "common", "json", "key", "handler", "map", "execution", "template"),
 				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
-				below("", "integration shedlock"), below("internal.spring.", "actuate"),
+				below("", "integration shedlock"),
+				below("internal.spring.", "actuate config diagnostics", "web", "context"),
 				below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();

@@ -10,6 +10,8 @@ import dev.viewstamped.internal.io.runtime.SystemTime;
 import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.spring.config.NodeSettings;
+import dev.viewstamped.internal.spring.context.NodeLifecycle;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ObjectProvider;

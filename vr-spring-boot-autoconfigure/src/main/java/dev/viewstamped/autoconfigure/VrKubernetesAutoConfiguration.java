@@ -12,6 +12,8 @@ import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
 import dev.viewstamped.internal.io.runtime.Departure;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.spring.config.OnStatefulSetCondition;
+import dev.viewstamped.internal.spring.config.StatefulSetPod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -19,6 +19,10 @@ import dev.viewstamped.internal.io.runtime.SystemTime;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.spring.config.LocalHosts;
+import dev.viewstamped.internal.spring.config.PropertiesVrConnectionDetails;
+import dev.viewstamped.internal.spring.config.ShutdownTimeout;
+import dev.viewstamped.internal.spring.context.NodeLifecycle;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

@@ -4,11 +4,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -253,13 +252,6 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	public record Transport(@DefaultValue("/vr") String path, @Nullable String secret,
 			@DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle) {
 
-		/**
-		 * Whether links from other machines are refused, since they would prove nothing.
-		 */
-		boolean isLocal() {
-			return this.secret == null && !this.trustedNetwork;
-		}
-
 		@Override
 		public String toString() {
 			return "Transport[path=" + this.path + ", secret=" + hidden(this.secret) + ", trustedNetwork="
@@ -276,17 +268,6 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * release before. 0s for at once, never to leave it to an operator.
 	 */
 	public record Upgrade(@DefaultValue("10m") String soak) {
-
-		private static final String NEVER = "never";
-
-		/**
-		 * The time, as the replica takes it.
-		 * @throws IllegalArgumentException if it is neither a duration nor never
-		 */
-		long soakNanos() {
-			return this.soak.strip().equalsIgnoreCase(NEVER) ? UpgradeOptions.NEVER
-					: DurationStyle.detectAndParse(this.soak.strip()).toNanos();
-		}
 
 	}
 

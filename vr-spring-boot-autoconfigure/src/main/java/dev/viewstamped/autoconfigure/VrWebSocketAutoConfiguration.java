@@ -8,6 +8,9 @@ import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.io.transport.ReservedThreadsProtocol;
 import dev.viewstamped.internal.io.transport.TomcatUpgradeStrategy;
+import dev.viewstamped.internal.spring.config.SecretCheck;
+import dev.viewstamped.internal.spring.web.ConnectionDrain;
+import dev.viewstamped.internal.spring.web.LocalConnections;
 import org.apache.catalina.connector.Connector;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -68,7 +71,8 @@ public final class VrWebSocketAutoConfiguration {
 							: "every process on this machine")
 					+ " can read and change everything that this group keeps, and take the place of its members");
 		}
-		List<HandshakeInterceptor> interceptors = transport.isLocal() ? List.of(new LocalConnections()) : List.of();
+		List<HandshakeInterceptor> interceptors = SecretCheck.isLocalOnly(transport) ? List.of(new LocalConnections())
+				: List.of();
 		HandshakeHandler handshakes = new DefaultHandshakeHandler(new TomcatUpgradeStrategy());
 		Map<String, Object> handlers = Map.of(transport.path() + "/peer",
 				endpoint(runtime.transport().peerHandler(), handshakes, interceptors), transport.path() + "/client",

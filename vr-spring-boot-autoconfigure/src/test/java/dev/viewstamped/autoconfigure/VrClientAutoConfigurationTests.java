@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.spring.context.NodeLifecycle;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

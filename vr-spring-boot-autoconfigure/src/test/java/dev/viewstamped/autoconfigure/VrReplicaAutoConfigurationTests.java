@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.spring.context.NodeLifecycle;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,100 @@
+package dev.viewstamped.internal.spring.config;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.viewstamped.internal.service.common.StartupException;
+
+/**
+ * A member's host and port, parsed from an entry of {@code vr.members} or
+ * {@code vr.join}.
+ *
+ * @param text the entry as it was given
+ * @param host the host, in lower case, an IPv6 address without its brackets
+ * @param port the port; 0 if it is not known yet
+ */
+public record MemberEntry(String text, String host, int port) {
+
+	private static final Pattern FORM = Pattern
+		.compile("(?:wss?://)?(?:\\[(?<v6>[0-9A-Fa-f:.]+)]|(?<name>[A-Za-z0-9._-]+)):(?<port>\\d{1,5})(?<path>/\\S*)?");
+
+	private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d{1,3}){3}");
+
+	private static final String CURE = "Use host:port or ws[s]://host:port[/path], for example 'localhost:8080'.";
+
+	boolean samePlace(MemberEntry other) {
+		return this.port == other.port && this.host.equals(other.host);
+	}
+
+	public String hostAndPort() {
+		return hostText() + ":" + this.port;
+	}
+
+	/**
+	 * The host as it is written in front of a port.
+	 */
+	String hostText() {
+		return (this.host.indexOf(':') < 0) ? this.host : "[" + this.host + "]";
+	}
+
+	/**
+	 * Whether the host can be reached on its own machine only. Asks no name server.
+	 */
+	boolean isLoopback() {
+		return this.host.equals("localhost") || this.host.equals("::1") || LOOPBACK.matcher(this.host).matches();
+	}
+
+	/**
+	 * Read an entry.
+	 * @param unknownPort whether the port may be 0
+	 */
+	static MemberEntry parse(String property, String text, boolean unknownPort) {
+		Matcher matcher = FORM.matcher(text);
+		boolean uri = text.startsWith("ws://") || text.startsWith("wss://");
+		if (!matcher.matches() || (matcher.group("path") != null && !uri)) {
+			throw StartupException.ofProperty(property, text, "this is not the address of a member", CURE);
+		}
+		int port = Integer.parseInt(matcher.group("port"));
+		if (port > 65535 || (port == 0 && !unknownPort)) {
+			throw StartupException.ofProperty(property, text, "the port is not between 1 and 65535", CURE);
+		}
+		String host = (matcher.group("v6") != null) ? matcher.group("v6") : matcher.group("name");
+		if (matcher.group("v6") == null && !isName(host)) {
+			throw StartupException.ofProperty(property, text, "'" + host + "' is not the name of a host", CURE);
+		}
+		return new MemberEntry(text, host.toLowerCase(Locale.ROOT), port);
+	}
+
+	/**
+	 * Whether a text is the name of a host. Container runtimes give and resolve names
+	 * with underscores, which a URI does not take for names.
+	 */
+	static boolean isName(String text) {
+		return URI.create("ws://" + text.replace('_', 'x')).getHost() != null;
+	}
+
+	/**
+	 * Read a member list, in which every member has a place of its own.
+	 * @param unknownPorts whether ports may be 0
+	 */
+	public static List<MemberEntry> parseAll(String property, List<String> texts, boolean unknownPorts) {
+		List<MemberEntry> entries = new ArrayList<>();
+		for (String text : texts) {
+			MemberEntry entry = parse(property, text, unknownPorts);
+			for (MemberEntry earlier : entries) {
+				if (entry.port() != 0 && entry.samePlace(earlier)) {
+					throw StartupException.ofProperty(property, String.join(",", texts),
+							"'" + entry.hostAndPort() + "' is there twice",
+							"List every member of the group once, in the order of the member ids.");
+				}
+			}
+			entries.add(entry);
+		}
+		return List.copyOf(entries);
+	}
+
+}

@@ -1,0 +1,345 @@
+package dev.viewstamped.internal.spring.config;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+
+import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
+import dev.viewstamped.autoconfigure.VrProperties.Mode;
+import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.JoinSettings;
+import dev.viewstamped.internal.io.runtime.StorageSettings;
+import dev.viewstamped.internal.io.storage.DurableOptions;
+import dev.viewstamped.internal.io.storage.FileDirectory;
+import dev.viewstamped.internal.io.transport.MemberAddresses;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.service.common.StartupException;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.boot.info.BuildProperties;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Converts {@link VrProperties} to the options of replica, client, storage and transport.
+ */
+public class NodeSettings {
+
+	private static final Log logger = LogFactory.getLog(NodeSettings.class);
+
+	private static final String APPLICATION_NAME = "spring.application.name";
+
+	private static final String APPLICATION_VERSION = "spring.application.version";
+
+	private static final int MAX_GROUP_LENGTH = 200;
+
+	private static final int MAX_BATCH_BYTES = 512 * 1024;
+
+	private static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
+
+	/**
+	 * What has changed since the latest checkpoint is in memory twice, with pages around
+	 * it.
+	 */
+	private static final long CHECKPOINT_BYTES = 8L * 1024 * 1024;
+
+	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
+
+	/** The rest is for what came since the two latest checkpoints. */
+	private static final int MAX_LOG_PER_KEPT = 5;
+
+	/**
+	 * Links keep a buffer of 128 KB to read into, and make a new one for what is larger.
+	 */
+	private static final int PAGE_BYTES = 120 * 1024;
+
+	private static final int LARGEST_COMMANDS_PER_QUEUE = 8;
+
+	private static final int RETRIES_PER_VIEW_CHANGE_TIMEOUT = 8;
+
+	private static final int LOCATIONS_PER_VIEW_CHANGE_TIMEOUT = 2;
+
+	private static final Duration MIN_SESSION_IDLE = Duration.ofMinutes(1);
+
+	private static final Duration ACKNOWLEDGE_AFTER = Duration.ofSeconds(2);
+
+	private static final Duration SHORTEST_IO_TIMEOUT = Duration.ofSeconds(2);
+
+	private final VrProperties properties;
+
+	private final VrConnectionDetails connectionDetails;
+
+	private final Environment environment;
+
+	private final @Nullable SslBundles sslBundles;
+
+	private final @Nullable BuildProperties buildProperties;
+
+	private final HeapBudget heap;
+
+	public NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
+			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
+		this.heap = heap;
+		this.properties = properties;
+		this.connectionDetails = connectionDetails;
+		this.environment = environment;
+		this.sslBundles = sslBundles;
+		this.buildProperties = buildProperties;
+	}
+
+	/**
+	 * Whether the member list is that of the properties.
+	 * @return {@code false} if the application has connection details of its own
+	 */
+	public boolean fromProperties() {
+		return this.connectionDetails instanceof PropertiesVrConnectionDetails;
+	}
+
+	public List<MemberEntry> members() {
+		String source = VrConnectionDetails.class.getSimpleName();
+		if (fromProperties()) {
+			source = this.properties.members().isEmpty() ? "vr.address" : "vr.members";
+		}
+		List<String> members = this.connectionDetails.getMembers();
+		if (members.isEmpty()) {
+			throw StartupException.ofProperty(source, null, "a group needs at least one member",
+					"Return one address for each member, with port 0 for one that is not known yet.");
+		}
+		boolean unknownPorts = this.properties.members().isEmpty() || !fromProperties();
+		return MemberEntry.parseAll(source, members, unknownPorts);
+	}
+
+	public int memberId(List<MemberEntry> members, Set<String> localHosts) {
+		return new MemberIdResolver(this.environment, localHosts).resolve(members, this.properties.memberId(),
+				this.properties.address());
+	}
+
+	/**
+	 * Warn if this machine's entry in the member list has a port on which this
+	 * application does not listen. Something between may forward it, so it is no error.
+	 */
+	public void warnOfOtherPort(MemberEntry own, int memberId) {
+		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
+		if (this.properties.address() == null && own.port() > 0 && serverPort > 0 && own.port() != serverPort) {
+			logger.warn("Member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on port "
+					+ serverPort + ": the other members will not reach it unless something forwards the port. "
+					+ "Check 'vr.member-id', 'vr.members' and 'server.port'");
+		}
+	}
+
+	public MemberAddresses addresses() {
+		return addresses(this.connectionDetails);
+	}
+
+	private MemberAddresses addresses(VrConnectionDetails details) {
+		return new ConnectionAddresses(details, sslBundle() != null, path());
+	}
+
+	/**
+	 * Whether this replica asks a running group for a place.
+	 */
+	public boolean joins() {
+		return !this.properties.join().isEmpty();
+	}
+
+	/**
+	 * The addresses of a first configuration that this replica knows nothing of.
+	 */
+	public MemberAddresses noAddresses() {
+		return addresses(List::of);
+	}
+
+	/**
+	 * How this replica asks a running group for a place.
+	 */
+	public JoinSettings join() {
+		List<MemberEntry> seeds = MemberEntry.parseAll("vr.join", this.properties.join(), false);
+		return new JoinSettings(
+				new JoinAddress(this.properties.address(), seeds, this.environment, LocalHosts::hostName),
+				addresses(this.properties::join));
+	}
+
+	private String path() {
+		return trim(this.environment.getProperty("server.servlet.context-path"))
+				+ trim(this.environment.getProperty("spring.mvc.servlet.path")) + this.properties.transport().path();
+	}
+
+	private static String trim(@Nullable String path) {
+		String trimmed = StringUtils.trimTrailingCharacter((path != null) ? path : "", '/');
+		return (trimmed.isEmpty() || trimmed.startsWith("/")) ? trimmed : "/" + trimmed;
+	}
+
+	/**
+	 * Settings of a replica that has no place in its group yet.
+	 * @return the settings, in which the configuration is nothing but this process
+	 */
+	public ReplicaOptions newReplica(UUID boot) {
+		return replica(List.of(new Member(0, join().address().get())), 0, boot, false);
+	}
+
+	public ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID boot) {
+		List<Member> members = new ArrayList<>();
+		for (MemberEntry entry : entries) {
+			members.add(new Member(members.size(), entry.hostAndPort()));
+		}
+		return replica(members, memberId, boot, this.properties.bootstrap() == Bootstrap.AUTO);
+	}
+
+	private ReplicaOptions replica(List<Member> members, int memberId, UUID boot, boolean mayForm) {
+		ReplicaTiming timing = new ReplicaTiming(this.properties.timing().heartbeatInterval().toNanos(),
+				this.properties.timing().viewChangeTimeout().toNanos(), this.properties.reads().lease());
+		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
+				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
+				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
+				this.properties.limits().commandTime().toNanos(), stateQuotaBytes());
+		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits, checkpoints())
+			.withUpgrades(upgrades())
+			.withAdvice(new OperatorAdvice(this.properties.storage().mode() != StorageMode.MEMORY));
+	}
+
+	private long stateQuotaBytes() {
+		DataSize configured = this.properties.limits().stateSize();
+		if (configured == null) {
+			return this.heap.stateBytes();
+		}
+		if (configured.toBytes() > this.heap.bytes() / 2) {
+			logger
+				.warn(("'vr.limits.state-size' is %s bytes, more than half of the %s bytes of heap that this replica has."
+						+ " All replicas may run out of memory before the quota refuses a command. Lower it, or raise -Xmx")
+					.formatted(configured.toBytes(), this.heap.bytes()));
+		}
+		return configured.toBytes();
+	}
+
+	private UpgradeOptions upgrades() {
+		Versions newest = new Versions(Versions.NEWEST_PROTOCOL, this.properties.application().level());
+		return new UpgradeOptions(new Build(newest, release()), soakNanos(this.properties.upgrade()));
+	}
+
+	/**
+	 * Parse the soak time.
+	 * @throws IllegalArgumentException if it is neither a duration nor "never"
+	 */
+	static long soakNanos(VrProperties.Upgrade upgrade) {
+		String soak = upgrade.soak().strip();
+		return soak.equalsIgnoreCase("never") ? UpgradeOptions.NEVER : DurationStyle.detectAndParse(soak).toNanos();
+	}
+
+	/**
+	 * The release of the application: as set, or of the build, or of the manifest, which
+	 * Spring Boot reads. Builds of one version, such as a snapshot, differ by their time.
+	 * @return the release; empty if nothing tells
+	 */
+	private String release() {
+		String release = this.properties.application().release();
+		BuildProperties build = this.buildProperties;
+		if (!StringUtils.hasText(release) && build != null && StringUtils.hasText(build.getVersion())) {
+			release = build.getVersion() + ((build.getTime() != null) ? "+" + build.getTime() : "");
+		}
+		if (!StringUtils.hasText(release)) {
+			release = this.environment.getProperty(APPLICATION_VERSION);
+		}
+		return (release != null) ? release.strip() : "";
+	}
+
+	private CheckpointOptions checkpoints() {
+		VrProperties.Log log = this.properties.log();
+		long shareBytes = this.heap.retainedLogBytes();
+		long keptBytes = Math.min(log.maxSize().toBytes(), shareBytes);
+		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
+				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), keptBytes, MAX_LOG_PER_KEPT * shareBytes, PAGE_BYTES);
+	}
+
+	/**
+	 * Where the replica keeps its promises.
+	 * @return the settings; {@code null} in memory mode
+	 */
+	public @Nullable StorageSettings storage() {
+		if (this.properties.storage().mode() == StorageMode.MEMORY) {
+			return null;
+		}
+		Path path = this.properties.storage().directory();
+		return new StorageSettings(group(), () -> FileDirectory.open(path), DurableOptions.defaults());
+	}
+
+	public ClientOptions client() {
+		long viewChangeTimeoutNanos = this.properties.timing().viewChangeTimeout().toNanos();
+		return new ClientOptions(this.properties.client().window(), this.properties.pipeline().maxRequests(),
+				commandBytes(), viewChangeTimeoutNanos / RETRIES_PER_VIEW_CHANGE_TIMEOUT, ACKNOWLEDGE_AFTER.toNanos(),
+				viewChangeTimeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
+	}
+
+	public TransportSettings transport(int memberId, int memberCount, UUID boot) {
+		Duration viewChangeTimeout = this.properties.timing().viewChangeTimeout();
+		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
+				: SHORTEST_IO_TIMEOUT;
+		int queueBytes = Math.max(this.heap.sendQueueBytes(), LARGEST_COMMANDS_PER_QUEUE * commandBytes());
+		String secret = this.properties.transport().secret();
+		String clientSecret = this.properties.client().secret();
+		return new TransportSettings(group(), memberId, boot, memberCount, secret,
+				(clientSecret != null) ? clientSecret : secret, sslContext(), commandBytes(), queueBytes, ioTimeout);
+	}
+
+	String group() {
+		String group = this.properties.group();
+		if (group != null) {
+			return checked("vr.group", group);
+		}
+		String application = this.environment.getProperty(APPLICATION_NAME);
+		return StringUtils.hasText(application) ? checked(APPLICATION_NAME, application) : "vr";
+	}
+
+	private static String checked(String property, String group) {
+		if (group.length() > MAX_GROUP_LENGTH) {
+			throw StartupException.ofProperty(property, group.substring(0, MAX_GROUP_LENGTH) + "…",
+					"the name of a replica group has at most " + MAX_GROUP_LENGTH + " characters",
+					"Set 'vr.group' to a shorter name, the same on all members and clients.");
+		}
+		return group;
+	}
+
+	int commandBytes() {
+		return Math.toIntExact(this.properties.limits().commandSize().toBytes());
+	}
+
+	/**
+	 * The bundle of the links. All members have the same settings as a rule, so where the
+	 * port of this one expects TLS, so do theirs. A client's own port says nothing.
+	 */
+	private @Nullable String sslBundle() {
+		String bundle = this.properties.transport().sslBundle();
+		boolean sameAsPort = bundle == null && this.properties.mode() == Mode.REPLICA
+				&& this.environment.getProperty("server.ssl.enabled", Boolean.class, true);
+		return sameAsPort ? this.environment.getProperty("server.ssl.bundle") : bundle;
+	}
+
+	private @Nullable Supplier<SSLContext> sslContext() {
+		String bundle = sslBundle();
+		SslBundles bundles = this.sslBundles;
+		return (bundle != null && bundles != null) ? () -> bundles.getBundle(bundle).createSslContext() : null;
+	}
+
+}

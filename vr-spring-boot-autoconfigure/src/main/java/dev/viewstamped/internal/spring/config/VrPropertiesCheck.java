@@ -1,0 +1,208 @@
+package dev.viewstamped.internal.spring.config;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.autoconfigure.VrProperties.Mode;
+import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
+import dev.viewstamped.autoconfigure.VrProperties.Timing;
+import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.service.common.StartupException;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Validates {@link VrProperties} at startup, rejecting invalid or conflicting values.
+ */
+public final class VrPropertiesCheck {
+
+	private static final Duration SHORTEST = Duration.ofMillis(1);
+
+	private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
+
+	private static final Duration LONGEST = Duration.ofDays(1);
+
+	private static final Duration LONGEST_SOAK = Duration.ofDays(365);
+
+	private static final DataSize LARGEST_COMMAND = DataSize.ofMegabytes(64);
+
+	private static final DataSize LARGEST_LOG = DataSize.ofTerabytes(1);
+
+	private static final DataSize SMALLEST_STATE = DataSize.ofKilobytes(1);
+
+	private static final DataSize LARGEST_STATE = DataSize.ofTerabytes(1024);
+
+	private static final int LARGEST_WINDOW = 1 << 20;
+
+	private static final int MOST_SESSIONS = 1 << 20;
+
+	private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
+
+	private static final String DURATION = "Use a positive duration such as '100ms' or '5s'.";
+
+	private static final String NUMBER = "Use a number between these, or remove the property to use its default.";
+
+	private final VrProperties properties;
+
+	public VrPropertiesCheck(VrProperties properties) {
+		this.properties = properties;
+	}
+
+	public void check(@Nullable SslBundles sslBundles) {
+		checkMode();
+		if (!this.properties.join().isEmpty()) {
+			checkJoin(String.join(",", this.properties.join()));
+		}
+		between("vr.drain.timeout", this.properties.drain().timeout(), Duration.ZERO, LONGEST,
+				"Use a duration such as '20s', shorter than the time after which the application is killed, "
+						+ "or '0s' to stop at once.");
+		checkTiming(this.properties.timing());
+		between("vr.pipeline.max-requests", this.properties.pipeline().maxRequests(), 1, Integer.MAX_VALUE, NUMBER);
+		between("vr.pipeline.max-batch", this.properties.pipeline().maxBatch(), 1, Integer.MAX_VALUE, NUMBER);
+		between("vr.client.window", this.properties.client().window(), 1, LARGEST_WINDOW, NUMBER);
+		between("vr.client.max-sessions", this.properties.client().maxSessions(), 1, MOST_SESSIONS, NUMBER);
+		between("vr.checkpoint.interval", this.properties.checkpoint().interval(), 1, Integer.MAX_VALUE, NUMBER);
+		between("vr.log.max-entries", this.properties.log().maxEntries(), 0, Integer.MAX_VALUE,
+				"Use 0 to keep no more than the checkpoints need, or remove the property to use its default.");
+		between("vr.log.max-size", this.properties.log().maxSize(), DataSize.ofBytes(0), LARGEST_LOG,
+				"Use a size such as '32MB', which is kept in memory, or 0B to keep no more than the checkpoints need.");
+		between("vr.limits.command-size", this.properties.limits().commandSize(), DataSize.ofBytes(1), LARGEST_COMMAND,
+				"Use at most '64MB', and keep large values elsewhere: a command must fit into one message.");
+		between("vr.limits.command-time", this.properties.limits().commandTime(), SHORTEST, LONGEST, DURATION);
+		checkStateQuota(this.properties.limits());
+		between("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
+				"Use 0 for no embedded replicas, or an odd number such as 3.");
+		if (this.properties.group() != null && this.properties.group().isBlank()) {
+			throw StartupException.ofProperty("vr.group", this.properties.group(), "the name is empty",
+					"Give the group a name, or remove the property to use the name of the application.");
+		}
+		between("vr.application.level", this.properties.application().level(), 0, Integer.MAX_VALUE,
+				"Remove the property unless the application asks for its level.");
+		between("vr.locks.lease", this.properties.locks().lease(), SHORTEST_LEASE, LONGEST,
+				"Use a duration such as '10s': locks of an application that died are free after that time, and one that "
+						+ "is cut off for longer loses them.");
+		checkSoak(this.properties.upgrade());
+		checkTransport(this.properties.transport(), sslBundles);
+	}
+
+	private static void checkStateQuota(VrProperties.Limits limits) {
+		if (limits.stateSize() != null) {
+			between("vr.limits.state-size", limits.stateSize(), SMALLEST_STATE, LARGEST_STATE,
+					"Use a size such as '256MB', or remove the property to derive the quota from the heap.");
+		}
+		String action = "Use a percentage of the state quota, such as 25.";
+		between("vr.limits.state-shares.sessions", limits.stateShares().sessions(), 1, 100, action);
+		between("vr.limits.state-shares.outbox", limits.stateShares().outbox(), 1, 100, action);
+		between("vr.limits.state-shares.timers", limits.stateShares().timers(), 1, 100, action);
+	}
+
+	private static void checkSoak(Upgrade upgrade) {
+		String action = "Use a duration such as '10m', '0s' to go on at once, or 'never' to leave it to an operator.";
+		long nanos;
+		try {
+			nanos = NodeSettings.soakNanos(upgrade);
+		}
+		catch (IllegalArgumentException | ArithmeticException ex) {
+			throw StartupException.ofProperty("vr.upgrade.soak", upgrade.soak(), "this is no duration", action);
+		}
+		if (nanos != UpgradeOptions.NEVER) {
+			between("vr.upgrade.soak", Duration.ofNanos(nanos), Duration.ZERO, LONGEST_SOAK, action);
+		}
+	}
+
+	private void checkMode() {
+		if (this.properties.storage().mode() == StorageMode.DURABLE && this.properties.mode() == Mode.CLIENT) {
+			throw StartupException.ofProperty("vr.storage.mode", "durable",
+					"with 'vr.mode=client' there is no replica here that could keep anything",
+					"Remove 'vr.storage.mode': the members of the group decide where the state is kept.");
+		}
+	}
+
+	/**
+	 * A new replica is none of the first configuration, and the group gives it its id.
+	 */
+	private void checkJoin(String join) {
+		if (this.properties.mode() == Mode.CLIENT) {
+			throw StartupException.ofProperty("vr.join", join,
+					"with 'vr.mode=client' there is no replica here that could join",
+					"Use 'vr.members' instead of 'vr.join': a client finds the group from any of its members.");
+		}
+		if (!this.properties.members().isEmpty()) {
+			throw StartupException.ofProperty("vr.join", join,
+					"'vr.members' is set as well (" + String.join(",", this.properties.members())
+							+ "), and a new replica is not a member of the first configuration",
+					"Remove 'vr.members' to join the running group, or 'vr.join' for a member of the first "
+							+ "configuration.");
+		}
+		if (this.properties.memberId() != null) {
+			throw StartupException.ofProperty("vr.join", join,
+					"'vr.member-id' is set as well (" + this.properties.memberId()
+							+ "), and the group gives each new replica its id",
+					"Remove 'vr.member-id'. The replicas of an embedded group have ids from the start and cannot join "
+							+ "another group: remove 'vr.join' there.");
+		}
+		MemberEntry.parseAll("vr.join", this.properties.join(), false);
+		if (this.properties.address() != null) {
+			MemberEntry.parse("vr.address", this.properties.address(), false);
+		}
+	}
+
+	private void checkTiming(Timing timing) {
+		between("vr.timing.heartbeat-interval", timing.heartbeatInterval(), SHORTEST, LONGEST, DURATION);
+		between("vr.timing.view-change-timeout", timing.viewChangeTimeout(), SHORTEST, LONGEST, DURATION);
+		between("vr.timing.request-timeout", timing.requestTimeout(), SHORTEST, LONGEST, DURATION);
+		if (timing.heartbeatInterval().compareTo(timing.viewChangeTimeout()) >= 0) {
+			throw StartupException.ofProperty("vr.timing.heartbeat-interval", text(timing.heartbeatInterval()),
+					"it is not shorter than 'vr.timing.view-change-timeout' (" + text(timing.viewChangeTimeout())
+							+ "), so backups would suspect a primary that is well",
+					"Make the heartbeat interval several times shorter than the view-change timeout.");
+		}
+	}
+
+	private static <T extends Comparable<T>> void between(String property, T value, T least, T most, String action) {
+		if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
+			throw StartupException.ofProperty(property, text(value),
+					"this is not between " + text(least) + " and " + text(most), action);
+		}
+	}
+
+	private static String text(Object value) {
+		if (!(value instanceof Duration duration)) {
+			return value.toString();
+		}
+		return (duration.toMillisPart() == 0) ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
+	}
+
+	private static void checkSecret(String property, @Nullable String secret, String where, String unless) {
+		if (secret != null && secret.isBlank()) {
+			throw StartupException.ofProperty(property, "", "the secret is empty",
+					"Set the same secret on " + where + ", or remove the property " + unless + ".");
+		}
+	}
+
+	private void checkTransport(Transport transport, @Nullable SslBundles sslBundles) {
+		if (!PATH.matcher(transport.path()).matches()) {
+			throw StartupException.ofProperty("vr.transport.path", transport.path(),
+					"the path must begin with a slash and must not end with one", "Use a path such as '/vr'.");
+		}
+		checkSecret("vr.transport.secret", transport.secret(), "all members", "if all of them are on one machine");
+		checkSecret("vr.client.secret", this.properties.client().secret(), "all members and clients",
+				"to use 'vr.transport.secret' for both");
+		String bundle = transport.sslBundle();
+		if (bundle != null) {
+			List<String> known = (sslBundles != null) ? sslBundles.getBundleNames() : List.of();
+			if (!known.contains(bundle)) {
+				throw StartupException.ofProperty("vr.transport.ssl-bundle", bundle,
+						"there is no SSL bundle of that name; known are " + known,
+						"Define the bundle under 'spring.ssl.bundle', or use the name of one that exists.");
+			}
+		}
+	}
+
+}

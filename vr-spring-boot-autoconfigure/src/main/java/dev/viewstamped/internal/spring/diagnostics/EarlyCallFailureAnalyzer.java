@@ -1,0 +1,30 @@
+package dev.viewstamped.internal.spring.diagnostics;
+
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.GroupReadyEvent;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/**
+ * Failure analyzer for a command or query that a bean needs to start, and that failed
+ * because the group was not ready.
+ */
+class EarlyCallFailureAnalyzer extends AbstractFailureAnalyzer<VrException> {
+
+	@Override
+	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, VrException cause) {
+		if (!(cause instanceof ReplicaUnavailableException || cause instanceof CommandOutcomeUnknownException)) {
+			return null;
+		}
+		return new FailureAnalysis(
+				"A command or query that was sent as the application started has failed: " + cause.getMessage(),
+				"Send it from a method with @EventListener for " + GroupReadyEvent.class.getName()
+						+ ", which is called once enough members of the group have started.",
+				cause);
+	}
+
+}

@@ -1,0 +1,165 @@
+package dev.viewstamped.internal.spring.web;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
+
+/**
+ * Servlet filter that drains HTTP keep-alive connections before shutdown, by adding
+ * {@code Connection: close} to each response. A web server that stops closes the
+ * connections itself, also those on which a request has just arrived, whose callers then
+ * do not know whether it was executed.
+ */
+public final class ConnectionDrain implements Filter, Ordered {
+
+	/** Whoever has got an answer and goes on has sent the next request by then. */
+	private static final long QUIET_NANOS = Duration.ofMillis(100).toNanos();
+
+	private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+
+	private static final long POLL_MILLIS = 5;
+
+	/** Requests whose answers leave their connections open. */
+	private final Traffic persistent = new Traffic();
+
+	/** Requests whose answers end their connections. */
+	private final Traffic last = new Traffic();
+
+	private final Runnable closePort;
+
+	private volatile boolean begun;
+
+	/**
+	 * Create a drain.
+	 * @param closePort makes the web server take no more connections, and go on serving
+	 * those there are; nothing, if it cannot do that
+	 */
+	public ConnectionDrain(Runnable closePort) {
+		this.closePort = closePort;
+	}
+
+	@Override
+	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+			throws IOException, ServletException {
+		if (!this.begun) {
+			this.persistent.pass(request, response, chain);
+		}
+		else if (((HttpServletRequest) request).getHeader(HttpHeaders.UPGRADE) != null) {
+			chain.doFilter(request, response);
+		}
+		else {
+			((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close");
+			this.last.pass(request, response, chain);
+		}
+	}
+
+	/**
+	 * End each connection with its next answer from now on.
+	 */
+	public void begin() {
+		this.begun = true;
+	}
+
+	/**
+	 * Wait until the connections in use have had such an answer, close the port, and wait
+	 * for the requests of those who connected just before.
+	 */
+	public void end() {
+		awaitQuiet(this.persistent);
+		this.closePort.run();
+		this.last.moved();
+		awaitQuiet(this.last);
+	}
+
+	private static void awaitQuiet(Traffic traffic) {
+		long begin = System.nanoTime();
+		try {
+			while (!traffic.isQuiet() && System.nanoTime() - begin < TIMEOUT_NANOS) {
+				TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	/**
+	 * Requests of a kind, also those that are answered later by another thread.
+	 */
+	private static final class Traffic implements AsyncListener {
+
+		private final AtomicInteger underWay = new AtomicInteger();
+
+		private volatile long latestNanos = System.nanoTime() - QUIET_NANOS;
+
+		void pass(ServletRequest request, ServletResponse response, FilterChain chain)
+				throws IOException, ServletException {
+			this.underWay.incrementAndGet();
+			try {
+				chain.doFilter(request, response);
+			}
+			finally {
+				if (request.isAsyncStarted()) {
+					request.getAsyncContext().addListener(this);
+				}
+				else {
+					answered();
+				}
+			}
+		}
+
+		void moved() {
+			this.latestNanos = System.nanoTime();
+		}
+
+		private void answered() {
+			moved();
+			this.underWay.decrementAndGet();
+		}
+
+		boolean isQuiet() {
+			return this.underWay.get() == 0 && System.nanoTime() - this.latestNanos >= QUIET_NANOS;
+		}
+
+		@Override
+		public void onComplete(AsyncEvent event) {
+			answered();
+		}
+
+		@Override
+		public void onStartAsync(AsyncEvent event) {
+			event.getAsyncContext().addListener(this);
+		}
+
+		@Override
+		public void onTimeout(AsyncEvent event) {
+			// Completes all the same
+		}
+
+		@Override
+		public void onError(AsyncEvent event) {
+			// Completes all the same
+		}
+
+	}
+
+}

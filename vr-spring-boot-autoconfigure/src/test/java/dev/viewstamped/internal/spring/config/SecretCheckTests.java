@@ -1,0 +1,54 @@
+package dev.viewstamped.internal.spring.config;
+
+import java.util.List;
+
+import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.internal.service.common.StartupException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+class SecretCheckTests {
+
+	/** Reserved for documentation. */
+	private static final List<MemberEntry> ELSEWHERE = members("192.0.2.7:8080");
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "localhost:1", "LOCALHOST:1", "127.0.0.1:1", "127.3.2.1:1", "[::1]:1", "ws://localhost:1/vr" })
+	void membersOnThisMachineNeedNoSecret(String member) {
+		assertThatNoException().isThrownBy(() -> check(null, false, members(member)));
+	}
+
+	@Test
+	void memberThatHasTheNameOfThisMachineNeedsNoSecret() {
+		assertThatNoException().isThrownBy(() -> check(null, false, members(LocalHosts.hostName() + ":1")));
+	}
+
+	@Test
+	void memberElsewhereNeedsSecretOrTrustedNetwork() {
+		assertThatNoException().isThrownBy(() -> check("hush", false, ELSEWHERE));
+		assertThatNoException().isThrownBy(() -> check(null, true, ELSEWHERE));
+		assertThatExceptionOfType(StartupException.class)
+			.isThrownBy(() -> check(null, false, List.of(members("localhost:1").get(0), ELSEWHERE.get(0))))
+			.withMessageStartingWith(
+					"Property 'vr.transport.secret' is not set: member '192.0.2.7:8080' is on another machine, and "
+							+ "without a secret whoever reaches the port of a member can read and change everything")
+			.satisfies((ex) -> assertThat(ex.getAction()).contains("'vr.transport.secret'",
+					"'vr.transport.trusted-network=true'"));
+	}
+
+	private static List<MemberEntry> members(String member) {
+		return List.of(MemberEntry.parse("vr.members", member, false));
+	}
+
+	private static void check(@Nullable String secret, boolean trustedNetwork, List<MemberEntry> others) {
+		SecretCheck.check(new Transport("/vr", secret, trustedNetwork, null), others);
+	}
+
+}
