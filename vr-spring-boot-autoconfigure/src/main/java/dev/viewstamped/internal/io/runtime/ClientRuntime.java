@@ -57,7 +57,7 @@ public final class ClientRuntime implements VrClient, VrNode {
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
 			long gapNanos, Time time, RandomGenerator random) {
 		Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
-		CompletionThreads threads = new CompletionThreads(this::standIn, time::monotonicNanos);
+		CompletionThreads threads = new CompletionThreads();
 		MailboxListener listener = new MailboxListener(mailbox, transportSettings.maxQueueBytes(), this::standIn);
 		this.transport = new ClientTransport(transportSettings, addresses, listener, random, time::monotonicNanos);
 		LoopTime loopTime = new LoopTime(time);

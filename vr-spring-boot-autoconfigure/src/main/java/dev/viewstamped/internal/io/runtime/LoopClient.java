@@ -195,7 +195,7 @@ final class LoopClient implements VrClient {
 			call.future.completeExceptionally(new ReplicaUnavailableException(
 					"This node has stopped, or is still to start; the call did not happen"));
 		}
-		else if (this.threads == null || !this.threads.handsOver()) {
+		else {
 			this.loop.wake();
 		}
 		return call.future;

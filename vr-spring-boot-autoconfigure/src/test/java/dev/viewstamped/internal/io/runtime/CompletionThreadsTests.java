@@ -4,11 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
@@ -94,71 +90,6 @@ class CompletionThreadsTests {
 		this.threads.add(() -> future.complete("done"));
 		this.threads.close();
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(future::isDone);
-	}
-
-	@Test
-	void threadHandsOverTheCallOfItsContinuationOnceThatHasReturned() {
-		AtomicLong nanos = new AtomicLong();
-		BlockingQueue<String> order = new LinkedBlockingQueue<>();
-		CompletionThreads calling = new CompletionThreads(
-				() -> order.add("handed over, interrupted: " + Thread.currentThread().isInterrupted()), nanos::get);
-		try {
-			calling.execute(() -> {
-				order.add("left to the thread: " + calling.handsOver());
-				Thread.currentThread().interrupt();
-			});
-			assertThat(next(order)).isEqualTo("left to the thread: true");
-			assertThat(next(order)).isEqualTo("handed over, interrupted: false");
-			calling.execute(() -> order.add("left to another client: " + this.threads.handsOver()));
-			assertThat(next(order)).isEqualTo("left to another client: false");
-			assertThat(calling.handsOver()).as("from any other thread").isFalse();
-		}
-		finally {
-			calling.close();
-		}
-	}
-
-	@Test
-	void callsOfContinuationsThatFollowEachOtherAreHandedOverTogether() {
-		AtomicLong nanos = new AtomicLong();
-		BlockingQueue<String> order = new LinkedBlockingQueue<>();
-		CompletionThreads calling = new CompletionThreads(() -> order.add("handed over"), nanos::get);
-		for (int i = 0; i < 3; i++) {
-			calling.add(() -> {
-				order.add("call " + calling.handsOver());
-				nanos.addAndGet(CompletionThreads.BATCH_NANOS / 2);
-			});
-		}
-		calling.add(() -> order.add("no call"));
-		calling.close();
-		assertThat(IntStream.range(0, 6).mapToObj((i) -> next(order))).containsExactly("call true", "call true",
-				"handed over", "call true", "no call", "handed over");
-	}
-
-	@Test
-	void callsWakeTheLoopWhileContinuationsGoOnAfterThem() {
-		AtomicLong nanos = new AtomicLong();
-		BlockingQueue<String> order = new LinkedBlockingQueue<>();
-		CompletionThreads calling = new CompletionThreads(() -> order.add("handed over"), nanos::get);
-		try {
-			calling.execute(() -> {
-				order.add("first " + calling.handsOver());
-				nanos.addAndGet(Duration.ofMillis(2).toNanos());
-			});
-			assertThat(List.of(next(order), next(order))).containsExactly("first true", "handed over");
-			calling.execute(() -> order.add("second " + calling.handsOver()));
-			assertThat(next(order)).isEqualTo("second false");
-			nanos.addAndGet(Duration.ofSeconds(2).toNanos());
-			calling.execute(() -> order.add("third " + calling.handsOver()));
-			assertThat(next(order)).isEqualTo("third true");
-		}
-		finally {
-			calling.close();
-		}
-	}
-
-	private static String next(BlockingQueue<String> order) {
-		return Awaitility.await().atMost(Duration.ofSeconds(20)).until(order::poll, Objects::nonNull);
 	}
 
 }
