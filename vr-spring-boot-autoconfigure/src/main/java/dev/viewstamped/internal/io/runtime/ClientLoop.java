@@ -77,12 +77,8 @@ final class ClientLoop implements EventLoop.Handler<LoopEvent> {
 	@Override
 	public boolean flush() {
 		this.transport.flush();
-		return false;
-	}
-
-	@Override
-	public void giveResults() {
 		this.threads.flush();
+		return false;
 	}
 
 	@Override

@@ -58,7 +58,7 @@ public final class ClientRuntime implements VrClient, VrNode {
 			long gapNanos, Time time, RandomGenerator random) {
 		Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
 		CompletionThreads threads = new CompletionThreads();
-		MailboxListener listener = new MailboxListener(mailbox, transportSettings.maxQueueBytes(), this::standIn);
+		MailboxListener listener = new MailboxListener(mailbox, transportSettings.maxQueueBytes());
 		this.transport = new ClientTransport(transportSettings, addresses, listener, random, time::monotonicNanos);
 		LoopTime loopTime = new LoopTime(time);
 		ClientSession session = new ClientSession(clientOptions, this.transport, loopTime, random,
@@ -73,10 +73,6 @@ public final class ClientRuntime implements VrClient, VrNode {
 
 	private void publish(NodeReport report) {
 		this.report = report;
-	}
-
-	private void standIn() {
-		this.loop.standIn();
 	}
 
 	/**

@@ -2,17 +2,14 @@ package dev.viewstamped.internal.io.runtime;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event loop that owns a replica or a client: in rounds, one at a time, it handles events
- * in their order, flushes batches, and ticks. It has a thread for that, and while there
- * is little to do, threads that have put events there run rounds too, since waking
- * another thread takes longer. When no round ran for long, what waits in the mailbox is
- * too old to be believed.
+ * The thread that owns a replica or a client session. In each round it handles a batch of
+ * events in order, ticks if a tick is due, and flushes the output. If the loop has not
+ * run for a long time, it reports a gap before the next event, because queued messages
+ * are then too old to be trusted.
  *
  * @param <E> the type of the events
  */
@@ -31,14 +28,6 @@ final class EventLoop<E> {
 	 */
 	static final int LARGEST_BATCH = 1024;
 
-	/**
-	 * Up to so many events, waking the loop's thread costs more than it gains by working
-	 * beside those who bring them.
-	 */
-	static final int FEW_EVENTS = 64;
-
-	private static final int MOST_ROUNDS_OF_OTHERS = 3;
-
 	private final Mailbox<E> mailbox;
 
 	private final Handler<E> handler;
@@ -49,15 +38,7 @@ final class EventLoop<E> {
 
 	private final Thread thread;
 
-	/** Held for each round. Not a lock, which a round could take once more. */
-	private final Semaphore turn = new Semaphore(1);
-
-	/** Whether the handler has had a tick, and so its start. */
-	private volatile boolean begun;
-
 	private volatile boolean running = true;
-
-	private @Nullable Throwable failure;
 
 	private long lastTickNanos;
 
@@ -128,7 +109,7 @@ final class EventLoop<E> {
 	}
 
 	private void run() {
-		this.turn.acquireUninterruptibly();
+		Throwable failure = null;
 		try {
 			this.time.look();
 			this.handler.start();
@@ -138,76 +119,18 @@ final class EventLoop<E> {
 			this.lastTickNanos = this.time.look();
 			while (this.running) {
 				if (!more) {
-					this.turn.release();
 					this.mailbox.await(TICK_NANOS);
-					this.turn.acquireUninterruptibly();
 				}
 				if (this.running) {
 					more = round();
-					this.handler.giveResults();
 				}
 			}
 		}
 		catch (Throwable ex) {
-			fail(ex);
+			this.running = false;
+			failure = ex;
 		}
-		// Nobody else gets the turn any more
-		this.handler.end(this.mailbox, this.failure);
-	}
-
-	/**
-	 * Have the events in the mailbox handed over: here while there is little to do, else
-	 * by the loop's thread. For threads that nobody interrupts or waits for.
-	 */
-	void standIn() {
-		if (!hasLittleToDo()) {
-			this.mailbox.wake();
-			return;
-		}
-		boolean more = false;
-		for (int rounds = 0; !more && rounds < MOST_ROUNDS_OF_OTHERS && hasLittleToDo(); rounds++) {
-			if (!this.turn.tryAcquire()) {
-				// Whoever has the turn looks into the mailbox after it
-				return;
-			}
-			more = roundAndRelease();
-			this.handler.giveResults();
-			if (!more && this.mailbox.isEmpty()) {
-				return;
-			}
-		}
-		// A permit, which is there also if the thread is only about to sleep
-		LockSupport.unpark(this.thread);
-	}
-
-	private boolean hasLittleToDo() {
-		return this.begun && this.mailbox.size() <= FEW_EVENTS;
-	}
-
-	/**
-	 * Run a round with the turn taken.
-	 * @return whether there is more to do that only the loop's thread should do
-	 */
-	private boolean roundAndRelease() {
-		boolean more = true;
-		try {
-			if (this.running) {
-				round();
-				more = this.unfinished;
-			}
-		}
-		catch (Throwable ex) {
-			fail(ex);
-		}
-		finally {
-			this.turn.release();
-		}
-		return more;
-	}
-
-	private void fail(Throwable ex) {
-		this.running = false;
-		this.failure = ex;
+		this.handler.end(this.mailbox, failure);
 	}
 
 	/**
@@ -227,7 +150,7 @@ final class EventLoop<E> {
 		look();
 		if (this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS) {
 			this.lastTickNanos = this.time.inputNanos();
-			this.begun = true;
+
 			this.handler.tick();
 		}
 		this.unfinished = this.handler.flush();
@@ -287,12 +210,6 @@ final class EventLoop<E> {
 		 * @return whether there is more to do without further events
 		 */
 		boolean flush();
-
-		/**
-		 * Let callers know of calls that have ended. Called on any thread.
-		 */
-		default void giveResults() {
-		}
 
 		/**
 		 * The loop did not run for long.

@@ -11,7 +11,7 @@ final class LoopTime implements Time {
 
 	private final Time clocks;
 
-	/** Belongs to whoever runs the loop's round. */
+	/** Confined to the loop's thread. */
 	private long inputNanos;
 
 	LoopTime(Time clocks) {

@@ -24,19 +24,16 @@ final class MailboxListener implements TransportListener, ClientTransportListene
 
 	private final long maxBytes;
 
-	private final Runnable standIn;
-
 	/**
 	 * Create a listener.
 	 * @param mailbox the mailbox
-	 * @param maxLinkBytes how many bytes may wait on one link to be sent; in the mailbox,
-	 * as many as on a few links
-	 * @param standIn has the events handed over, perhaps by the calling thread
+	 * @param maxLinkBytes the capacity of one connection's send queue; the mailbox holds
+	 * a small multiple of it
 	 */
-	MailboxListener(Mailbox<LoopEvent> mailbox, int maxLinkBytes, Runnable standIn) {
+	MailboxListener(Mailbox<LoopEvent> mailbox, int maxLinkBytes) {
 		this.mailbox = mailbox;
 		this.maxBytes = MAX_LINKS * maxLinkBytes;
-		this.standIn = standIn;
+
 	}
 
 	/**
@@ -86,15 +83,8 @@ final class MailboxListener implements TransportListener, ClientTransportListene
 	}
 
 	@Override
-	public void onRead() {
-		// The loop may have taken everything already, and sleep again
-		if (!this.mailbox.isEmpty()) {
-			this.standIn.run();
-		}
-	}
-
-	@Override
-	public void onServerRead() {
+	public void onReadIdle() {
+		// The loop may already have taken all events and gone back to sleep
 		if (!this.mailbox.isEmpty()) {
 			this.mailbox.wake();
 		}

@@ -128,12 +128,8 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	@Override
 	public boolean flush() {
 		boolean more = current().flush();
-		return beginNext() || more;
-	}
-
-	@Override
-	public void giveResults() {
 		this.threads.flush();
+		return beginNext() || more;
 	}
 
 	@Override

@@ -90,7 +90,7 @@ public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
 		Mailbox<LoopEvent> events = new Mailbox<>(LoopEvent::bytes);
 		this.mailbox = events;
 		CompletionThreads threads = new CompletionThreads();
-		MailboxListener listener = new MailboxListener(events, transportSettings.maxQueueBytes(), this::standIn);
+		MailboxListener listener = new MailboxListener(events, transportSettings.maxQueueBytes());
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 		if (memberId == TransportSettings.NO_MEMBER && join == null) {
 			throw new IllegalArgumentException("A process without a member id needs settings to join a group");
@@ -156,10 +156,6 @@ public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
 
 	private void requestStop() {
 		this.loop.requestStop();
-	}
-
-	private void standIn() {
-		this.loop.standIn();
 	}
 
 	@Override

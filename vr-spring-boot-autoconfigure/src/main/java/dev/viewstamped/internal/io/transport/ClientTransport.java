@@ -68,7 +68,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 		if (settings.memberCount() < 1) {
 			throw new IllegalArgumentException("A client needs at least one address");
 		}
-		this.context = new TransportContext(settings, addresses, random, nanoTime, listener);
+		this.context = new TransportContext(settings, addresses, random, nanoTime, listener::onReadIdle);
 		this.role = role;
 		this.listener = listener;
 		this.seeds = settings.memberCount();

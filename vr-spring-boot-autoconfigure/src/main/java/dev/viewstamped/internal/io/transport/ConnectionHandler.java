@@ -29,12 +29,10 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 
 	private final Supplier<@Nullable Connection> conversations;
 
-	private final Runnable onRead;
-
-	ConnectionHandler(TransportContext context, Supplier<@Nullable Connection> conversations, Runnable onRead) {
+	ConnectionHandler(TransportContext context, Supplier<@Nullable Connection> conversations) {
 		this.context = context;
 		this.conversations = conversations;
-		this.onRead = onRead;
+
 	}
 
 	/**
@@ -84,7 +82,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	public void handleMessage(WebSocketSession session, WebSocketMessage<?> message) {
 		if (message instanceof BinaryMessage binary) {
 			conversation(session).received(binary.getPayload(), binary.isLast());
-			this.onRead.run();
+			this.context.onReadIdle();
 		}
 		else if (!(message instanceof PongMessage)) {
 			conversation(session).malformed("not binary");

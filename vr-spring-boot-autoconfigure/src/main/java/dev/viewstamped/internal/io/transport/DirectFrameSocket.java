@@ -70,7 +70,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	 */
 	static WebSocketInput input(TransportContext context, ByteSocket socket, boolean masked) {
 		return new WebSocketInput((buffer) -> {
-			context.read();
+			context.onReadIdle();
 			return socket.read(buffer);
 		}, masked);
 	}
@@ -85,7 +85,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 		}
 		finally {
 			this.conversation.cut(CloseStatus.SERVER_ERROR, "receiving ended");
-			this.context.read();
+			this.context.onReadIdle();
 			readToEnd();
 		}
 	}

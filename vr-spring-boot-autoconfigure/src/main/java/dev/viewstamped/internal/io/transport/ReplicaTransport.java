@@ -68,7 +68,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	 */
 	ReplicaTransport(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
 			TransportListener listener, RandomGenerator random, LongSupplier nanoTime) {
-		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, listener);
+		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, listener::onReadIdle);
 		this.listener = listener;
 		MemberFence fence = new MemberFence(this.context.roster(), this::probe, this::onProcess);
 		this.fence = fence;
@@ -85,7 +85,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @return the handler
 	 */
 	public WebSocketHandler peerHandler() {
-		return new ConnectionHandler(this.context, () -> this.accepted.begin(false), this.listener::onServerRead);
+		return new ConnectionHandler(this.context, () -> this.accepted.begin(false));
 	}
 
 	/**
@@ -93,7 +93,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @return the handler
 	 */
 	public WebSocketHandler clientHandler() {
-		return new ConnectionHandler(this.context, () -> this.accepted.begin(true), this.listener::onServerRead);
+		return new ConnectionHandler(this.context, () -> this.accepted.begin(true));
 	}
 
 	/**

@@ -46,7 +46,7 @@ final class TransportContext {
 
 	private final LongSupplier nanoTime;
 
-	private final ReadingListener listener;
+	private final Runnable readIdleListener;
 
 	private final TransportMeter meter = new TransportMeter();
 
@@ -70,12 +70,12 @@ final class TransportContext {
 	private volatile boolean closed;
 
 	TransportContext(TransportSettings settings, MemberAddresses addresses, RandomGenerator random,
-			LongSupplier nanoTime, ReadingListener listener) {
-		this(settings, ProtocolRange.SPOKEN, addresses, random, nanoTime, listener);
+			LongSupplier nanoTime, Runnable readIdleListener) {
+		this(settings, ProtocolRange.SPOKEN, addresses, random, nanoTime, readIdleListener);
 	}
 
 	TransportContext(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
-			RandomGenerator random, LongSupplier nanoTime, ReadingListener listener) {
+			RandomGenerator random, LongSupplier nanoTime, Runnable readIdleListener) {
 		this.settings = settings;
 		this.protocols = protocols;
 		this.roster = new AddressBook(settings, addresses);
@@ -83,7 +83,7 @@ final class TransportContext {
 		this.clientSecret = new SharedSecret(settings.clientSecret());
 		this.random = random;
 		this.nanoTime = nanoTime;
-		this.listener = listener;
+		this.readIdleListener = readIdleListener;
 		this.frames = new Semaphore(settings.maxUnfinishedBytes());
 		this.timer = new ScheduledThreadPoolExecutor(1, daemons("vr-timer"));
 		this.timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
@@ -139,10 +139,10 @@ final class TransportContext {
 	}
 
 	/**
-	 * Say that the calling thread, a link's reader, waits for more to arrive.
+	 * Report that a reader has delivered all the messages that it has received so far.
 	 */
-	void read() {
-		this.listener.onRead();
+	void onReadIdle() {
+		this.readIdleListener.run();
 	}
 
 	byte[] nonce() {

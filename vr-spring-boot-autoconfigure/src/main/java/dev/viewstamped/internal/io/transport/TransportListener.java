@@ -9,7 +9,7 @@ import dev.viewstamped.internal.protocol.model.Member;
  * connection events such as a lost peer. Called on threads of the transport, by several
  * at a time; must neither block nor throw.
  */
-public interface TransportListener extends ReadingListener {
+public interface TransportListener {
 
 	/**
 	 * Called with a message of another member, which has proven to be the one in the
@@ -57,9 +57,10 @@ public interface TransportListener extends ReadingListener {
 	void onSuperseded(String why);
 
 	/**
-	 * Called instead of {@link #onRead()} on a thread of the web server, which has other
-	 * work to do.
+	 * Called when a reader has delivered all the messages that it has received so far.
+	 * The listener can defer their processing until this call, and so handle them as one
+	 * batch.
 	 */
-	void onServerRead();
+	void onReadIdle();
 
 }

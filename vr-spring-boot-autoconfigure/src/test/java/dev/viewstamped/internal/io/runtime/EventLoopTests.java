@@ -1,11 +1,8 @@
 package dev.viewstamped.internal.io.runtime;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 
 import dev.viewstamped.internal.protocol.replica.SettableTime;
-
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -196,85 +193,8 @@ class EventLoopTests {
 	}
 
 	@Test
-	void standInWhenThereIsLittleToDoRunsAFewRounds() {
-		tickTwice();
-		put("a");
-		this.handler.onFlush = () -> put("b");
-		this.loop.standIn();
-		assertThat(this.handler.calls).containsExactly("a", "flush", "results", "b", "flush", "results", "b", "flush",
-				"results");
-		assertThat(this.mailbox.isEmpty()).isFalse();
-	}
-
-	@Test
-	void standInBeforeTheStartLeavesEventsToTheLoop() {
-		put("a");
-		this.loop.standIn();
-		assertThat(this.handler.calls).isEmpty();
-	}
-
-	@Test
-	void standInWhenManyEventsWaitLeavesThemToTheLoop() {
-		tickTwice();
-		putMany(EventLoop.FEW_EVENTS + 1);
-		this.loop.standIn();
-		assertThat(this.handler.calls).isEmpty();
-		tickTwice();
-		put("c");
-		this.loop.standIn();
-		assertThat(this.handler.calls).containsExactly("c", "flush", "results");
-	}
-
-	@Test
-	void standInDuringARoundLeavesEventsToWhoeverRunsIt() {
-		tickTwice();
-		put("a");
-		this.handler.onFlush = () -> {
-			this.handler.onFlush = () -> {
-			};
-			put("b");
-			this.loop.standIn();
-			CompletableFuture.runAsync(this.loop::standIn).join();
-			this.handler.calls.add("flushed");
-		};
-		this.loop.standIn();
-		assertThat(this.handler.calls).containsExactly("a", "flush", "flushed", "results", "b", "flush", "results");
-	}
-
-	@Test
-	void standInWhenHandlerThrowsEndsTheLoopAndNotTheCaller() {
-		AtomicReference<Thread> caller = new AtomicReference<>();
-		this.handler.onHandle = () -> {
-			if (Thread.currentThread() == caller.get()) {
-				throw new StackOverflowError("deep");
-			}
-		};
-		this.loop.start();
-		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> {
-			caller.set(Thread.currentThread());
-			this.time.nanos += EventLoop.TICK_NANOS;
-			put("a");
-			this.loop.standIn();
-			return !this.loop.isRunning();
-		});
-		assertThat(this.loop.stop(Duration.ofSeconds(20))).isTrue();
-		put("late");
-		this.loop.standIn();
-		assertThat(this.handler.calls).containsSubsequence("a", "end java.lang.StackOverflowError: deep")
-			.doesNotContain("late");
-	}
-
-	@Test
 	void stopWhenNotStartedReturnsAtOnce() {
 		assertThat(this.loop.stop(Duration.ofHours(1))).isTrue();
-	}
-
-	private void tickTwice() {
-		for (int i = 0; i < 2; i++) {
-			this.time.nanos += EventLoop.TICK_NANOS;
-			this.loop.round();
-		}
-		this.handler.calls.clear();
 	}
 
 	private void putMany(int events) {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
@@ -40,10 +39,7 @@ class MailboxListenerTests {
 
 	private final Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
 
-	private final AtomicInteger standIns = new AtomicInteger();
-
-	private final MailboxListener listener = new MailboxListener(this.mailbox, LINK_BYTES,
-			this.standIns::incrementAndGet);
+	private final MailboxListener listener = new MailboxListener(this.mailbox, LINK_BYTES);
 
 	@Test
 	void messagesOfMembersAreRefusedBeyondTheBytesOfFourLinks() {
@@ -61,7 +57,7 @@ class MailboxListenerTests {
 
 	@Test
 	void smallCallsAreTakenWhenLargeMessagesHaveFilledTheMailbox() {
-		MailboxListener large = new MailboxListener(this.mailbox, 1 << 20, this.standIns::incrementAndGet);
+		MailboxListener large = new MailboxListener(this.mailbox, 1 << 20);
 		assertThat(large.onPeerMessage(new Forward(HEADER, request((4 << 20) - 100)))).isTrue();
 		assertThat(large.onCall(call(64 * 1024))).isFalse();
 		assertThat(large.onCall(call(1000))).isTrue();
@@ -98,26 +94,17 @@ class MailboxListenerTests {
 	}
 
 	@Test
-	void threadOfALinkStandsInForTheLoopOnceAllIsRead() {
-		this.listener.onRead();
-		this.listener.onPeerMessage(new Forward(HEADER, request(1)));
-		assertThat(this.standIns).hasValue(0);
-		this.listener.onRead();
-		assertThat(this.standIns).hasValue(1);
-	}
-
-	@Test
 	@Timeout(20)
-	void threadOfTheWebServerWakesTheLoopOnceAllIsRead() {
+	void loopIsWokenOnlyWhenTheReaderBecomesIdle() {
 		Thread loop = new Thread(() -> this.mailbox.await(TimeUnit.HOURS.toNanos(1)));
 		loop.start();
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> loop.getState() == Thread.State.TIMED_WAITING);
-		this.listener.onServerRead();
+		this.listener.onReadIdle();
 		this.listener.onPeerMessage(new Forward(HEADER, request(1)));
 		assertThat(loop.getState()).isEqualTo(Thread.State.TIMED_WAITING);
-		this.listener.onServerRead();
+		this.listener.onReadIdle();
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !loop.isAlive());
-		assertThat(this.standIns).hasValue(0);
+
 	}
 
 	@Test

@@ -61,11 +61,6 @@ class RecordingHandler implements EventLoop.Handler<String> {
 	}
 
 	@Override
-	public void giveResults() {
-		this.calls.add("results");
-	}
-
-	@Override
 	public void gap(Mailbox<String> mailbox, long nanos) {
 		this.calls.add("gap " + mailbox.size());
 		this.gapNanos = nanos;

@@ -150,7 +150,7 @@ class ClientRightsTests {
 		}
 
 		@Override
-		public void onRead() {
+		public void onReadIdle() {
 			// Nothing waits to be handed over
 		}
 

@@ -210,7 +210,7 @@ class ClientTransportTests {
 		}
 
 		@Override
-		public void onRead() {
+		public void onReadIdle() {
 			ClientTransportTests.this.unread = false;
 		}
 

@@ -169,11 +169,7 @@ class LoweredVersionTests {
 		}
 
 		@Override
-		public void onServerRead() {
-		}
-
-		@Override
-		public void onRead() {
+		public void onReadIdle() {
 		}
 
 	}

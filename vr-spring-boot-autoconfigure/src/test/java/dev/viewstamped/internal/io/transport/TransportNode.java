@@ -239,12 +239,7 @@ class TransportNode implements AutoCloseable {
 		}
 
 		@Override
-		public void onRead() {
-			TransportNode.this.unread = false;
-		}
-
-		@Override
-		public void onServerRead() {
+		public void onReadIdle() {
 			TransportNode.this.unread = false;
 		}
 
