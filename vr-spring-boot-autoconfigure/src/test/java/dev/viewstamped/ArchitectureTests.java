@@ -6,7 +6,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.Timer;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,15 +20,20 @@ import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import org.springframework.util.CustomizableThreadCreator;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
@@ -161,6 +170,30 @@ class ArchitectureTests {
 			.callMethod(UUID.class, "randomUUID")
 			.orShould()
 			.callConstructor(Random.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyGroupThreadsCreatesThreadsAndExecutors() {
+		noClasses().that()
+			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), ROOT + ".embedded")
+			.should()
+			.callConstructorWhere(target(owner(assignableTo(Thread.class).or(assignableTo(ThreadFactory.class))
+				.or(assignableTo(ExecutorService.class))
+				.or(assignableTo(Timer.class))
+				.or(assignableTo(CustomizableThreadCreator.class)))))
+			.orShould()
+			.dependOnClassesThat()
+			.belongToAnyOf(Executors.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void partsOfAGroupAreGivenTheirThreadFactory() {
+		noClasses().that()
+			.resideInAnyPackage(ROOT + ".internal.io..", ROOT + ".internal.service..", ROOT + ".internal.feature..")
+			.should()
+			.callConstructor(GroupThreads.class)
 			.check(CLASSES);
 	}
 

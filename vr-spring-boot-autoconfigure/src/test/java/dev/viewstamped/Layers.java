@@ -18,7 +18,7 @@ public final class Layers {
 
 	/** The whole library. */
 	public static final List<List<String>> ALL = Stream
-		.of(DATA, below("internal.protocol.", "replica", "client"),
+		.of(DATA, below("internal.protocol.", "replica", "client"), below("internal.", "thread"),
 				below("internal.io.", "storage transport", "runtime"),
 				below("internal.service.", "common", "json", "key", "handler", "map", "execution", "template"),
 				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),

@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -25,24 +26,27 @@ class PeriodicTask implements SmartLifecycle {
 
 	private final BooleanSupplier task;
 
+	private final GroupThreads threads;
+
 	private volatile @Nullable Thread thread;
 
 	/**
 	 * Create a task.
 	 * @param interval time from the end of a round to the next one
 	 * @param task one round; returns {@code false} if it was the last one
+	 * @param threads creates the thread
 	 */
-	PeriodicTask(String name, int phase, Duration interval, BooleanSupplier task) {
+	PeriodicTask(String name, int phase, Duration interval, BooleanSupplier task, GroupThreads threads) {
 		this.name = name;
 		this.phase = phase;
 		this.interval = interval;
 		this.task = task;
+		this.threads = threads;
 	}
 
 	@Override
 	public void start() {
-		Thread thread = new Thread(this::run, this.name);
-		thread.setDaemon(true);
+		Thread thread = this.threads.newThread(this.name, this::run);
 		this.thread = thread;
 		thread.start();
 	}

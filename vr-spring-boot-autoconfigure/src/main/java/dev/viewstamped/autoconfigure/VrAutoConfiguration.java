@@ -11,6 +11,8 @@ import dev.viewstamped.internal.spring.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.spring.config.VrPropertiesCheck;
 import dev.viewstamped.internal.spring.context.EagerBeansPostProcessor;
 import dev.viewstamped.internal.spring.web.WebFluxCheck;
+import dev.viewstamped.internal.thread.GroupThreads;
+import tools.jackson.databind.json.JsonMapper;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,7 +27,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the core beans of replicas and
@@ -39,6 +40,11 @@ public final class VrAutoConfiguration {
 
 	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles) {
 		new VrPropertiesCheck(properties).check(sslBundles.getIfAvailable());
+	}
+
+	@Bean
+	GroupThreads vrThreads() {
+		return new GroupThreads();
 	}
 
 	@Bean

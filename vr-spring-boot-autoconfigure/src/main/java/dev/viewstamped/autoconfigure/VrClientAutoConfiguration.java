@@ -12,8 +12,10 @@ import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.spring.config.NodeSettings;
 import dev.viewstamped.internal.spring.context.NodeLifecycle;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -43,7 +45,7 @@ public final class VrClientAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(VrClient.class)
 	ClientRuntime vrClientRuntime(VrProperties properties, VrConnectionDetails connectionDetails,
-			ObjectProvider<SslBundles> sslBundles, Environment environment) {
+			ObjectProvider<SslBundles> sslBundles, Environment environment, GroupThreads threads) {
 		NodeSettings settings = new NodeSettings(properties, connectionDetails, environment,
 				sslBundles.getIfAvailable(), null, HeapBudget.sharedBy(1));
 		if (settings.fromProperties() && properties.members().isEmpty()) {
@@ -60,7 +62,13 @@ public final class VrClientAutoConfiguration {
 		UUID boot = new UUID(random.nextLong(), random.nextLong());
 		TransportSettings transport = settings.transport(TransportSettings.NO_MEMBER, settings.members().size(), boot);
 		return new ClientRuntime(settings.client(), transport, settings.addresses(),
-				properties.timing().viewChangeTimeout().toNanos(), new SystemTime(Clock.systemUTC()), random);
+				properties.timing().viewChangeTimeout().toNanos(), new SystemTime(Clock.systemUTC()), random, threads);
+	}
+
+	@Bean
+	@ConditionalOnBean(ClientRuntime.class)
+	VrClient vrClient(ClientRuntime runtime) {
+		return runtime.client();
 	}
 
 	@Bean

@@ -23,7 +23,9 @@ import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.spring.config.ShutdownTimeout;
 import dev.viewstamped.internal.spring.context.NodeLifecycle;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -67,11 +69,11 @@ public final class VrEventAutoConfiguration {
 	@Bean
 	EventListeners vrEventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps,
 			ServiceStateMachine service, RecentChanges recent, ObjectProvider<Outbox> outbox, VrOperations operations,
-			VrNode node, LocalLockRequests claims) {
+			VrNode node, LocalLockRequests claims, GroupThreads threads) {
 		// Not the ReplicatedLocks bean, which the application may replace
 		LeasedLocks locks = new LeasedLocks(claims, operations, new SystemTime(Clock.systemUTC()));
 		return new EventListeners(beanFactory, maps, service, recent, outbox.getIfAvailable(), operations, locks,
-				() -> isPrimary(node));
+				() -> isPrimary(node), threads);
 	}
 
 	private static boolean isPrimary(VrNode node) {
@@ -81,9 +83,9 @@ public final class VrEventAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(ReplicaRuntime.class)
-	PeriodicTask vrEventSourceWatch(EventListeners listeners, VrNode node) {
-		return new PeriodicTask("vr-event-source", PHASE + 1, Duration.ofMillis(250),
-				() -> listeners.replicaDetached(isDetached(node.report().replica())));
+	PeriodicTask vrEventSourceWatch(EventListeners listeners, VrNode node, GroupThreads threads) {
+		return new PeriodicTask("event-source", PHASE + 1, Duration.ofMillis(250),
+				() -> listeners.replicaDetached(isDetached(node.report().replica())), threads);
 	}
 
 	private static boolean isDetached(@Nullable ReplicaReport replica) {

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.spring.config.OnStatefulSetCondition;
 import dev.viewstamped.internal.spring.config.StatefulSetPod;
+import dev.viewstamped.internal.thread.GroupThreads;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -88,11 +89,11 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
-	PeriodicTask vrReconciliationTask(ClusterReconciliation reconciliation) {
-		return new PeriodicTask("vr-kubernetes", SmartLifecycle.DEFAULT_PHASE, ROUND_INTERVAL, () -> {
+	PeriodicTask vrReconciliationTask(ClusterReconciliation reconciliation, GroupThreads threads) {
+		return new PeriodicTask("kubernetes", SmartLifecycle.DEFAULT_PHASE, ROUND_INTERVAL, () -> {
 			reconciliation.round();
 			return true;
-		});
+		}, threads);
 	}
 
 	@Bean

@@ -3,13 +3,13 @@ package dev.viewstamped.autoconfigure;
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.feature.leader.LeaderElection;
+import dev.viewstamped.internal.thread.GroupThreads;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for application-level leader
@@ -21,10 +21,10 @@ public final class VrLeaderAutoConfiguration {
 
 	@Bean
 	LeaderElection vrLeaderElection(ReplicatedLocks locks, VrProperties properties,
-			ObjectProvider<LeaderLifecycle> beans) {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("vr-leader-");
-		threads.setDaemon(true);
-		return new LeaderElection(locks, properties.locks().lease(), beans.orderedStream().toList(), threads);
+			ObjectProvider<LeaderLifecycle> beans, GroupThreads threads) {
+
+		return new LeaderElection(locks, properties.locks().lease(), beans.orderedStream().toList(),
+				threads.numbered("leader"));
 	}
 
 }

@@ -3,9 +3,6 @@ package dev.viewstamped.autoconfigure;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
@@ -23,8 +20,9 @@ import dev.viewstamped.internal.spring.config.LocalHosts;
 import dev.viewstamped.internal.spring.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.spring.config.ShutdownTimeout;
 import dev.viewstamped.internal.spring.context.NodeLifecycle;
-
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -43,8 +41,6 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean({ VrOperations.class, ServiceStateMachine.class })
 public final class VrLocksAutoConfiguration {
 
-	private static final int IDLE_SECONDS = 10;
-
 	private final Time time = new SystemTime(Clock.systemUTC());
 
 	@Bean
@@ -54,11 +50,12 @@ public final class VrLocksAutoConfiguration {
 
 	@Bean
 	LocalLockRequests vrLocalClaims(VrOperations operations, VrProperties properties, Environment environment,
-			ServiceStateMachine stateMachine, LockTable table, ObjectProvider<ReplicaRuntime> replica) {
+			ServiceStateMachine stateMachine, LockTable table, ObjectProvider<ReplicaRuntime> replica,
+			GroupThreads threads) {
 		String host = LocalHosts.hostName();
 		LocalLockRequests claims = new LocalLockRequests(operations, properties.locks().lease(),
 				() -> host + ":" + PropertiesVrConnectionDetails.serverPort(environment), this.time, UUID::randomUUID,
-				thread("vr-locks"));
+				threads.scheduler(), threads.cachedPool("lock-lost"));
 		if (replica.getIfAvailable() != null) {
 			claims.listen(stateMachine.changes(), table);
 		}
@@ -74,9 +71,9 @@ public final class VrLocksAutoConfiguration {
 	@Bean
 	@ConditionalOnBean(ReplicaRuntime.class)
 	LeaseWatch vrLeaseWatch(VrOperations operations, ReplicaRuntime replica, ServiceStateMachine stateMachine,
-			LockTable table) {
+			LockTable table, GroupThreads threads) {
 		LeaseWatch watch = new LeaseWatch(operations, () -> isPrimary(replica.report().replica()), this.time,
-				thread("vr-lease-watch"));
+				threads.scheduler());
 		watch.listen(stateMachine.changes(), table);
 		return watch;
 	}
@@ -95,20 +92,6 @@ public final class VrLocksAutoConfiguration {
 		Duration timeout = ShutdownTimeout.of(environment, properties.locks().lease());
 		return new NodeLifecycle(NodeLifecycle.PHASE + 1, () -> {
 		}, () -> claims.stop(timeout), claims::isRunning);
-	}
-
-	/**
-	 * A thread that lives while it has something to do.
-	 */
-	private static ScheduledExecutorService thread(String name) {
-		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, name);
-			thread.setDaemon(true);
-			return thread;
-		});
-		executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-		executor.allowCoreThreadTimeOut(true);
-		return executor;
 	}
 
 }

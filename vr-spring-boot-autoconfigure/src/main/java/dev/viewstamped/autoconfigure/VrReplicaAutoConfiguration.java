@@ -31,9 +31,11 @@ import dev.viewstamped.internal.spring.context.HandlersCheck;
 import dev.viewstamped.internal.spring.context.LivenessReporter;
 import dev.viewstamped.internal.spring.context.NodeLifecycle;
 import dev.viewstamped.internal.spring.web.ConnectionDrain;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -74,12 +76,13 @@ public final class VrReplicaAutoConfiguration {
 	ReplicaRuntime vrReplicaRuntime(VrProperties properties, VrConnectionDetails connectionDetails,
 			StateMachine stateMachine, ObjectProvider<SslBundles> sslBundles,
 			ObjectProvider<BuildProperties> buildProperties, ObjectProvider<BootstrapGuard> guards,
-			ObjectProvider<HeapBudget> heap, LivenessReporter process, ApplicationContext context) {
+			ObjectProvider<HeapBudget> heap, LivenessReporter process, ApplicationContext context,
+			GroupThreads threads) {
 		NodeSettings settings = new NodeSettings(properties, connectionDetails, context.getEnvironment(),
 				sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)));
-		ReplicaRuntime runtime = settings.joins() ? newReplica(properties, settings, stateMachine, context)
-				: firstMember(properties, settings, stateMachine, guards, context);
+		ReplicaRuntime runtime = settings.joins() ? newReplica(properties, settings, stateMachine, context, threads)
+				: firstMember(properties, settings, stateMachine, guards, context, threads);
 		runtime.whenWornOut(process::report);
 		if (stateMachine instanceof ServiceStateMachine service) {
 			service.whenWornOut(() -> {
@@ -92,12 +95,18 @@ public final class VrReplicaAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(ReplicaRuntime.class)
+	VrClient vrReplicaClient(ReplicaRuntime runtime) {
+		return runtime.client();
+	}
+
+	@Bean
+	@ConditionalOnBean(ReplicaRuntime.class)
 	LivenessReporter vrWornOutProcess(ApplicationContext context) {
 		return new LivenessReporter(context);
 	}
 
 	private static ReplicaRuntime firstMember(VrProperties properties, NodeSettings settings, StateMachine stateMachine,
-			ObjectProvider<BootstrapGuard> guards, ApplicationContext context) {
+			ObjectProvider<BootstrapGuard> guards, ApplicationContext context, GroupThreads threads) {
 		List<MemberEntry> members = settings.members();
 		Set<String> localHosts = LocalHosts.find();
 		int memberId = settings.memberId(members, localHosts);
@@ -116,7 +125,7 @@ public final class VrReplicaAutoConfiguration {
 		return new ReplicaRuntime(guarded(settings.replica(members, memberId, boot), guards, context),
 				settings.client(), settings.transport(memberId, members.size(), boot), settings.addresses(),
 				stateMachine, settings.storage(), new SystemTime(Clock.systemUTC()), random,
-				rejoin(settings, members.get(memberId), context));
+				rejoin(settings, members.get(memberId), context), threads);
 	}
 
 	/**
@@ -129,14 +138,14 @@ public final class VrReplicaAutoConfiguration {
 	}
 
 	private static ReplicaRuntime newReplica(VrProperties properties, NodeSettings settings, StateMachine stateMachine,
-			ApplicationContext context) {
+			ApplicationContext context, GroupThreads threads) {
 		checkWeb("a replica that joins a group", context);
 		SecretCheck.check(properties.transport(), MemberEntry.parseAll("vr.join", properties.join(), false));
 		SecureRandom random = new SecureRandom();
 		UUID boot = new UUID(random.nextLong(), random.nextLong());
 		return new ReplicaRuntime(settings.newReplica(boot), settings.client(),
 				settings.transport(TransportSettings.NO_MEMBER, 0, boot), settings.noAddresses(), stateMachine,
-				settings.storage(), new SystemTime(Clock.systemUTC()), random, settings.join());
+				settings.storage(), new SystemTime(Clock.systemUTC()), random, settings.join(), threads);
 	}
 
 	@Bean
@@ -173,28 +182,29 @@ public final class VrReplicaAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean({ ReplicaRuntime.class, ServiceStateMachine.class })
-	PeriodicTask vrCommandWatch(ServiceStateMachine stateMachine, VrProperties properties) {
+	PeriodicTask vrCommandWatch(ServiceStateMachine stateMachine, VrProperties properties, GroupThreads threads) {
 		int outlivesTheReplica = NodeLifecycle.PHASE - 1;
 		long intervalMillis = properties.limits().commandTime().toMillis() / ServiceStateMachine.CHECKS_PER_TIME_LIMIT;
 		Duration interval = Duration.ofMillis(Math.max(1, intervalMillis));
-		return new PeriodicTask("vr-command-watch", outlivesTheReplica, interval, () -> {
+		return new PeriodicTask("command-watch", outlivesTheReplica, interval, () -> {
 			stateMachine.watch();
 			return true;
-		});
+		}, threads);
 	}
 
 	@Bean
 	@ConditionalOnBean({ ReplicaRuntime.class, ServiceStateMachine.class })
-	PeriodicTask vrTimers(ServiceStateMachine stateMachine, ReplicaRuntime runtime, VrProperties properties) {
+	PeriodicTask vrTimers(ServiceStateMachine stateMachine, ReplicaRuntime runtime, VrProperties properties,
+			GroupThreads threads) {
 		SystemTime time = new SystemTime(Clock.systemUTC());
-		TimerDispatcher dispatcher = new TimerDispatcher(runtime, properties.timing().requestTimeout(),
+		TimerDispatcher dispatcher = new TimerDispatcher(runtime.client(), properties.timing().requestTimeout(),
 				() -> runtime.report().isPrimary(),
 				() -> time.wallClockNanos() + runtime.report().clockCorrectionNanos());
 		stateMachine.whenTimersChange(dispatcher);
-		return new PeriodicTask("vr-timers", NodeLifecycle.PHASE + 1, Duration.ofMillis(1), () -> {
+		return new PeriodicTask("timers", NodeLifecycle.PHASE + 1, Duration.ofMillis(1), () -> {
 			dispatcher.run();
 			return true;
-		});
+		}, threads);
 	}
 
 	@Bean

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.template.CommandObserver;
 import dev.viewstamped.internal.service.template.VrTemplate;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -52,9 +53,9 @@ public final class VrTemplateAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(VrNode.class)
-	PeriodicTask vrGroupReadyPublisher(VrNode node, ApplicationEventPublisher publisher) {
-		return new PeriodicTask("vr-group-ready", SmartLifecycle.DEFAULT_PHASE, READY_INTERVAL,
-				() -> !publishWhenReady(node.report(), publisher));
+	PeriodicTask vrGroupReadyPublisher(VrNode node, ApplicationEventPublisher publisher, GroupThreads threads) {
+		return new PeriodicTask("group-ready", SmartLifecycle.DEFAULT_PHASE, READY_INTERVAL,
+				() -> !publishWhenReady(node.report(), publisher), threads);
 	}
 
 	private static boolean publishWhenReady(NodeReport report, ApplicationEventPublisher publisher) {

@@ -23,6 +23,7 @@ import dev.viewstamped.internal.service.execution.EventPublisher;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.handler.BeanMethod;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 	private final BooleanSupplier primary;
 
+	private final GroupThreads groupThreads;
+
 	private final LongAdder missed = new LongAdder();
 
 	private final Map<String, Subscriber> subscribers = new LinkedHashMap<>();
@@ -87,10 +90,11 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * @param operations sends commands and queries
 	 * @param locks keeps two replicas from delivering to the same outbox listener
 	 * @param primary whether the replica of this process is the primary
+	 * @param threads creates the threads
 	 */
 	public EventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps, ServiceStateMachine service,
 			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks,
-			BooleanSupplier primary) {
+			BooleanSupplier primary, GroupThreads threads) {
 		this.beanFactory = beanFactory;
 		this.maps = maps;
 		this.service = service;
@@ -99,6 +103,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 		this.operations = operations;
 		this.locks = locks;
 		this.primary = primary;
+		this.groupThreads = threads;
 	}
 
 	/**
@@ -240,19 +245,19 @@ public final class EventListeners implements SmartInitializingSingleton {
 	public void start() {
 		this.running = true;
 		if (!this.subscribers.isEmpty()) {
-			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring());
+			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring(),
+					this.groupThreads);
 			this.listenerThreads.start();
 			if (this.outbox == null) {
 				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations, System::nanoTime),
-						"vr-event-poll");
+						"event-poll");
 			}
 		}
-		this.deliveries.forEach((id, delivery) -> start(delivery, "vr-outbox-" + id));
+		this.deliveries.forEach((id, delivery) -> start(delivery, "outbox-" + id));
 	}
 
 	private Thread start(Runnable task, String name) {
-		Thread thread = new Thread(task, name);
-		thread.setDaemon(true);
+		Thread thread = this.groupThreads.newThread(name, task);
 		this.threads.add(thread);
 		thread.start();
 		return thread;

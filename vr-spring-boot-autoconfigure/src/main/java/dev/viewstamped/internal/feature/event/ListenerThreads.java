@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+
+import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Thread pool that dispatches changes and events to listener beans: one thread for all
@@ -40,20 +40,13 @@ final class ListenerThreads {
 	/**
 	 * Create it without running anything.
 	 * @param ring has what they are told of
+	 * @param threads creates the threads
 	 */
-	ListenerThreads(List<Subscriber> subscribers, ChangeRing ring) {
+	ListenerThreads(List<Subscriber> subscribers, ChangeRing ring, GroupThreads threads) {
 		this.subscribers = subscribers;
 		this.ring = ring;
-		AtomicInteger number = new AtomicInteger();
-		this.executor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				(task) -> thread(task, "vr-events-" + number.incrementAndGet()));
-		this.thread = thread(this::dispatch, "vr-events");
-	}
-
-	private static Thread thread(Runnable task, String name) {
-		Thread thread = new Thread(task, name);
-		thread.setDaemon(true);
-		return thread;
+		this.executor = threads.cachedPool("events");
+		this.thread = threads.newThread("events", this::dispatch);
 	}
 
 	void start() {

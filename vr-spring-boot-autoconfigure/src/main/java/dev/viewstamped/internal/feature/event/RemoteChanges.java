@@ -133,7 +133,7 @@ final class RemoteChanges implements Runnable {
 				.exceptionallyComposeAsync((failure) -> {
 					logger.debug("The group is yet to hear which maps this application listens to", failure);
 					return CompletableFuture.failedFuture(failure);
-				}, CompletableFuture.delayedExecutor(SUBSCRIBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+				}, CompletableFuture.delayedExecutor(SUBSCRIBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
 		}
 	}
 

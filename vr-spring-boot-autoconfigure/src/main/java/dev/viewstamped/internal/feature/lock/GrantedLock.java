@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.lock;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ final class GrantedLock implements HeldLock {
 
 	private final LocalLockRequests claims;
 
+	private final Executor lossCallbacks;
+
 	/** Also guards what follows: users may synchronize on the lock itself. */
 	private final AtomicBoolean released = new AtomicBoolean();
 
@@ -25,9 +28,10 @@ final class GrantedLock implements HeldLock {
 
 	private boolean lost;
 
-	GrantedLock(LocalLockRequest claim, LocalLockRequests claims) {
+	GrantedLock(LocalLockRequest claim, LocalLockRequests claims, Executor lossCallbacks) {
 		this.claim = claim;
 		this.claims = claims;
+		this.lossCallbacks = lossCallbacks;
 	}
 
 	@Override
@@ -80,14 +84,8 @@ final class GrantedLock implements HeldLock {
 			this.actions = List.of();
 		}
 		if (!this.released.get()) {
-			due.forEach(GrantedLock::run);
+			due.forEach(this.lossCallbacks::execute);
 		}
-	}
-
-	private static void run(Runnable action) {
-		Thread thread = new Thread(action, "vr-lock-lost");
-		thread.setDaemon(true);
-		thread.start();
 	}
 
 	@Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -55,6 +56,8 @@ public final class LocalLockRequests {
 
 	private final ScheduledExecutorService background;
 
+	private final Executor lossCallbacks;
+
 	private final Map<LockRequestId, LocalLockRequest> claims = new ConcurrentHashMap<>();
 
 	private final LockCache kept = new LockCache();
@@ -74,14 +77,17 @@ public final class LocalLockRequests {
 	 * @param time the clocks
 	 * @param identities gives identities that nobody else has
 	 * @param background a single thread, for what must not wait
+	 * @param lossCallbacks runs the application's callbacks for lost locks, which may
+	 * block
 	 */
 	public LocalLockRequests(VrOperations operations, Duration lease, Supplier<String> process, Time time,
-			Supplier<UUID> identities, ScheduledExecutorService background) {
+			Supplier<UUID> identities, ScheduledExecutorService background, Executor lossCallbacks) {
 		this.operations = operations;
 		this.lease = lease;
 		this.time = time;
 		this.session = new CurrentSession(operations, lease, process, time, identities);
 		this.background = background;
+		this.lossCallbacks = lossCallbacks;
 		this.news = new LockWatcher(operations, background, this.claims, this::wanted, this::lose);
 	}
 
@@ -115,7 +121,7 @@ public final class LocalLockRequests {
 	}
 
 	GrantedLock use(LocalLockRequest claim) {
-		return claim.use(new GrantedLock(claim, this));
+		return claim.use(new GrantedLock(claim, this, this.lossCallbacks));
 	}
 
 	boolean mayKeep() {

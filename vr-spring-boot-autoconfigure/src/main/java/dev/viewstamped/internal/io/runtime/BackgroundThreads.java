@@ -1,17 +1,11 @@
 package dev.viewstamped.internal.io.runtime;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 
-	private static final long IDLE_SECONDS = 60;
-
 	private static final int QUERY_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
 
 	private final Mailbox<LoopEvent> mailbox;
 
-	private final ExecutorService executor;
+	private final ThreadPoolExecutor executor;
 
 	private final @Nullable BackgroundThreads shortWork;
 
@@ -38,20 +30,23 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 	private volatile boolean closed;
 
 	/**
-	 * Create a background without any work.
-	 * @param mailbox where results go
+	 * Create the pools of one incarnation. Only one command runs at a time, but a handler
+	 * that timed out may never return its thread, so the command pool can grow.
+	 * @param mailbox receives the results
+	 * @param threads creates the threads
 	 */
-	BackgroundThreads(Mailbox<LoopEvent> mailbox) {
-		this(mailbox, oneAtATime("vr-background"), new BackgroundThreads(mailbox, oneAtATime("vr-pages")),
-				new BackgroundThreads(mailbox, severalAtATime("vr-query-")),
-				new BackgroundThreads(mailbox, asManyAsNeeded("vr-command-")));
+	BackgroundThreads(Mailbox<LoopEvent> mailbox, GroupThreads threads) {
+		this(mailbox, threads.singleThread("background", Thread.MIN_PRIORITY),
+				new BackgroundThreads(mailbox, threads.singleThread("pages", Thread.MIN_PRIORITY)),
+				new BackgroundThreads(mailbox, threads.fixedPool("query", QUERY_THREADS)),
+				new BackgroundThreads(mailbox, threads.cachedPool("command")));
 	}
 
-	private BackgroundThreads(Mailbox<LoopEvent> mailbox, ExecutorService executor) {
+	private BackgroundThreads(Mailbox<LoopEvent> mailbox, ThreadPoolExecutor executor) {
 		this(mailbox, executor, null, null, null);
 	}
 
-	private BackgroundThreads(Mailbox<LoopEvent> mailbox, ExecutorService executor,
+	private BackgroundThreads(Mailbox<LoopEvent> mailbox, ThreadPoolExecutor executor,
 			@Nullable BackgroundThreads shortWork, @Nullable BackgroundThreads queries,
 			@Nullable BackgroundThreads commands) {
 		this.mailbox = mailbox;
@@ -59,39 +54,6 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 		this.shortWork = shortWork;
 		this.queries = queries;
 		this.commands = commands;
-	}
-
-	private static ExecutorService oneAtATime(String name) {
-		return Executors.newSingleThreadExecutor((task) -> {
-			Thread thread = daemon(task, name);
-			thread.setPriority(Thread.MIN_PRIORITY);
-			return thread;
-		});
-	}
-
-	/** What waits is bounded by whoever hands it over. */
-	private static ExecutorService severalAtATime(String prefix) {
-		ThreadPoolExecutor pool = new ThreadPoolExecutor(QUERY_THREADS, QUERY_THREADS, IDLE_SECONDS, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(), numbered(prefix));
-		pool.allowCoreThreadTimeOut(true);
-		return pool;
-	}
-
-	/** One command runs at a time, but one that was given up may go on for ever. */
-	private static ExecutorService asManyAsNeeded(String prefix) {
-		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				numbered(prefix));
-	}
-
-	private static ThreadFactory numbered(String prefix) {
-		AtomicInteger number = new AtomicInteger();
-		return (task) -> daemon(task, prefix + number.incrementAndGet());
-	}
-
-	private static Thread daemon(Runnable task, String name) {
-		Thread thread = new Thread(task, name);
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	@Override
@@ -103,7 +65,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 
 	@Override
 	public int parallelism() {
-		return (this.executor instanceof ThreadPoolExecutor pool) ? pool.getMaximumPoolSize() : 1;
+		return this.executor.getMaximumPoolSize();
 	}
 
 	@Override

@@ -7,28 +7,26 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.io.transport.MemberAddresses;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
-import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
-import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Runtime of an application without a replica: a client of the group with its links and
  * its event loop. Safe for use by any thread.
  */
-public final class ClientRuntime implements VrClient, VrNode {
+public final class ClientRuntime implements VrNode {
 
 	private static final OperatorReply REFUSAL = new OperatorReply(new UUID(0, 0), 0, Outcome.INVALID,
 			"This application is only a client of the group: ask a member, at its own endpoint", 0,
@@ -53,22 +51,24 @@ public final class ClientRuntime implements VrClient, VrNode {
 	 * @param time the clocks
 	 * @param random random source for identities and challenges: unpredictable, and safe
 	 * for use by several threads
+	 * @param threads creates the threads
 	 */
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
-			long gapNanos, Time time, RandomGenerator random) {
+			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
 		Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
-		CompletionThreads threads = new CompletionThreads();
+		CompletionThreads completions = new CompletionThreads(threads);
 		MailboxListener listener = new MailboxListener(mailbox, transportSettings.maxQueueBytes());
-		this.transport = new ClientTransport(transportSettings, addresses, listener, random, time::monotonicNanos);
+		this.transport = new ClientTransport(transportSettings, addresses, listener, random, time::monotonicNanos,
+				threads);
 		LoopTime loopTime = new LoopTime(time);
 		ClientSession session = new ClientSession(clientOptions, this.transport, loopTime, random,
 				new SplittableRandom(random.nextLong()));
 		this.report = new NodeReport(transportSettings.group(), null, -1, null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null);
-		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, threads,
+		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, completions,
 				time::monotonicNanos, gapNanos, this::publish);
-		this.loop = new EventLoop<>("vr-client-loop", mailbox, handler, loopTime, gapNanos);
-		this.client = new LoopClient(this.loop, threads, loopTime, listener::onCall, new LatestState(time));
+		this.loop = new EventLoop<>("client-loop", mailbox, handler, loopTime, gapNanos, threads);
+		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall, new LatestState(time));
 	}
 
 	private void publish(NodeReport report) {
@@ -112,20 +112,12 @@ public final class ClientRuntime implements VrClient, VrNode {
 		return this.report;
 	}
 
-	@Override
-	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
-		return this.client.submit(command, timeout);
-	}
-
-	@Override
-	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
-			Duration timeout) {
-		return this.client.query(question, consistency, afterOpNumber, timeout);
-	}
-
-	@Override
-	public VrClient waiting() {
-		return this.client.waiting();
+	/**
+	 * Return the client through which this application calls the group.
+	 * @return the client
+	 */
+	public VrClient client() {
+		return this.client;
 	}
 
 	/**

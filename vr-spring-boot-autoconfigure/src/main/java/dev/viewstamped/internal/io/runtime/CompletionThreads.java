@@ -5,11 +5,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+
+import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Completes the futures of callers, so that their continuations never run on the event
@@ -34,16 +33,8 @@ final class CompletionThreads implements Executor {
 
 	private long completedAtLastTick;
 
-	CompletionThreads() {
-		AtomicInteger number = new AtomicInteger();
-		ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
-		this.executor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				(task) -> {
-					Thread thread = new Thread(null, task, "vr-client-" + number.incrementAndGet(), 0, false);
-					thread.setDaemon(true);
-					thread.setContextClassLoader(classLoader);
-					return thread;
-				});
+	CompletionThreads(GroupThreads threads) {
+		this.executor = threads.cachedPool("client");
 	}
 
 	/**

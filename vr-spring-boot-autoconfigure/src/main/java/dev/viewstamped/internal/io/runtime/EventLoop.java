@@ -3,6 +3,7 @@ package dev.viewstamped.internal.io.runtime;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,20 +47,20 @@ final class EventLoop<E> {
 	private boolean unfinished;
 
 	/**
-	 * Create a loop.
-	 * @param name name of its thread
-	 * @param mailbox where the events are put
-	 * @param handler what the loop does
+	 * Create a loop that has not been started.
+	 * @param name the name of its thread
+	 * @param mailbox the source of events
+	 * @param handler handles the events
 	 * @param time the clock
-	 * @param gapNanos time without the loop running that counts as a gap
+	 * @param gapNanos the shortest pause of the loop that counts as a gap
+	 * @param threads creates the thread
 	 */
-	EventLoop(String name, Mailbox<E> mailbox, Handler<E> handler, LoopTime time, long gapNanos) {
+	EventLoop(String name, Mailbox<E> mailbox, Handler<E> handler, LoopTime time, long gapNanos, GroupThreads threads) {
 		this.mailbox = mailbox;
 		this.handler = handler;
 		this.time = time;
 		this.gapNanos = gapNanos;
-		this.thread = new Thread(this::run, name);
-		this.thread.setDaemon(true);
+		this.thread = threads.newThread(name, this::run);
 	}
 
 	void start() {

@@ -4,6 +4,7 @@ import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.io.transport.ReplicaTransport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * The resources that successive incarnations of a replica in one process share, such as
@@ -16,9 +17,10 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
  * @param time the clocks
  * @param random random source for identities
  * @param stopRequest ends the loop
+ * @param threads creates the threads
  */
 record IncarnationContext(ReplicaTransport transport, Mailbox<LoopEvent> mailbox, NodeStorage storage,
-		NodePublisher publisher, Time time, RandomGenerator random, Runnable stopRequest) {
+		NodePublisher publisher, Time time, RandomGenerator random, Runnable stopRequest, GroupThreads threads) {
 
 	/**
 	 * Give up what the last incarnation had: its state on disk, and what others have sent

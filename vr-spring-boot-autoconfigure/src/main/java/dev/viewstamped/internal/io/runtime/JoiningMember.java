@@ -7,6 +7,7 @@ import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.client.Joiner.Joined;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,8 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 
 	private final Consumer<Joined> whenJoined;
 
+	private final GroupThreads threads;
+
 	/**
 	 * Create a process that has not begun to ask.
 	 * @param publisher shows what is found
@@ -37,14 +40,16 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 	 * @param joiner finds the group and asks it for a place
 	 * @param address where this process is reached
 	 * @param whenJoined has the incarnation begin that follows
+	 * @param threads creates the thread that closes the connections
 	 */
 	JoiningMember(NodePublisher publisher, ClientTransport transport, Joiner joiner, String address,
-			Consumer<Joined> whenJoined) {
+			Consumer<Joined> whenJoined, GroupThreads threads) {
 		this.publisher = publisher;
 		this.transport = transport;
 		this.joiner = joiner;
 		this.address = address;
 		this.whenJoined = whenJoined;
+		this.threads = threads;
 	}
 
 	@Override
@@ -105,9 +110,7 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 	 * Elsewhere, since it may wait for the other ends.
 	 */
 	private void closeLinks() {
-		Thread closer = new Thread(this.transport::close, "vr-join-closer");
-		closer.setDaemon(true);
-		closer.start();
+		this.threads.newThread("join-closer", this.transport::close).start();
 	}
 
 	private void publish() {

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.io.storage.StorageThreads;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ final class NodeStorage implements AutoCloseable {
 
 	private final Mailbox<LoopEvent> mailbox;
 
+	private final GroupThreads threads;
+
 	private volatile @Nullable DurableStorage durable;
 
 	/**
@@ -39,11 +42,13 @@ final class NodeStorage implements AutoCloseable {
 	 * @param memberId the member that this process is, {@link MemberLookup#NONE} if it is
 	 * not known yet
 	 * @param mailbox where the events of the storage go
+	 * @param threads creates the threads
 	 * @throws StorageException if it cannot be used; it is not locked then
 	 */
-	NodeStorage(@Nullable StorageSettings settings, int memberId, Mailbox<LoopEvent> mailbox) {
+	NodeStorage(@Nullable StorageSettings settings, int memberId, Mailbox<LoopEvent> mailbox, GroupThreads threads) {
 		this.settings = settings;
 		this.mailbox = mailbox;
+		this.threads = threads;
 		this.directory = (settings != null) ? settings.directory().get() : null;
 		try {
 			if (memberId != MemberLookup.NONE) {
@@ -87,7 +92,7 @@ final class NodeStorage implements AutoCloseable {
 	void open(int memberId) {
 		if (this.settings != null && this.directory != null) {
 			this.durable = DurableStorage.open(this.directory, identity(this.settings, memberId),
-					this.settings.options(), new StorageThreads("vr-" + memberId), new Listener());
+					this.settings.options(), new StorageThreads(this.threads), new Listener());
 		}
 	}
 

@@ -238,7 +238,8 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		String own = this.address.get();
 		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, boot);
 		return new JoiningMember(this.context.publisher(), transport, joiner, own,
-				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), boot));
+				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), boot),
+				this.context.threads());
 	}
 
 	private EventLoop.Handler<LoopEvent> inGroup(GroupLocation location, int newMemberId, UUID boot) {

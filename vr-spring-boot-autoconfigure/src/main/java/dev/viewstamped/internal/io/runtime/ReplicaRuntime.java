@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.io.transport.ClientTransportListener;
 import dev.viewstamped.internal.io.transport.MemberAddresses;
@@ -17,11 +16,9 @@ import dev.viewstamped.internal.io.transport.ReplicaTransport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
-import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
-import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -30,6 +27,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * group. Safe for use by any thread. It is started once: its state is that of one
  * process.
  */
-public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
+public final class ReplicaRuntime implements VrNode, AutoCloseable {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -78,26 +76,28 @@ public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
 	 * @param random random source for identities and challenges: unpredictable, and safe
 	 * for use by several threads
 	 * @param join how to ask the group for a place; {@code null} if this process does not
+	 * @param threads creates the threads
 	 * @throws dev.viewstamped.internal.io.storage.StorageException if what is on disk
 	 * cannot be used
 	 */
 	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,
 			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
-			RandomGenerator random, @Nullable JoinSettings join) {
+			RandomGenerator random, @Nullable JoinSettings join, GroupThreads threads) {
 		int memberId = transportSettings.memberId();
 		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
 		this.nanoTime = time::monotonicNanos;
 		Mailbox<LoopEvent> events = new Mailbox<>(LoopEvent::bytes);
 		this.mailbox = events;
-		CompletionThreads threads = new CompletionThreads();
+		CompletionThreads completions = new CompletionThreads(threads);
 		MailboxListener listener = new MailboxListener(events, transportSettings.maxQueueBytes());
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 		if (memberId == TransportSettings.NO_MEMBER && join == null) {
 			throw new IllegalArgumentException("A process without a member id needs settings to join a group");
 		}
-		this.storage = new NodeStorage(storageSettings, memberId, events);
-		// Has a thread, so nothing that may fail comes after it
-		this.transport = new ReplicaTransport(transportSettings, addresses, listener, random, time::monotonicNanos);
+		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
+		// The transport schedules a task, so nothing that can fail may follow it
+		this.transport = new ReplicaTransport(transportSettings, addresses, listener, random, time::monotonicNanos,
+				threads);
 		ReplicaReport first = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
 				: ReplicaReports.withoutPlace(address(options), ReplicaReports.NOT_STARTED);
 		this.report = new NodeReport(transportSettings.group(), first, first.primary(), first.condition(), List.of(),
@@ -107,23 +107,24 @@ public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
 		LoopTime loopTime = new LoopTime(time);
 		LatestState present = new LatestState(time);
 		IncarnationContext context = new IncarnationContext(this.transport, events, this.storage, publisher, loopTime,
-				random, this::requestStop);
-		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, present, threads,
-				address,
-				(join != null) ? () -> joinLinks(transportSettings, join.seeds(), listener, random, time) : null);
-		this.loop = new EventLoop<>("vr-loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos());
-		this.client = new LoopClient(this.loop, threads, loopTime, listener::onCall, present);
+				random, this::requestStop, threads);
+		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, present,
+				completions, address, (join != null)
+						? () -> joinLinks(transportSettings, join.seeds(), listener, random, time, threads) : null);
+		this.loop = new EventLoop<>("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
+				threads);
+		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall, present);
 	}
 
 	/**
 	 * Links on which a process without a place in its group looks for it.
 	 */
 	private static ClientTransport joinLinks(TransportSettings settings, MemberAddresses seeds,
-			ClientTransportListener listener, RandomGenerator random, Time time) {
+			ClientTransportListener listener, RandomGenerator random, Time time, GroupThreads threads) {
 		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER, settings.boot(),
 				seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
 				settings.maxCommandBytes(), settings.maxQueueBytes(), settings.ioTimeout());
-		return ClientTransport.ofNewcomer(client, seeds, listener, random, time::monotonicNanos);
+		return ClientTransport.ofNewcomer(client, seeds, listener, random, time::monotonicNanos, threads);
 	}
 
 	private static String ownAddress(ReplicaOptions options, MemberAddresses addresses) {
@@ -268,20 +269,12 @@ public final class ReplicaRuntime implements VrClient, VrNode, AutoCloseable {
 		return this.report;
 	}
 
-	@Override
-	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
-		return this.client.submit(command, timeout);
-	}
-
-	@Override
-	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
-			Duration timeout) {
-		return this.client.query(question, consistency, afterOpNumber, timeout);
-	}
-
-	@Override
-	public VrClient waiting() {
-		return this.client.waiting();
+	/**
+	 * Return the client through which this application calls the group.
+	 * @return the client
+	 */
+	public VrClient client() {
+		return this.client;
 	}
 
 	@Override

@@ -63,7 +63,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 		this.ownAddress = ownAddress;
 		this.place = new MembershipWatch(options.memberId(), ownAddress, loop.mayJoin());
 		this.exchange = new ReplicaNetwork(context.transport());
-		this.background = new BackgroundThreads(context.mailbox());
+		this.background = new BackgroundThreads(context.mailbox(), context.threads());
 		this.replica = new Replica(options, this.exchange, context.time(), context.random(), stateMachine,
 				this.background, readers, context.storage().storage());
 		this.session = new ClientSession(clientOptions, this.exchange, context.time(), context.random(),

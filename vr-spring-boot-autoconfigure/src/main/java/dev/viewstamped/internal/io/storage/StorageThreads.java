@@ -2,9 +2,10 @@ package dev.viewstamped.internal.io.storage;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Runs a replica's disk I/O on two threads: one for journal commits, and one for
@@ -18,21 +19,15 @@ public final class StorageThreads implements StorageLanes {
 
 	private final CountDownLatch closing = new CountDownLatch(1);
 
-	/**
-	 * Start the threads.
-	 * @param name begin of the threads' names
-	 */
-	public StorageThreads(String name) {
-		this.commit = thread(name + "-storage");
-		this.background = thread(name + "-checkpoint");
+	public StorageThreads(GroupThreads threads) {
+		this.commit = lane(threads, "storage");
+		this.background = lane(threads, "checkpoint");
 	}
 
-	private static ExecutorService thread(String name) {
-		return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			Thread thread = new Thread(task, name);
-			thread.setDaemon(true);
-			return thread;
-		}, new ThreadPoolExecutor.DiscardPolicy());
+	private static ExecutorService lane(GroupThreads threads, String name) {
+		ThreadPoolExecutor executor = threads.singleThread(name, Thread.NORM_PRIORITY);
+		executor.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		return executor;
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,21 +55,22 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * @param random for jitter and challenges; must be unpredictable where a secret is
 	 * set, and safe for use by several threads
 	 * @param nanoTime a monotonic clock in nanoseconds
+	 * @param threads creates the threads
 	 */
 	public ClientTransport(TransportSettings settings, MemberAddresses addresses, ClientTransportListener listener,
-			RandomGenerator random, LongSupplier nanoTime) {
-		this(ConnectionRole.CLIENT, settings, addresses, listener, random, nanoTime);
+			RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+		this(ConnectionRole.CLIENT, settings, addresses, listener, random, nanoTime, threads);
 	}
 
 	private ClientTransport(ConnectionRole role, TransportSettings settings, MemberAddresses addresses,
-			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime) {
+			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
 		if (settings.memberId() != TransportSettings.NO_MEMBER) {
 			throw new IllegalArgumentException("A client has no member id, but was given " + settings.memberId());
 		}
 		if (settings.memberCount() < 1) {
 			throw new IllegalArgumentException("A client needs at least one address");
 		}
-		this.context = new TransportContext(settings, addresses, random, nanoTime, listener::onReadIdle);
+		this.context = new TransportContext(settings, addresses, random, nanoTime, listener::onReadIdle, threads);
 		this.role = role;
 		this.listener = listener;
 		this.seeds = settings.memberCount();
@@ -82,8 +84,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * @return a transport that has not been started
 	 */
 	public static ClientTransport ofNewcomer(TransportSettings settings, MemberAddresses addresses,
-			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime) {
-		return new ClientTransport(ConnectionRole.NEWCOMER, settings, addresses, listener, random, nanoTime);
+			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+		return new ClientTransport(ConnectionRole.NEWCOMER, settings, addresses, listener, random, nanoTime, threads);
 	}
 
 	private ClientTarget target(int target) {

@@ -64,7 +64,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 		DirectFrameSocket wire = new DirectFrameSocket(this.context, conversation, socket,
 				DirectFrameSocket.input(this.context, socket, true), null, "a connection that was accepted");
 		try {
-			this.context.thread("vr-link-accepted", wire::run).start();
+			this.context.thread("link-accepted", wire::run).start();
 		}
 		catch (OutOfMemoryError ex) {
 			socket.close();

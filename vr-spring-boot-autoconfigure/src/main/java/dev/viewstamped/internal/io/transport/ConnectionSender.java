@@ -41,7 +41,7 @@ final class ConnectionSender<M extends Message> {
 	}
 
 	void start() {
-		this.context.thread("vr-writer-" + this.name, this::run).start();
+		this.context.thread("writer-" + this.name, this::run).start();
 	}
 
 	/**

@@ -80,7 +80,7 @@ final class Connector {
 	}
 
 	void start() {
-		this.context.thread("vr-link-" + this.memberId, this::run).start();
+		this.context.thread("link-" + this.memberId, this::run).start();
 	}
 
 	int memberId() {

@@ -116,7 +116,7 @@ final class InboundConnection extends Connection {
 			connection.abandon();
 			context().remove(this);
 		});
-		context().thread("vr-closer", () -> connection.close(why)).start();
+		context().thread("closer", () -> connection.close(why)).start();
 	}
 
 	void accept() throws IOException {

@@ -16,7 +16,9 @@ import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketHandler;
 
@@ -57,18 +59,20 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @param random for jitter and challenges; must be unpredictable where a secret is
 	 * set, and safe for use by several threads
 	 * @param nanoTime a monotonic clock in nanoseconds
+	 * @param threads creates the threads
 	 */
 	public ReplicaTransport(TransportSettings settings, MemberAddresses addresses, TransportListener listener,
-			RandomGenerator random, LongSupplier nanoTime) {
-		this(settings, ProtocolRange.SPOKEN, addresses, listener, random, nanoTime);
+			RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+		this(settings, ProtocolRange.SPOKEN, addresses, listener, random, nanoTime, threads);
 	}
 
 	/**
 	 * A transport that has not been started and speaks other versions of the protocol.
 	 */
 	ReplicaTransport(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
-			TransportListener listener, RandomGenerator random, LongSupplier nanoTime) {
-		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, listener::onReadIdle);
+			TransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, listener::onReadIdle,
+				threads);
 		this.listener = listener;
 		MemberFence fence = new MemberFence(this.context.roster(), this::probe, this::onProcess);
 		this.fence = fence;
@@ -282,7 +286,7 @@ public final class ReplicaTransport implements AutoCloseable {
 		OutboundConnection conversation = new OutboundConnection(this.context, ConnectionRole.PROBE, memberId,
 				MemberAddresses.hostAndPort(base), (self, other) -> self.cut(CloseStatus.NORMAL, "probe"));
 		Duration timeout = this.context.settings().dialTimeout().dividedBy(2);
-		this.context.thread("vr-probe-" + memberId, () -> conversation.dial(base, timeout)).start();
+		this.context.thread("probe-" + memberId, () -> conversation.dial(base, timeout)).start();
 		return conversation.outcome();
 	}
 

@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.SocketEvent;
@@ -54,7 +55,7 @@ public final class ReservedThreadsProtocol extends Http11NioProtocol {
 		private static final int REQUEST_BYTES = 1 << 11;
 
 		private final ThreadPoolExecutor reserve = new ThreadPoolExecutor(THREADS, THREADS, IDLE_SECONDS,
-				TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), TransportContext.daemons("vr-reserve"));
+				TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), new GroupThreads().numbered("reserve"));
 
 		/** Whether this Tomcat is one that this was written for, as far as is known. */
 		private volatile boolean reserves = true;

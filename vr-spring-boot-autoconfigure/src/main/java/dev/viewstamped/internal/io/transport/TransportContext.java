@@ -5,17 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
+import dev.viewstamped.internal.thread.GroupThreads;
 
 import org.springframework.web.socket.CloseStatus;
 
@@ -24,8 +21,6 @@ import org.springframework.web.socket.CloseStatus;
  * counters), and the registry through which they are flushed, timed out and closed.
  */
 final class TransportContext {
-
-	private static final Log logger = LogFactory.getLog(TransportContext.class);
 
 	/** More than the links that can be established, and those that are about to be. */
 	private static final int MAX_CONNECTIONS = 640;
@@ -58,11 +53,11 @@ final class TransportContext {
 	/** Those with something that waits for the end of the loop's batch. */
 	private final List<ConnectionSender<?>> unflushed = new ArrayList<>();
 
-	private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
-
 	private final Semaphore frames;
 
-	private final ScheduledThreadPoolExecutor timer;
+	private final GroupThreads threads;
+
+	private final List<Future<?>> periodicTasks = new CopyOnWriteArrayList<>();
 
 	/** The version of the protocol that the group has agreed on. */
 	private volatile int groupProtocol;
@@ -70,12 +65,12 @@ final class TransportContext {
 	private volatile boolean closed;
 
 	TransportContext(TransportSettings settings, MemberAddresses addresses, RandomGenerator random,
-			LongSupplier nanoTime, Runnable readIdleListener) {
-		this(settings, ProtocolRange.SPOKEN, addresses, random, nanoTime, readIdleListener);
+			LongSupplier nanoTime, Runnable readIdleListener, GroupThreads threads) {
+		this(settings, ProtocolRange.SPOKEN, addresses, random, nanoTime, readIdleListener, threads);
 	}
 
 	TransportContext(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
-			RandomGenerator random, LongSupplier nanoTime, Runnable readIdleListener) {
+			RandomGenerator random, LongSupplier nanoTime, Runnable readIdleListener, GroupThreads threads) {
 		this.settings = settings;
 		this.protocols = protocols;
 		this.roster = new AddressBook(settings, addresses);
@@ -85,8 +80,7 @@ final class TransportContext {
 		this.nanoTime = nanoTime;
 		this.readIdleListener = readIdleListener;
 		this.frames = new Semaphore(settings.maxUnfinishedBytes());
-		this.timer = new ScheduledThreadPoolExecutor(1, daemons("vr-timer"));
-		this.timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		this.threads = threads;
 		every(settings.ioTimeout().dividedBy(2), () -> this.conversations.forEach(Connection::endIfStuck));
 	}
 
@@ -152,36 +146,26 @@ final class TransportContext {
 	}
 
 	void after(Duration delay, Runnable task) {
-		this.timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+		this.threads.scheduler().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	/**
-	 * Do something again and again, also after it has failed.
-	 * @param period the time between the end of one run and the next
+	 * Repeat a short task until the transport is closed.
+	 * @param period the time from the end of one run to the start of the next
 	 */
 	void every(Duration period, Runnable task) {
-		this.timer.scheduleWithFixedDelay(() -> {
-			try {
-				task.run();
-			}
-			catch (RuntimeException ex) {
-				logger.warn("A task of the transport failed", ex);
-			}
-		}, 0, period.toNanos(), TimeUnit.NANOSECONDS);
+		Future<?> periodicTask = this.threads.repeat(period, task);
+		this.periodicTasks.add(periodicTask);
+		if (this.closed) {
+			periodicTask.cancel(false);
+		}
 	}
 
 	/**
-	 * A thread that may block for a link. It inherits nothing from whoever makes it.
+	 * Create a thread that may block on a connection.
 	 */
 	Thread thread(String name, Runnable task) {
-		return daemon(name, task, this.classLoader);
-	}
-
-	private static Thread daemon(String name, Runnable task, @Nullable ClassLoader classLoader) {
-		Thread thread = new Thread(null, task, name, 0, false);
-		thread.setDaemon(true);
-		thread.setContextClassLoader(classLoader);
-		return thread;
+		return this.threads.newThread(name, task);
 	}
 
 	void add(Connection conversation) {
@@ -221,7 +205,7 @@ final class TransportContext {
 	 */
 	void close() {
 		this.closed = true;
-		this.timer.shutdownNow();
+		this.periodicTasks.forEach((task) -> task.cancel(false));
 		cutAll("closed");
 		try {
 			for (long left = Connection.FAREWELL.toMillis(); left > 0
@@ -235,11 +219,6 @@ final class TransportContext {
 		finally {
 			this.conversations.forEach((conversation) -> conversation.abandon("closed"));
 		}
-	}
-
-	static ThreadFactory daemons(String name) {
-		ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
-		return (task) -> daemon(name, task, classLoader);
 	}
 
 }

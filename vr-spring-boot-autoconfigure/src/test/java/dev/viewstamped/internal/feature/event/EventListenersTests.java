@@ -30,12 +30,14 @@ import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -71,7 +73,7 @@ class EventListenersTests {
 	private volatile boolean primary;
 
 	private final EventListeners listeners = new EventListeners(this.beans, this.maps, this.service, this.recent,
-			new Outbox(this.maps), this.operations, this.locks, () -> this.primary);
+			new Outbox(this.maps), this.operations, this.locks, () -> this.primary, new GroupThreads());
 
 	@AfterEach
 	void stop() {

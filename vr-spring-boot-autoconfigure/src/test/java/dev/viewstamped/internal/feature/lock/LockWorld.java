@@ -145,7 +145,8 @@ final class LockWorld {
 			LockTable shared = Objects.requireNonNull(LockWorld.this.table);
 			UUID id = new UUID(7, LockWorld.this.processes.size());
 			this.claims = new LocalLockRequests(this, LEASE, () -> "process", this.time,
-					() -> new UUID(id.getLeastSignificantBits(), LockWorld.this.opNumber), new Background(this));
+					() -> new UUID(id.getLeastSignificantBits(), LockWorld.this.opNumber), new Background(this),
+					(task) -> new Thread(task).start());
 			if (feed != null) {
 				this.claims.listen(feed, shared);
 			}

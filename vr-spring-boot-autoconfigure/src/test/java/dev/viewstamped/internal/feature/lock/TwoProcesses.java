@@ -49,7 +49,7 @@ public @interface TwoProcesses {
 		ReplicatedLocks remoteLocks(VrOperations operations, ScheduledExecutorService remoteThread) {
 			SystemTime time = new SystemTime(Clock.systemUTC());
 			LocalLockRequests claims = new LocalLockRequests(operations, Duration.ofSeconds(10), () -> "remote", time,
-					UUID::randomUUID, remoteThread);
+					UUID::randomUUID, remoteThread, (task) -> new Thread(task).start());
 			return new LeasedLocks(claims, operations, time);
 		}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class BackgroundThreadsTests {
 
 	private final Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
 
-	private final BackgroundThreads background = new BackgroundThreads(this.mailbox);
+	private final BackgroundThreads background = new BackgroundThreads(this.mailbox, new GroupThreads());
 
 	private final List<Object> results = new ArrayList<>();
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class CompletionThreadsTests {
 
-	private final CompletionThreads threads = new CompletionThreads();
+	private final CompletionThreads threads = new CompletionThreads(new GroupThreads());
 
 	@AfterEach
 	void close() {
@@ -51,26 +52,6 @@ class CompletionThreadsTests {
 			return waiting.isDone();
 		});
 		assertThat(waiting).isCompletedWithValue("done");
-	}
-
-	@Test
-	void threadsHaveTheClassLoaderOfTheirMakerAndNothingOfCallers() {
-		InheritableThreadLocal<String> context = new InheritableThreadLocal<>();
-		ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
-		CompletableFuture<ClassLoader> found = new CompletableFuture<>();
-		try {
-			context.set("the caller's");
-			Thread.currentThread().setContextClassLoader(new ClassLoader(classLoader) {
-			});
-			this.threads.execute(() -> {
-				assertThat(context.get()).isNull();
-				found.complete(Thread.currentThread().getContextClassLoader());
-			});
-		}
-		finally {
-			Thread.currentThread().setContextClassLoader(classLoader);
-		}
-		assertThat(found).succeedsWithin(Duration.ofSeconds(20)).isSameAs(classLoader);
 	}
 
 	@Test

@@ -10,7 +10,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -35,11 +34,13 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -55,6 +56,8 @@ class DurableRuntimeTests {
 
 	@TempDir
 	private Path path;
+
+	private final GroupThreads threads = new GroupThreads();
 
 	private final AtomicBoolean broken = new AtomicBoolean();
 
@@ -87,7 +90,7 @@ class DurableRuntimeTests {
 			runtime.start();
 			assertThat(submit(runtime, "a")).isEqualTo("a");
 			this.broken.set(true);
-			runtime.submit("b".getBytes(StandardCharsets.UTF_8), TIMEOUT);
+			runtime.client().submit("b".getBytes(StandardCharsets.UTF_8), TIMEOUT);
 			Awaitility.await().atMost(TIMEOUT).until(() -> replica(runtime).status() == Status.STOPPED);
 			Condition condition = Objects.requireNonNull(runtime.report().condition());
 			assertThat(condition.code()).isEqualTo(Condition.STORAGE_ERROR);
@@ -109,11 +112,11 @@ class DurableRuntimeTests {
 	void directoryIsLockedBeforeTheStartAndFreeAfterTheEnd() {
 		try (ReplicaRuntime runtime = runtime()) {
 			assertThat(runtime.report().storage()).isNotNull();
-			Set<Thread> before = ReplicaRuntimeTests.transportThreads();
+
 			assertThatExceptionOfType(StorageException.class).isThrownBy(this::runtime)
 				.withMessageContaining("is in use by another replica");
-			assertThat(before).containsAll(ReplicaRuntimeTests.transportThreads());
 		}
+		Awaitility.await().atMost(TIMEOUT).until(() -> ReplicaRuntimeTests.scheduledTasks(this.threads) == 0);
 		runtime().close();
 	}
 
@@ -166,7 +169,7 @@ class DurableRuntimeTests {
 	}
 
 	private static String submit(ReplicaRuntime runtime, String text) throws Exception {
-		Reply reply = runtime.submit(text.getBytes(StandardCharsets.UTF_8), TIMEOUT).get(20, TimeUnit.SECONDS);
+		Reply reply = runtime.client().submit(text.getBytes(StandardCharsets.UTF_8), TIMEOUT).get(20, TimeUnit.SECONDS);
 		return new String(reply.result(), StandardCharsets.UTF_8);
 	}
 
@@ -186,7 +189,7 @@ class DurableRuntimeTests {
 		StorageSettings opener = new StorageSettings("test",
 				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken), DurableOptions.defaults());
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null);
+				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, this.threads);
 	}
 
 	/**

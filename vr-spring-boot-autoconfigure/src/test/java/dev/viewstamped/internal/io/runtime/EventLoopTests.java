@@ -3,6 +3,7 @@ package dev.viewstamped.internal.io.runtime;
 import java.time.Duration;
 
 import dev.viewstamped.internal.protocol.replica.SettableTime;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,8 @@ class EventLoopTests {
 
 	private final LoopTime loopTime = new LoopTime(this.time);
 
-	private final EventLoop<String> loop = new EventLoop<>("test-loop", this.mailbox, this.handler, this.loopTime, GAP);
+	private final EventLoop<String> loop = new EventLoop<>("test-loop", this.mailbox, this.handler, this.loopTime, GAP,
+			new GroupThreads());
 
 	@Test
 	void roundHandsEventsOverInOrderThenFlushes() {

@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
 import dev.viewstamped.internal.protocol.replica.port.ReadableState;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class LoopClientTests {
 			new NoNetwork(), this.time, new Random(1), new Random(2));
 
 	private final EventLoop<LoopEvent> loop = new EventLoop<>("test-loop", new Mailbox<>(LoopEvent::bytes),
-			new NoHandler(), new LoopTime(this.time), 1);
+			new NoHandler(), new LoopTime(this.time), 1, new GroupThreads());
 
 	@Test
 	void callThatTheSessionHasIsLeftToItWhenTheLoopStops() {
@@ -129,7 +130,8 @@ class LoopClientTests {
 	}
 
 	private LoopClient client(Predicate<LoopEvent.Call> mailbox) {
-		return new LoopClient(this.loop, new CompletionThreads(), this.time, mailbox, new LatestState(this.time));
+		return new LoopClient(this.loop, new CompletionThreads(new GroupThreads()), this.time, mailbox,
+				new LatestState(this.time));
 	}
 
 	private static final class NoNetwork implements ClientNetwork {

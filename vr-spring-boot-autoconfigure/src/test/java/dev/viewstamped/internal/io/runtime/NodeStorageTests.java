@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,7 +108,7 @@ class NodeStorageTests {
 	private NodeStorage storage() {
 		return new NodeStorage(
 				new StorageSettings("test", () -> FileDirectory.open(this.path), DurableOptions.defaults()),
-				MemberLookup.NONE, new Mailbox<>((event) -> 1));
+				MemberLookup.NONE, new Mailbox<>((event) -> 1), new GroupThreads());
 	}
 
 	/** Members 0, 1 and 2, of which 1 began the epoch with a life. */

@@ -6,13 +6,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ReadOptions.Consistency;
@@ -37,6 +36,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +46,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -68,7 +69,7 @@ class ReplicaRuntimeTests {
 
 	private final Appender service = new Appender();
 
-	private final ReplicaRuntime runtime = runtime(this.service);
+	private final ReplicaRuntime runtime = runtime(this.service, new GroupThreads());
 
 	@AfterEach
 	void stop() {
@@ -88,7 +89,7 @@ class ReplicaRuntimeTests {
 		this.runtime.start();
 		CompletableFuture<Reply> last = CompletableFuture.failedFuture(new IllegalStateException());
 		for (int i = 0; i < 500; i++) {
-			last = this.runtime.submit(bytes(i + ","), TIMEOUT);
+			last = this.runtime.client().submit(bytes(i + ","), TIMEOUT);
 		}
 		Reply reply = last.get(20, TimeUnit.SECONDS);
 		StringBuilder expected = new StringBuilder();
@@ -96,7 +97,9 @@ class ReplicaRuntimeTests {
 			expected.append(i).append(',');
 		}
 		assertThat(text(reply.result())).isEqualTo(expected.toString());
-		QueryReply read = this.runtime.query(QUESTION, Consistency.LINEARIZABLE, 0, TIMEOUT).get(20, TimeUnit.SECONDS);
+		QueryReply read = this.runtime.client()
+			.query(QUESTION, Consistency.LINEARIZABLE, 0, TIMEOUT)
+			.get(20, TimeUnit.SECONDS);
 		assertThat(text(read.result())).isEqualTo(expected.toString());
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).commitNumber() >= 500);
 		ReplicaReport replica = replica(this.runtime.report());
@@ -112,7 +115,8 @@ class ReplicaRuntimeTests {
 	void futuresCompleteOnThreadsOfTheClient() throws Exception {
 		this.service.hold();
 		this.runtime.start();
-		CompletableFuture<String> thread = this.runtime.submit(bytes("a"), TIMEOUT)
+		CompletableFuture<String> thread = this.runtime.client()
+			.submit(bytes("a"), TIMEOUT)
 			.thenApply((reply) -> Thread.currentThread().getName());
 		this.service.release();
 		assertThat(thread.get(20, TimeUnit.SECONDS)).startsWith("vr-client-");
@@ -122,8 +126,9 @@ class ReplicaRuntimeTests {
 	void continuationMayWaitForAnotherCall() throws Exception {
 		this.service.hold();
 		this.runtime.start();
-		CompletableFuture<String> both = this.runtime.submit(bytes("a"), TIMEOUT)
-			.thenApply((reply) -> text(this.runtime.submit(bytes("b"), TIMEOUT).join().result()));
+		CompletableFuture<String> both = this.runtime.client()
+			.submit(bytes("a"), TIMEOUT)
+			.thenApply((reply) -> text(this.runtime.client().submit(bytes("b"), TIMEOUT).join().result()));
 		this.service.release();
 		assertThat(both.get(20, TimeUnit.SECONDS)).isEqualTo("ab");
 	}
@@ -136,7 +141,7 @@ class ReplicaRuntimeTests {
 			.atMost(TIMEOUT)
 			.until(() -> read(Consistency.STALE).equals("a") && this.service.reader == Thread.currentThread());
 		this.runtime.stop(TIMEOUT);
-		assertThat(this.runtime.query(QUESTION, Consistency.STALE, 0, TIMEOUT)).failsWithin(TIMEOUT)
+		assertThat(this.runtime.client().query(QUESTION, Consistency.STALE, 0, TIMEOUT)).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(ReplicaUnavailableException.class);
 	}
@@ -145,7 +150,7 @@ class ReplicaRuntimeTests {
 	void commandsAreNeverExecutedByTheirCallers() {
 		this.runtime.start();
 		for (int i = 0; i < 2000; i++) {
-			this.runtime.waiting().submit(bytes(""), TIMEOUT).join();
+			this.runtime.client().waiting().submit(bytes(""), TIMEOUT).join();
 			assertThat(this.service.executor).isNotNull().isNotEqualTo(Thread.currentThread());
 		}
 	}
@@ -174,11 +179,11 @@ class ReplicaRuntimeTests {
 	}
 
 	private void write(String text) {
-		this.runtime.submit(bytes(text), TIMEOUT).join();
+		this.runtime.client().submit(bytes(text), TIMEOUT).join();
 	}
 
 	private String read(Consistency consistency) {
-		return text(this.runtime.waiting().query(QUESTION, consistency, 0, TIMEOUT).join().result());
+		return text(this.runtime.client().waiting().query(QUESTION, consistency, 0, TIMEOUT).join().result());
 	}
 
 	@ParameterizedTest
@@ -193,9 +198,9 @@ class ReplicaRuntimeTests {
 
 	private void readAgain(Consistency consistency, int times, int queriesAtOnce, CompletableFuture<Integer> end) {
 		for (int i = 1; i < queriesAtOnce; i++) {
-			this.runtime.query(QUESTION, consistency, 0, TIMEOUT);
+			this.runtime.client().query(QUESTION, consistency, 0, TIMEOUT);
 		}
-		this.runtime.query(QUESTION, consistency, 0, TIMEOUT).whenComplete((reply, failure) -> {
+		this.runtime.client().query(QUESTION, consistency, 0, TIMEOUT).whenComplete((reply, failure) -> {
 			if (failure != null) {
 				end.completeExceptionally(failure);
 			}
@@ -213,7 +218,7 @@ class ReplicaRuntimeTests {
 		AtomicBoolean wornOut = new AtomicBoolean();
 		this.runtime.whenWornOut(() -> wornOut.set(true));
 		this.runtime.start();
-		CompletableFuture<Reply> reply = this.runtime.submit(bytes("error"), TIMEOUT);
+		CompletableFuture<Reply> reply = this.runtime.client().submit(bytes("error"), TIMEOUT);
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
 		assertThat(this.runtime.report().condition()).isNotNull()
 			.extracting(Condition::code)
@@ -221,7 +226,7 @@ class ReplicaRuntimeTests {
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> reply.get(20, TimeUnit.SECONDS));
 		Awaitility.await().atMost(TIMEOUT).until(() -> !this.runtime.isRunning());
 		assertThat(wornOut).as("a restart is the cure").isTrue();
-		assertThat(this.runtime.submit(bytes("a"), TIMEOUT)).failsWithin(TIMEOUT)
+		assertThat(this.runtime.client().submit(bytes("a"), TIMEOUT)).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(ReplicaUnavailableException.class);
 		assertThat(output).contains("AssertionError: broken").contains("at dev.viewstamped");
@@ -233,7 +238,7 @@ class ReplicaRuntimeTests {
 			throw new IllegalStateException("The listener is broken");
 		});
 		this.runtime.start();
-		assertThat(this.runtime.submit(bytes("error"), Duration.ofHours(1))).failsWithin(TIMEOUT)
+		assertThat(this.runtime.client().submit(bytes("error"), Duration.ofHours(1))).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class);
 	}
 
@@ -241,11 +246,11 @@ class ReplicaRuntimeTests {
 	void stopFailsWhatIsPendingAndWhatComesLater() {
 		this.service.hold();
 		this.runtime.start();
-		CompletableFuture<Reply> running = this.runtime.submit(bytes("a"), Duration.ofHours(1));
+		CompletableFuture<Reply> running = this.runtime.client().submit(bytes("a"), Duration.ofHours(1));
 		Awaitility.await().atMost(TIMEOUT).until(this.service::isHeld);
-		CompletableFuture<Reply> waiting = this.runtime.submit(bytes("b"), Duration.ofHours(1));
-		CompletableFuture<QueryReply> looking = this.runtime.query(QUESTION, Consistency.LINEARIZABLE, 0,
-				Duration.ofHours(1));
+		CompletableFuture<Reply> waiting = this.runtime.client().submit(bytes("b"), Duration.ofHours(1));
+		CompletableFuture<QueryReply> looking = this.runtime.client()
+			.query(QUESTION, Consistency.LINEARIZABLE, 0, Duration.ofHours(1));
 		Thread stopper = new Thread(() -> this.runtime.stop(TIMEOUT));
 		stopper.start();
 		Awaitility.await().atMost(TIMEOUT).until(() -> stopper.getState() == Thread.State.TIMED_WAITING);
@@ -255,7 +260,7 @@ class ReplicaRuntimeTests {
 			.withCauseInstanceOf(ReplicaUnavailableException.class);
 		Awaitility.await().atMost(TIMEOUT).until(() -> running.isDone() && looking.isDone());
 		assertThat(this.runtime.isRunning()).isFalse();
-		assertThat(this.runtime.submit(bytes("c"), TIMEOUT)).failsWithin(TIMEOUT);
+		assertThat(this.runtime.client().submit(bytes("c"), TIMEOUT)).failsWithin(TIMEOUT);
 	}
 
 	@Test
@@ -270,7 +275,7 @@ class ReplicaRuntimeTests {
 	@Test
 	void repairAfterAnErrorOfTheServiceIsRefused() {
 		this.runtime.start();
-		this.runtime.submit(bytes("error"), TIMEOUT);
+		this.runtime.client().submit(bytes("error"), TIMEOUT);
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
 		RepairResult answer = this.runtime.repair();
 		assertThat(answer.begun()).isFalse();
@@ -286,12 +291,13 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void closeWithoutAStartLeavesNoThread() {
-		Set<Thread> before = transportThreads();
-		ReplicaRuntime replica = runtime(this.service);
-		assertThat(transportThreads()).hasSizeGreaterThan(before.size());
-		replica.close();
-		Awaitility.await().atMost(TIMEOUT).until(() -> before.containsAll(transportThreads()));
+	void closeWithoutAStartLeavesNoScheduledTask() {
+		try (GroupThreads threads = new GroupThreads()) {
+			ReplicaRuntime replica = runtime(this.service, threads);
+			Awaitility.await().atMost(TIMEOUT).until(() -> scheduledTasks(threads) == 1);
+			replica.close();
+			Awaitility.await().atMost(TIMEOUT).until(() -> scheduledTasks(threads) == 0);
+		}
 	}
 
 	@Test
@@ -312,12 +318,8 @@ class ReplicaRuntimeTests {
 			.contains("Ignored PrepareOk of member 0 in epoch 3, view 4: it names this member as its sender");
 	}
 
-	static Set<Thread> transportThreads() {
-		return Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.filter((thread) -> thread.getName().equals("vr-timer"))
-			.collect(Collectors.toSet());
+	static int scheduledTasks(GroupThreads threads) {
+		return ((ScheduledThreadPoolExecutor) threads.scheduler()).getQueue().size();
 	}
 
 	private static ReplicaReport replica(NodeReport report) {
@@ -332,7 +334,7 @@ class ReplicaRuntimeTests {
 				Checkpointing.never());
 	}
 
-	private static ReplicaRuntime runtime(StateMachine service) {
+	private static ReplicaRuntime runtime(StateMachine service, GroupThreads threads) {
 		SecureRandom random = new SecureRandom();
 		Duration timeout = Duration.ofSeconds(30);
 		ReplicaOptions options = options();
@@ -341,7 +343,7 @@ class ReplicaRuntimeTests {
 		TransportSettings transport = new TransportSettings("test", 0, options.boot(), 1, null, null, null, 1 << 20,
 				1 << 20, timeout);
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, null, new SystemTime(Clock.systemUTC()), random, null);
+				service, null, new SystemTime(Clock.systemUTC()), random, null, threads);
 	}
 
 }

@@ -24,6 +24,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,7 +128,7 @@ class FileDirectoryTests {
 		List<String> failures = new CopyOnWriteArrayList<>();
 		try (FileDirectory directory = FileDirectory.open(this.parent);
 				DurableStorage storage = DurableStorage.open(fullAt("checkpoint-46", directory), Samples.IDENTITY,
-						Samples.SMALL, new StorageThreads("test"), new FailureRecorder(failures))) {
+						Samples.SMALL, new StorageThreads(new GroupThreads()), new FailureRecorder(failures))) {
 			storage.load();
 			storage.promise(Samples.promises(1));
 			Snapshot state = Snapshot.EMPTY.with("replica", new byte[8000]);
@@ -152,7 +153,7 @@ class FileDirectoryTests {
 	}
 
 	private static DurableStorage openSmall(FileDirectory directory) {
-		return DurableStorage.open(directory, Samples.IDENTITY, Samples.SMALL, new StorageThreads("test"),
+		return DurableStorage.open(directory, Samples.IDENTITY, Samples.SMALL, new StorageThreads(new GroupThreads()),
 				new Recorder((sequence) -> {
 				}));
 	}
@@ -302,7 +303,7 @@ class FileDirectoryTests {
 
 	private static DurableStorage open(FileDirectory directory, StorageListener listener) {
 		return DurableStorage.open(directory, Samples.IDENTITY, new DurableOptions(1 << 16, 1 << 14, 1 << 16, 1 << 30),
-				new StorageThreads("test"), listener);
+				new StorageThreads(new GroupThreads()), listener);
 	}
 
 	private record FailureRecorder(List<String> failures) implements StorageListener {

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -119,12 +120,12 @@ class ClientRightsTests {
 
 	private ClientTransport client(@Nullable String secret, String clientSecret) {
 		return started(new ClientTransport(settings(TransportSettings.NO_MEMBER, secret, clientSecret), this.ports,
-				new Listener(), new SecureRandom(), System::nanoTime));
+				new Listener(), new SecureRandom(), System::nanoTime, new GroupThreads()));
 	}
 
 	private ClientTransport newcomer(String secret) {
 		return started(ClientTransport.ofNewcomer(settings(TransportSettings.NO_MEMBER, secret, secret), this.ports,
-				new Listener(), new SecureRandom(), System::nanoTime));
+				new Listener(), new SecureRandom(), System::nanoTime, new GroupThreads()));
 	}
 
 	private ClientTransport started(ClientTransport client) {

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +187,7 @@ class ClientTransportTests {
 	private ClientTransport client(String group, int members, @Nullable String secret, Ports ports) {
 		TransportSettings settings = TransportNode.settings(group, TransportSettings.NO_MEMBER, members, secret);
 		ClientTransport client = new ClientTransport(settings, ports, new Recorder(), new SecureRandom(),
-				System::nanoTime);
+				System::nanoTime, new GroupThreads());
 		this.resources.add(client);
 		client.start();
 		return client;

@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -331,7 +332,7 @@ class HostileLinkTests {
 		TransportSettings settings = TransportNode.settings("test", TransportSettings.NO_MEMBER, 2, "a secret");
 		TransportContext context = new TransportContext(settings, this.ports, new SecureRandom(), System::nanoTime,
 				() -> {
-				});
+				}, new GroupThreads());
 		this.resources.add(context::close);
 		OutboundConnection conversation = new OutboundConnection(context, ConnectionRole.CLIENT, 0, "here",
 				(self, other) -> self.establish((frame) -> {

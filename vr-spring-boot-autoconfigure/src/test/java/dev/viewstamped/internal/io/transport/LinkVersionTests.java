@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +157,7 @@ class LinkVersionTests {
 				2, "a secret");
 		TransportContext context = new TransportContext(settings, OLD, this.ports, new SecureRandom(), System::nanoTime,
 				() -> {
-				});
+				}, new GroupThreads());
 		this.resources.add(context::close);
 		OutboundConnection conversation = new OutboundConnection(context, role, 0, "localhost:" + node.port,
 				(self, other) -> self.establish((frame) -> {

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +88,7 @@ class LoweredVersionTests {
 	private TransportContext context(int memberId) {
 		TransportContext context = new TransportContext(TransportNode.settings(memberId, 1), new Ports(1),
 				new SecureRandom(), System::nanoTime, () -> {
-				});
+				}, new GroupThreads());
 		this.contexts.add(context);
 		return context;
 	}

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.coyote.AbstractProtocol;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +115,7 @@ class TransportNode implements AutoCloseable {
 		this.memberId = settings.memberId();
 		this.handshakes = new DefaultHandshakeHandler(upgrades);
 		this.transport = new ReplicaTransport(settings, protocols, addresses, new Recorder(), new SecureRandom(),
-				() -> System.nanoTime() + this.aheadNanos.get());
+				() -> System.nanoTime() + this.aheadNanos.get(), new GroupThreads());
 		this.server = new SpringApplicationBuilder(Server.class).web(WebApplicationType.SERVLET)
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.main.log-startup-info=false",
 					"spring.jmx.enabled=false")

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,11 +49,11 @@ class UnfinishedFramesTests {
 	private final TransportListener listener = mock(TransportListener.class);
 
 	private final ReplicaTransport member = new ReplicaTransport(settings(0), this.ports, this.listener,
-			new SecureRandom(), this.nanoTime::get);
+			new SecureRandom(), this.nanoTime::get, new GroupThreads());
 
 	private final TransportContext clients = new TransportContext(settings(TransportSettings.NO_MEMBER), this.ports,
 			new SecureRandom(), this.nanoTime::get, () -> {
-			});
+			}, new GroupThreads());
 
 	private final ConnectionHandler handler = (ConnectionHandler) this.member.clientHandler();
 
