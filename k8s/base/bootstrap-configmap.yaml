@@ -1,5 +1,5 @@
-# Remembers outside of the pods that the group has been formed, so that pods that all come back empty are not taken for a
-# new group. It has no data here on purpose: what the first members write there must survive each later "kubectl apply".
+# Records outside the pods that the group was formed, so that pods that all restart without state do not bootstrap a new
+# group. It deliberately has no data: the data that the founding members write must survive every later "kubectl apply".
 apiVersion: v1
 kind: ConfigMap
 metadata:

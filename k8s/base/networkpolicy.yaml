@@ -1,5 +1,5 @@
-# Peers and callers use the same port; peers prove the shared secret to each other. Probes come from the node, which most
-# network plugins let through whatever is said here.
+# Peers and callers share one port, and peers authenticate each other with the shared secret. Probes come from the node,
+# and most network plugins allow that traffic regardless of this policy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -16,7 +16,7 @@ spec:
     - podSelector:
         matchLabels:
           app.kubernetes.io/name: vr
-    # Callers: all pods of namespaces with this label.
+    # Callers: all pods in namespaces with this label.
     - namespaceSelector:
         matchLabels:
           viewstamped.dev/caller: "true"
@@ -38,7 +38,7 @@ spec:
     - port: 53
       protocol: TCP
 ---
-# The API server has no label to select it by.
+# The API server cannot be selected by a label.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -5,9 +5,9 @@ metadata:
   labels:
     app.kubernetes.io/name: vr
 spec:
-  # One at a time, at three pods and at five.
+  # Allow one eviction at a time, whether the group has three pods or five.
   maxUnavailable: 1
-  # A pod in a view change is not ready, and may hold what the others need.
+  # A pod in a view change is not ready, but it may hold state that the others need.
   unhealthyPodEvictionPolicy: IfHealthyBudget
   selector:
     matchLabels:

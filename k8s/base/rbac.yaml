@@ -1,5 +1,5 @@
-# What the primary asks of the API server: the desired size, the pods behind it, and the marker of the first start. There
-# is no right to change the StatefulSet: a pod could then change its own image.
+# The primary needs access to the desired size, the pods and the bootstrap marker. This role does not allow changes to the
+# StatefulSet, because a pod could then change its own image.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -1,5 +1,5 @@
-# Names of the pods, for each other. A pod that is not ready, or is about to stop, must be found too: it recovers, votes,
-# and gives its state away.
+# DNS names that the pods use to reach each other. Pods that are not ready or are terminating must resolve too, because
+# they still recover, vote and serve state transfers.
 apiVersion: v1
 kind: Service
 metadata:

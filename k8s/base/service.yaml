@@ -1,4 +1,4 @@
-# For callers: any pod that is ready, the primary or not.
+# The Service for callers. It routes to any ready pod, whether primary or backup.
 apiVersion: v1
 kind: Service
 metadata:

@@ -4,5 +4,5 @@ metadata:
   name: vr
   labels:
     app.kubernetes.io/name: vr
-# The StatefulSet says whether its pods get the token.
+# The StatefulSet decides whether its pods mount the token.
 automountServiceAccountToken: false

@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: vr-peers
   replicas: 3
-  # Members wait for each other: one after the other would never start.
+  # Members wait for each other, so the group would never form if the pods started one at a time.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -23,7 +23,7 @@ spec:
     spec:
       serviceAccountName: vr
       automountServiceAccountToken: true
-      # Longer than all that a pod does before it stops: preStop, hand-over and hold, requests under way, locks, transport.
+      # Must exceed the whole shutdown: preStop, leadership transfer and drain, in-flight requests, locks and transport.
       terminationGracePeriodSeconds: 180
       securityContext:
         runAsNonRoot: true
@@ -37,7 +37,7 @@ spec:
       - topologyKey: kubernetes.io/hostname
         maxSkew: 1
         whenUnsatisfiable: DoNotSchedule
-        # A node that is down or drained has no pods, and would keep others from having two.
+        # Ignore nodes that are down or drained. They have no pods, and would otherwise prevent two pods on another node.
         nodeTaintsPolicy: Honor
         labelSelector:
           matchLabels:
@@ -68,8 +68,8 @@ spec:
               fieldPath: metadata.namespace
         - name: VR_GROUP
           value: config
-        # The first configuration. Set it before the first start and leave it then, whatever the size is later: a pod
-        # that is not in it asks these where the group is.
+        # The initial configuration. Set it before the first start and do not change it, even when the group size
+        # changes. A pod that is not listed asks these members where the group is.
         - name: VR_MEMBERS
           value: vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-2.vr-peers:8080
         - name: VR_ADDRESS
@@ -83,18 +83,18 @@ spec:
           value: "8080"
         - name: MANAGEMENT_SERVER_PORT
           value: "8081"
-        # What a stop may take: first until the group can do without this copy, then for the requests under way.
+        # Shutdown timeouts: first wait until the group can spare this replica, then wait for in-flight requests.
         - name: VR_DRAIN_TIMEOUT
           value: 120s
         - name: SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE
           value: 20s
-        # Names of pods that come back have other addresses, and Java would remember the old ones for 30 s.
+        # A recreated pod has a new IP address, and by default Java would cache the old one for 30 s.
         - name: JAVA_TOOL_OPTIONS
           value: >-
             -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
             -Dsun.net.inetaddr.ttl=2
-        # None of these looks at the group but readiness: a restart helps no copy that waits for the others, and would
-        # take the state from a group in memory.
+        # Only the readiness probe depends on the group. A restart does not help a replica that is waiting for the
+        # others, and could make an in-memory group lose its state.
         startupProbe:
           httpGet:
             path: /actuator/health/liveness
@@ -117,7 +117,7 @@ spec:
           timeoutSeconds: 2
           failureThreshold: 2
         lifecycle:
-          # Until the endpoints of the Service have forgotten the pod. What the group needs is done after SIGTERM.
+          # Wait until the Service has removed the pod from its endpoints. The replica drains after SIGTERM.
           preStop:
             sleep:
               seconds: 5

@@ -5,7 +5,7 @@ metadata:
   labels:
     app.kubernetes.io/name: vr
 rules:
-# An eviction keeps to the PodDisruptionBudget; a deletion would not.
+# An eviction respects the PodDisruptionBudget. A deletion would not.
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]

@@ -4,7 +4,7 @@ metadata:
   name: vr
 spec:
   persistentVolumeClaimRetentionPolicy:
-    # A pod that was removed and comes back is a new member, which has nothing to find on an old disk.
+    # A pod that is removed and later added again is a new member, so it has no use for the old disk.
     whenScaled: Delete
     whenDeleted: Retain
   template:
@@ -14,7 +14,7 @@ spec:
         env:
         - name: VR_STORAGE_MODE
           value: durable
-        # Below the mount, where some file systems have a directory of their own.
+        # Use a subdirectory, because some file systems create a directory of their own at the mount point.
         - name: VR_STORAGE_DIRECTORY
           value: /var/lib/vr/data
         volumeMounts:

@@ -1,4 +1,4 @@
-# In place of NAMESPACE comes that of the overlay, by "namespace.yaml".
+# "namespace.yaml" replaces NAMESPACE with the namespace of the overlay.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -16,7 +16,7 @@ spec:
       resourceNames: [vr]
       scope: Namespaced
   variables:
-  # A scale without pods has no such field.
+  # A Scale object omits this field when there are zero replicas.
   - name: before
     expression: "has(oldObject.spec.replicas) ? oldObject.spec.replicas : 0"
   - name: after

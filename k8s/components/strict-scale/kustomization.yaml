@@ -1,5 +1,5 @@
-# The number of pods shrinks only after the group has: users annotate the StatefulSet, the primary changes the group and
-# then lowers "replicas". Anybody else who lowers it is refused.
+# Pods are removed only after the group has shrunk. A user annotates the StatefulSet, and the primary reconfigures the
+# group and then lowers "replicas". Any other attempt to lower it is refused.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

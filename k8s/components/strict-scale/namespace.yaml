@@ -1,5 +1,5 @@
-# Admission policies belong to the whole cluster. That of each group has the name of the group's namespace, so that no
-# group changes or removes that of another one. Without the first slash, kustomize would leave the names alone.
+# Admission policies are cluster-scoped. Each group's policy is named after the group's namespace, so that one group cannot
+# change or remove another group's policy. Without the leading slash, kustomize would not change the names.
 namespace:
 - kind: ValidatingAdmissionPolicy
   path: /metadata/name

@@ -1,5 +1,5 @@
-# Links and the port itself encrypted, with certificate, key and authority of the Secret "vr-tls". The management port is
-# not.
+# Encrypts the connections between replicas and the application port, using the certificate, key and CA from the Secret
+# "vr-tls". The management port is not encrypted.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -18,7 +18,7 @@ spec:
           value: "true"
         - name: SERVER_SSL_BUNDLE
           value: vr
-        # Probes of the kubelet and scrapes have no certificate to trust.
+        # Kubelet probes and Prometheus scrapes are not set up to trust the certificate.
         - name: MANAGEMENT_SERVER_SSL_ENABLED
           value: "false"
         - name: VR_TRANSPORT_SSLBUNDLE

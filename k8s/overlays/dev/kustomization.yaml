@@ -1,4 +1,4 @@
-# For a cluster on one machine: little memory, no demand for several nodes, a secret that everybody knows.
+# For a single-machine cluster. It uses little memory, does not require several nodes, and has a publicly known secret.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: vr-dev

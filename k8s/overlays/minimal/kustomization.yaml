@@ -1,5 +1,5 @@
-# Without any access to the API server. What the primary does elsewhere is done by hand: the size is changed by a call of
-# the actuator, and no rolling update must be started while a pod is not ready.
+# The pods have no access to the API server, so you do by hand what the primary does in the other overlays. Change the size
+# through the actuator endpoint, and never start a rolling update while a pod is not ready.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: vr-minimal

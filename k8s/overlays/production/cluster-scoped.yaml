@@ -1,4 +1,4 @@
-# Kustomize takes admission policies for objects of a namespace.
+# Kustomize treats admission policies as namespaced objects, so remove the namespace that it adds.
 apiVersion: builtin
 kind: PatchTransformer
 metadata:

@@ -6,12 +6,12 @@ resources:
 components:
 - ../../components/managed-rollout
 - ../../components/strict-scale
-# Without this one the state is in memory only: it survives one failure at a time, and no power cut.
+# Without this component, the state is in memory only. It then survives one failure at a time, but not a power outage.
 - ../../components/pvc
 # - ../../components/tls
 # - ../../components/monitoring
 replicas:
-# The one place for the size. Whoever scales by hand writes the new number here too, or the next "apply" takes it back.
+# Set the size only here. If you scale by hand, update this number too, or the next "apply" reverts the change.
 - name: vr
   count: 3
 images:
