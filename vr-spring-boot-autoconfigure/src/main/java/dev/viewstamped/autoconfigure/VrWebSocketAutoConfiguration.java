@@ -127,7 +127,7 @@ public final class VrWebSocketAutoConfiguration {
 					factory.setProtocol(protocol.get().getClass().getName());
 				}
 				catch (LinkageError ex) {
-					logger.info("This Tomcat has no threads in reserve for members: " + ex);
+					logger.info("Cannot reserve threads for member connections in this version of Tomcat: " + ex);
 				}
 			}
 		}

@@ -58,7 +58,7 @@ class GroupReadyEventTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(ReplicaUnavailableException.class)
-				.hasMessageContaining("is still to start; the call did not happen"));
+				.hasMessageContaining("has not started yet; the call was not executed"));
 	}
 
 	@Test

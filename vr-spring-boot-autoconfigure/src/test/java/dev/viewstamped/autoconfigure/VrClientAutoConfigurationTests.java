@@ -66,7 +66,8 @@ class VrClientAutoConfigurationTests {
 			VrNode node = context.getBean(VrNode.class);
 			assertThat(node.operate(OperatorCommand.HAND_OVER, 0, List.of(), Duration.ofMinutes(1)))
 				.isCompletedWithValueMatching((reply) -> reply.outcome() == Outcome.INVALID)
-				.isCompletedWithValueMatching((reply) -> reply.message().contains("ask a member"));
+				.isCompletedWithValueMatching(
+						(reply) -> reply.message().contains("Send the request to the endpoint of a member"));
 		});
 	}
 

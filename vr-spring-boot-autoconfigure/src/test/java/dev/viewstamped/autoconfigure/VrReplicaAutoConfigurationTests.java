@@ -189,7 +189,7 @@ class VrReplicaAutoConfigurationTests {
 					"/vr/client");
 			assertThatExceptionOfType(ReplicaUnavailableException.class)
 				.isThrownBy(() -> context.getBean(VrOperations.class).execute(new Add(1)))
-				.withMessageContaining("has no place in group 'vr' yet");
+				.withMessageContaining("has not joined group 'vr' yet");
 		});
 		assertThat(output).doesNotContain("'vr.members' is not set").doesNotContain("even number");
 	}

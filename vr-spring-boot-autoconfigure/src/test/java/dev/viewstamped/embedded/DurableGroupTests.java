@@ -95,7 +95,7 @@ class DurableGroupTests {
 			assertThatException().isThrownBy(second::start).withRootCauseInstanceOf(StorageException.class);
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("(vr.storage.directory) is in use by another replica. Nothing in the directory was changed")
-				.contains("give each replica a directory of its own");
+				.contains("a separate directory for each replica");
 			operations(first, 0).execute(new Put("a", "1"));
 		}
 		try (EmbeddedVrCluster other = builder().property("vr.group", "other").build()) {
@@ -115,7 +115,7 @@ class DurableGroupTests {
 		}
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("The directory " + file.resolve("member-"))
-			.contains("Set vr.storage.directory to a directory that this process may create, read and write.");
+			.contains("Set vr.storage.directory to a directory that this process can create, read and write.");
 	}
 
 	private EmbeddedVrCluster cluster() {

@@ -68,7 +68,7 @@ class FullStateTests {
 			assertThat(recovered.getBean(VrOperations.class).query(new Count())).isEqualTo(104);
 			await().atMost(PATIENCE).untilAsserted(() -> assertReportsAFullState(recovered));
 			assertThat(output).contains("The replicated state is at",
-					"At the quota, commands that grow the state are refused");
+					"Once the quota is reached, commands that grow the state are rejected");
 			token = nextToken(cluster);
 
 			vr.execute(new Remove(0));

@@ -102,7 +102,7 @@ class RepairTests {
 				.until(() -> operations(cluster, WRONG).query(new Latest(), ReadOptions.stale()) == latest);
 			assertThat(cluster.node(WRONG).report().condition()).isNull();
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(409);
-			assertThat(output).contains("Member 2 of group 'vr' is repaired: it gives up its state up to op ");
+			assertThat(output).contains("Member 2 of group 'vr' is being repaired: it discards its state up to op ");
 		}
 	}
 

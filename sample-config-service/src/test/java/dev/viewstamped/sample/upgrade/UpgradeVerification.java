@@ -82,7 +82,7 @@ class UpgradeVerification {
 			JsonNode after = group.awaitSame("/build/protocol");
 			if (!after.equals(before)) {
 				step("go on to protocol version " + after, () -> group.awaitAgreement(after));
-				refuse(group, mode.equals("durable") ? "was written in format" : "meets a group that speaks");
+				refuse(group, mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			}
 			// While there are writes, each member takes the checkpoints that the others
 			// take

@@ -91,14 +91,15 @@ final class ClientLoop implements EventLoop.Handler<LoopEvent> {
 	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
-				logger.error("The client of group '" + this.group + "' stops: its loop failed", failure);
+				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",
+						failure);
 				publish(new Condition(Condition.HANDLER_ERROR, "The client was stopped by " + failure
 						+ ". The log of this application has the details; restart it once the cause is mended"));
 			}
 			this.session.close();
 		}
 		finally {
-			mailbox.drain((event) -> event.refuse("This node has stopped"));
+			mailbox.drain((event) -> event.refuse("This instance has stopped"));
 			this.threads.close();
 			this.transport.close();
 		}

@@ -29,7 +29,7 @@ import dev.viewstamped.internal.thread.GroupThreads;
 public final class ClientRuntime implements VrNode {
 
 	private static final OperatorReply REFUSAL = new OperatorReply(new UUID(0, 0), 0, Outcome.INVALID,
-			"This application is only a client of the group: ask a member, at its own endpoint", 0,
+			"This application is only a client of the group. Send the request to the endpoint of a member", 0,
 			new GroupChange(0, Phase.NONE, List.of(), null));
 
 	private final ClientTransport transport;
@@ -81,8 +81,8 @@ public final class ClientRuntime implements VrNode {
 	 */
 	public synchronized void start() {
 		if (this.started) {
-			throw new IllegalStateException("A client that was stopped cannot start again: close this application "
-					+ "context and start another one");
+			throw new IllegalStateException(
+					"A stopped client cannot be restarted. Close this application context and start a new one");
 		}
 		this.started = true;
 		this.transport.start();

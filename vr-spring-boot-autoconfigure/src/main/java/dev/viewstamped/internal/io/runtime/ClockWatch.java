@@ -24,14 +24,14 @@ final class ClockWatch {
 		long aheadNanos = peer.clockAheadNanos();
 		if (aheadNanos == 0) {
 			if (this.wrong.remove(peer.memberId())) {
-				this.log.info(node + ": The clock of member " + peer.memberId() + " is right again");
+				this.log.info(node + ": The clock of member " + peer.memberId() + " is back in sync");
 			}
 		}
 		else if (this.wrong.add(peer.memberId())) {
 			this.log.warn(node + ": The clock of member " + peer.memberId() + " is "
 					+ Duration.ofNanos(Math.abs(aheadNanos)).toSeconds() + " s "
-					+ ((aheadNanos > 0) ? "ahead of" : "behind") + " those of a quorum, which commands go by. "
-					+ "Set it right, and see why its time service did not");
+					+ ((aheadNanos > 0) ? "ahead of" : "behind") + " the quorum's time, which commands use. "
+					+ "Correct the clock and check the time synchronization service on that machine");
 		}
 	}
 

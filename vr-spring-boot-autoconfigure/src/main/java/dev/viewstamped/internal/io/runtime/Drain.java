@@ -63,13 +63,13 @@ final class Drain {
 			long now = this.nanoTime.getAsLong();
 			Step step = this.rule.next(this.reports.get());
 			if (step.kind() == Kind.DONE) {
-				logger.info(name() + " stops after " + TimeUnit.NANOSECONDS.toMillis(now - begin) + " ms: "
-						+ step.reason());
+				logger.info(name() + " is stopping after draining for " + TimeUnit.NANOSECONDS.toMillis(now - begin)
+						+ " ms: " + step.reason());
 				return true;
 			}
 			if (now - begin >= timeout.toNanos()) {
-				logger.warn(name() + " stops after " + timeout.toMillis() + " ms, as 'vr.drain.timeout' says, without "
-						+ "having waited " + step.reason());
+				logger.warn(name() + " is stopping because 'vr.drain.timeout' (" + timeout.toMillis()
+						+ " ms) elapsed while it was still waiting " + step.reason());
 				return false;
 			}
 			if (step.kind() == Kind.HAND_OVER && now - handedOver >= HAND_OVER_AGAIN.toNanos()) {
@@ -78,7 +78,7 @@ final class Drain {
 			}
 			if (!step.reason().equals(announced)) {
 				announced = step.reason();
-				logger.info(name() + " is to stop and waits " + announced);
+				logger.info(name() + " is draining and waits " + announced);
 			}
 			if (!this.running.getAsBoolean() || isInterruptedWithin(POLL)) {
 				return false;

@@ -40,10 +40,10 @@ final class DrainRule {
 	Step next(NodeReport report) {
 		ReplicaReport replica = report.replica();
 		if (replica == null || replica.configuration().size() == 1) {
-			return Step.done("nobody else depends on it");
+			return Step.done("no other member depends on it");
 		}
 		if (!isOfUse(replica)) {
-			return Step.done("it has status " + replica.status().label());
+			return Step.done("its status is " + replica.status().label());
 		}
 		if (replica.status() == Status.TRANSITIONING || this.departure.isExpected()) {
 			return replacement(replica);
@@ -61,16 +61,16 @@ final class DrainRule {
 		// Once is enough: those that stop together must not wait for each other
 		this.othersSuffice |= normal >= needed || allStop;
 		if (!this.othersSuffice && !canBeReplaced(replica, others.size(), needed)) {
-			return Step.done("the members that the others would need instead of it are not expected to come");
+			return Step.done("the members needed for a quorum without it are not expected to return");
 		}
 		if (replica.role() == Role.PRIMARY && !others.isEmpty() && !allStop) {
 			return new Step(Kind.HAND_OVER, "until another member is the primary");
 		}
 		if (this.othersSuffice) {
-			return Step.done("the others can do without it");
+			return Step.done("the other members no longer need it");
 		}
-		return new Step(Kind.WAIT, "until " + needed + " other members are normal, of which " + normal
-				+ " are; missing: " + String.join(", ", missing));
+		return new Step(Kind.WAIT, "until " + needed + " other members are in normal status (currently " + normal
+				+ ", missing: " + String.join(", ", missing) + ")");
 	}
 
 	/**
@@ -115,7 +115,7 @@ final class DrainRule {
 		if (replica.role() == Role.PRIMARY) {
 			return new Step(Kind.HAND_OVER, "until another member is the primary");
 		}
-		return new Step(Kind.WAIT, "until the group has gone on without it");
+		return new Step(Kind.WAIT, "until the group has removed it");
 	}
 
 	private List<Integer> others(NodeReport report, ReplicaReport replica, List<String> missing) {

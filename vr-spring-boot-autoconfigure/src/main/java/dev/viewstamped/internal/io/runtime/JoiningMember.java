@@ -65,7 +65,7 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 			lookForPlace();
 		}
 		else {
-			event.refuse("This replica has no place in group '" + this.publisher.group() + "' yet: "
+			event.refuse("This replica has not joined group '" + this.publisher.group() + "' yet. "
 					+ this.joiner.waitingFor());
 		}
 	}
@@ -87,8 +87,8 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 
 	@Override
 	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
-		logger.warn("The new replica at " + this.address + " did not run for about "
-				+ TimeUnit.NANOSECONDS.toMillis(nanos) + " ms: its links are made anew");
+		logger.warn("The new replica at " + this.address + " was paused for about "
+				+ TimeUnit.NANOSECONDS.toMillis(nanos) + " ms and is reopening its connections");
 		this.transport.reset();
 		LoopEvent.dropOutdated(mailbox);
 	}

@@ -189,11 +189,11 @@ final class LoopClient implements VrClient {
 	private <A> CompletableFuture<A> put(PendingCall<?, A> call) {
 		if (!this.mailbox.test(call)) {
 			call.future.completeExceptionally(new CommandRejectedException(
-					"Too many calls wait to be taken; nothing happened. Try again later", true));
+					"Too many calls are queued, so this call was not executed. Try again later", true));
 		}
 		else if (!this.loop.isRunning() && call.claim()) {
 			call.future.completeExceptionally(new ReplicaUnavailableException(
-					"This node has stopped, or is still to start; the call did not happen"));
+					"This instance has stopped or has not started yet; the call was not executed"));
 		}
 		else {
 			this.loop.wake();
@@ -264,14 +264,14 @@ final class LoopClient implements VrClient {
 				this.start.start(session, replica, left, this);
 			}
 			else {
-				failed(new ReplicaUnavailableException("The call waited too long to be taken; it did not happen"));
+				failed(new ReplicaUnavailableException("The call timed out in the local queue and was not executed"));
 			}
 		}
 
 		@Override
 		public void refuse(String why) {
 			if (claim()) {
-				failed(new ReplicaUnavailableException(why + "; the call did not happen"));
+				failed(new ReplicaUnavailableException(why + "; the call was not executed"));
 			}
 		}
 

@@ -76,7 +76,8 @@ final class NodeStorage implements AutoCloseable {
 		}
 		if (!identity.groupName().equals(this.settings.groupName())) {
 			throw new StorageException(
-					"The directory %s is that of member %s of group '%s', and this replica is to join group '%s'"
+					("The directory %s belongs to member %s of group '%s', but this replica is "
+							+ "configured to join group '%s'")
 						.formatted(this.directory.location(), identity.memberId(), identity.groupName(),
 								this.settings.groupName()),
 					"Set vr.storage.directory to this replica's own directory, or correct vr.group", null);

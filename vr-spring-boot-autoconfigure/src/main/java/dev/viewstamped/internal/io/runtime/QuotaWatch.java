@@ -32,21 +32,21 @@ final class QuotaWatch {
 				this.log.warn(node + ": " + usage.describe() + ". " + advice(usage.share()));
 			}
 			else if (usage.percent() < RECOVERED_PERCENT && this.warned.remove(usage.share())) {
-				this.log.info(node + ": " + usage.describe() + ", and has room again");
+				this.log.info(node + ": " + usage.describe() + " and has free capacity again");
 			}
 		}
 	}
 
 	private static String advice(@Nullable StateArea share) {
 		if (share == null) {
-			return "At the quota, commands that grow the state are refused. Remove entries, or give all replicas a larger"
-					+ " heap or vr.limits.state-size";
+			return "Once the quota is reached, commands that grow the state are rejected. "
+					+ "Remove entries, or increase the heap or vr.limits.state-size on all replicas";
 		}
 		String consequence = (share == StateArea.SESSIONS)
-				? "anonymous sessions are evicted, and new sessions are refused when none is left"
-				: "commands that add to it are refused";
-		return "At the limit, %s. To make room, raise vr.limits.state-shares.%s or the quota".formatted(consequence,
-				share.label());
+				? "anonymous sessions are evicted, and new sessions are rejected if there are none to evict"
+				: "commands that add to this share are rejected";
+		return "Once the limit is reached, %s. To add capacity, increase vr.limits.state-shares.%s or the quota"
+			.formatted(consequence, share.label());
 	}
 
 }

@@ -84,7 +84,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	}
 
 	private EventLoop.Handler<LoopEvent> current() {
-		return Objects.requireNonNull(this.current, "The loop has not begun");
+		return Objects.requireNonNull(this.current, "The event loop has not started");
 	}
 
 	/**
@@ -159,7 +159,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 			}
 		}
 		finally {
-			mailbox.drain((event) -> event.refuse("This node has stopped"));
+			mailbox.drain((event) -> event.refuse("This instance has stopped"));
 			this.threads.close();
 			this.context.transport().close();
 		}
@@ -234,7 +234,9 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	}
 
 	private EventLoop.Handler<LoopEvent> joining(UUID boot) {
-		ClientTransport transport = Objects.requireNonNull(this.joinLinks, "This process does not join a group").get();
+		ClientTransport transport = Objects
+			.requireNonNull(this.joinLinks, "This instance is not configured to join a group")
+			.get();
 		String own = this.address.get();
 		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, boot);
 		return new JoiningMember(this.context.publisher(), transport, joiner, own,

@@ -59,8 +59,8 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 	public void ignored(PeerMessage message, String reason) {
 		if (logger.isTraceEnabled()) {
 			Header header = message.header();
-			logger.trace("Ignored " + message.getClass().getSimpleName() + " of member " + header.from() + " in epoch "
-					+ header.epoch() + ", view " + header.view() + ": " + reason);
+			logger.trace("Ignored " + message.getClass().getSimpleName() + " from member " + header.from()
+					+ " in epoch " + header.epoch() + ", view " + header.view() + ": " + reason);
 		}
 	}
 

@@ -92,7 +92,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		MailboxListener listener = new MailboxListener(events, transportSettings.maxQueueBytes());
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 		if (memberId == TransportSettings.NO_MEMBER && join == null) {
-			throw new IllegalArgumentException("A process without a member id needs settings to join a group");
+			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
 		}
 		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
 		// The transport schedules a task, so nothing that can fail may follow it
@@ -166,8 +166,8 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 			return new RepairResult(false, refusal(replica));
 		}
 		this.mailbox.put(new LoopEvent.Repair());
-		return new RepairResult(true, "Member " + replica.memberId() + " gives up its state up to op "
-				+ replica.executedNumber() + " and recovers from the other members");
+		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
+				+ replica.executedNumber() + " and will recover from the other members");
 	}
 
 	private static String refusal(@Nullable ReplicaReport replica) {
@@ -176,8 +176,8 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		if (replica == null || replica.status() != Status.STOPPED || condition == null) {
 			return node + " has not stopped, so there is nothing to repair";
 		}
-		return node + " has stopped because of '" + condition.code()
-				+ "', which a new copy of the state does not mend. " + condition.message();
+		return node + " stopped with condition '" + condition.code() + "', which a repair cannot fix. "
+				+ condition.message();
 	}
 
 	/**
@@ -194,8 +194,8 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 	 */
 	public synchronized void start() {
 		if (this.started) {
-			throw new IllegalStateException("A replica that was stopped cannot start again, since its links and its "
-					+ "storage are closed: close this application context and start another one");
+			throw new IllegalStateException("A stopped replica cannot be restarted because its connections and "
+					+ "storage are closed. Close this application context and start a new one");
 		}
 		this.started = true;
 		this.transport.start();

@@ -105,7 +105,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 
 	private void begin(LoopEvent.Call call) {
 		if (this.resting) {
-			call.refuse("This node has stopped");
+			call.refuse("This instance has stopped");
 		}
 		else {
 			call.begin(this.session, this.replica);
@@ -128,7 +128,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	 */
 	private void repair() {
 		if (this.resting) {
-			logger.warn(this.context.publisher().name() + " is repaired: it gives up its state up to op "
+			logger.warn(this.context.publisher().name() + " is being repaired: it discards its state up to op "
 					+ this.context.publisher().last().executedNumber() + " and recovers from the other members");
 			this.over = true;
 			this.loop.startOver();
@@ -147,11 +147,11 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 		}
 		int memberId = this.place.moved(location);
 		if (memberId != MemberLookup.NONE) {
-			leave("the group is in epoch " + location.membership().epoch() + ", in which another life of this "
-					+ "member has to begin", () -> this.loop.moveTo(location, memberId));
+			leave("the group is in epoch " + location.membership().epoch()
+					+ ", which this incarnation cannot take part in", () -> this.loop.moveTo(location, memberId));
 		}
 		else if (this.loop.mayJoin()) {
-			leave("it has no place in epoch " + location.membership().epoch() + " of the group", this.loop::rejoin);
+			leave("it is not part of epoch " + location.membership().epoch() + " of the group", this.loop::rejoin);
 		}
 	}
 
@@ -160,7 +160,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	 */
 	private void leave(String why, Runnable next) {
 		NodePublisher publisher = this.context.publisher();
-		logger.info(publisher.name() + " begins a new life: " + why);
+		logger.info(publisher.name() + " is starting a new incarnation because " + why);
 		this.replica.stop(new Condition(Condition.RECOVERING, why));
 		close();
 		publisher.publish(publisher.last()
@@ -192,9 +192,9 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 
 	@Override
 	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
-		logger.warn(this.context.publisher().name() + " did not run for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
-				+ " ms: its links are made anew. If this repeats, look for long garbage collections, "
-				+ "slow handlers or a machine that pauses");
+		logger.warn(this.context.publisher().name() + " was paused for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
+				+ " ms and is reopening its connections. If this happens repeatedly, check for long garbage "
+				+ "collections, slow handlers or a stalling machine");
 		this.context.transport().reset();
 		LoopEvent.dropOutdated(mailbox);
 		this.replica.onGap();
@@ -230,7 +230,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 			rest(report);
 		}
 		else if (this.place.isLost(report)) {
-			leave("the group has gone on without it", this.loop::rejoin);
+			leave("the group has removed it", this.loop::rejoin);
 		}
 	}
 

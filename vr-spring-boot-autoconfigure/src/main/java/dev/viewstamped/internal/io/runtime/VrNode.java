@@ -26,7 +26,7 @@ public interface VrNode {
 	 * @return whether the repair has begun
 	 */
 	default RepairResult repair() {
-		return new RepairResult(false, "There is no replica in this application that could be repaired");
+		return new RepairResult(false, "This application has no replica to repair");
 	}
 
 	/**
@@ -42,8 +42,7 @@ public interface VrNode {
 	 */
 	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			Duration timeout) {
-		return CompletableFuture
-			.failedFuture(new ReplicaUnavailableException("There is no replica in this application"));
+		return CompletableFuture.failedFuture(new ReplicaUnavailableException("This application has no replica"));
 	}
 
 }

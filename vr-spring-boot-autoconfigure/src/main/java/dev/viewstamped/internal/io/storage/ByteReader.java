@@ -47,13 +47,13 @@ final class ByteReader {
 				return value;
 			}
 		}
-		throw new MalformedRecordException("A number of more than 64 bits");
+		throw new MalformedRecordException("A number exceeds 64 bits");
 	}
 
 	int readCount(int minBytes) throws MalformedRecordException {
 		long count = readNumber();
 		if (count < 0 || count > this.in.remaining() / minBytes) {
-			throw new MalformedRecordException(count + " values do not fit");
+			throw new MalformedRecordException("The record is too short for " + count + " values");
 		}
 		return (int) count;
 	}
@@ -81,13 +81,14 @@ final class ByteReader {
 
 	void expectEnd() throws MalformedRecordException {
 		if (this.in.hasRemaining()) {
-			throw new MalformedRecordException(this.in.remaining() + " bytes too many");
+			throw new MalformedRecordException("The record has " + this.in.remaining() + " unexpected trailing bytes");
 		}
 	}
 
 	private void need(int bytes) throws MalformedRecordException {
 		if (this.in.remaining() < bytes) {
-			throw new MalformedRecordException(bytes + " bytes expected where " + this.in.remaining() + " are left");
+			throw new MalformedRecordException(
+					"Expected " + bytes + " bytes, but only " + this.in.remaining() + " remain");
 		}
 	}
 

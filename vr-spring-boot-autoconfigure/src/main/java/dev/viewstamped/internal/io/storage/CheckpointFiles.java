@@ -67,7 +67,7 @@ final class CheckpointFiles {
 	Checkpoint read(CheckpointFile file) throws MalformedRecordException {
 		try {
 			if (this.directory.size(file.fileName()) < 0) {
-				throw new IOException("It is missing");
+				throw new IOException("The file is missing");
 			}
 			return Checkpoint.read(file.id().digest(), SequentialInput.open(this.directory, file.fileName()));
 		}
@@ -75,8 +75,10 @@ final class CheckpointFiles {
 			throw new MalformedRecordException("'%s' cannot be read: %s".formatted(file.fileName(), ex.getMessage()));
 		}
 		catch (IllegalStateException ex) {
-			throw new StorageException("The checkpoint '%s' in %s is not damaged, but cannot be read: %s".formatted(
-					file.fileName(), this.directory.location(), ex.getMessage()), "Run the version that wrote it", ex);
+			throw new StorageException(
+					"The checkpoint '%s' in %s is intact but cannot be read: %s".formatted(file.fileName(),
+							this.directory.location(), ex.getMessage()),
+					"Run the version of the library that wrote the checkpoint", ex);
 		}
 	}
 

@@ -139,7 +139,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	@Override
 	public void append(Entry entry) {
 		if (!this.hasState) {
-			throw new IllegalStateException("No entry can be kept before promises are");
+			throw new IllegalStateException("Log entries cannot be stored before the persistent state");
 		}
 		add(new StorageQueue.Append(entry));
 	}
@@ -153,7 +153,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	@Override
 	public void replace(long keep, List<Entry> suffix, PersistentState promises) {
 		if (!this.hasState && keep != 0) {
-			throw new IllegalStateException("There is no log of which %s entries could stay".formatted(keep));
+			throw new IllegalStateException("Cannot retain %s entries because there is no log".formatted(keep));
 		}
 		this.hasState = true;
 		add(new StorageQueue.Replace(keep, null, suffix, promises));
@@ -275,11 +275,12 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private void fail(Exception ex) {
 		if (!this.closed && this.failed.compareAndSet(false, true)) {
 			String problem = (ex instanceof IOException)
-					? "The directory %s cannot be written: %s. Make sure that the disk works and has space"
-					: "The state cannot be kept in the directory %s: %s. Correct the application or the library";
-			this.listener.failed((problem + ", then restart the application: until then this replica is stopped and "
-					+ "writes nothing")
-				.formatted(this.directory.location(), ex));
+					? "The directory %s cannot be written: %s. Check that the disk works and has free space"
+					: "The state cannot be stored in the directory %s: %s. Fix the error in the "
+							+ "application or the library";
+			this.listener.failed(
+					(problem + ", then restart the application. Until then, this replica is stopped and writes nothing")
+						.formatted(this.directory.location(), ex));
 		}
 	}
 

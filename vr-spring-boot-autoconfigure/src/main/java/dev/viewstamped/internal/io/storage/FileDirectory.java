@@ -76,7 +76,7 @@ public final class FileDirectory implements StorageDirectory {
 		try {
 			Files.createDirectories(directory, OwnerOnly.DIRECTORY.attributes(directory));
 			if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
-				throw unusable(directory, "it may not be read and written by this process", null);
+				throw unusable(directory, "this process does not have read and write permission", null);
 			}
 			Path real = directory.toRealPath();
 			LOCKS.values().removeIf((lock) -> !lock.isOpen());
@@ -112,14 +112,14 @@ public final class FileDirectory implements StorageDirectory {
 
 	private static StorageException inUse(Path directory) {
 		return new StorageException("The directory %s (%s) is in use by another replica".formatted(directory, PROPERTY),
-				"Stop the other process, or give each replica a directory of its own: set " + PROPERTY
-						+ ". Tests have one with @EmbeddedVr",
+				"Stop the other process, or set " + PROPERTY
+						+ " to a separate directory for each replica. In tests, @EmbeddedVr provides a temporary directory",
 				null);
 	}
 
 	private static StorageException unusable(Path directory, String reason, @Nullable Throwable cause) {
 		return new StorageException("The directory %s (%s) cannot be used: %s".formatted(directory, PROPERTY, reason),
-				"Set " + PROPERTY + " to a directory that this process may create, read and write", cause);
+				"Set " + PROPERTY + " to a directory that this process can create, read and write", cause);
 	}
 
 	private static void close(@Nullable FileChannel channel) {
@@ -128,7 +128,7 @@ public final class FileDirectory implements StorageDirectory {
 				channel.close();
 			}
 			catch (IOException ex) {
-				throw new StorageException("A file of the storage cannot be closed: " + ex, "Check the disk", ex);
+				throw new StorageException("Failed to close a storage file: " + ex, "Check the disk", ex);
 			}
 		}
 	}
@@ -239,8 +239,7 @@ public final class FileDirectory implements StorageDirectory {
 			return;
 		}
 		if (!isUseOver()) {
-			throw new StorageException("The directory %s is still being used".formatted(this.path), "Check the disk",
-					null);
+			throw new StorageException("The directory %s is still in use".formatted(this.path), "Check the disk", null);
 		}
 		this.channels.values().forEach(FileDirectory::close);
 		this.channels.clear();
@@ -260,7 +259,7 @@ public final class FileDirectory implements StorageDirectory {
 	private void use(Operation operation) throws IOException {
 		long stamp = this.use.tryReadLock();
 		if (stamp == 0) {
-			throw new IOException("It is closed");
+			throw new IOException("The directory is closed");
 		}
 		try {
 			operation.run();

@@ -113,7 +113,7 @@ final class LogReplay {
 			case COMMIT -> this.commitNumber = Math.max(this.commitNumber, body.readNumber());
 			case REPLACE_BEGIN -> {
 				if (this.replacement != null) {
-					throw new MalformedRecordException("A replacement within another");
+					throw new MalformedRecordException("A log replacement starts inside another replacement");
 				}
 				this.replacement = new Replacement(position, body.readNumber());
 			}
@@ -134,7 +134,7 @@ final class LogReplay {
 	private void replace() throws MalformedRecordException {
 		Replacement complete = this.replacement;
 		if (complete == null || complete.promises == null) {
-			throw new MalformedRecordException("The end of a replacement that did not begin");
+			throw new MalformedRecordException("The journal contains the end of a log replacement that has no start");
 		}
 		this.replacement = null;
 		truncate(complete.keep);
@@ -152,7 +152,7 @@ final class LogReplay {
 	private void append(Entry entry) throws MalformedRecordException {
 		truncate(entry.opNumber() - 1);
 		if (!this.entries.isEmpty() && entry.opNumber() != lastOpNumber() + 1) {
-			throw new MalformedRecordException("Op %s follows op %s".formatted(entry.opNumber(), lastOpNumber()));
+			throw new MalformedRecordException("Op %s cannot follow op %s".formatted(entry.opNumber(), lastOpNumber()));
 		}
 		this.entries.add(entry);
 	}

@@ -55,7 +55,8 @@ final class OwnerOnly {
 			Files.setPosixFilePermissions(path, this.permissions);
 		}
 		catch (IOException ex) {
-			logger.warn("Others may be able to read " + path + ", whose permissions cannot be changed: " + ex);
+			logger.warn(
+					"Failed to restrict the permissions of " + path + ", so other users may be able to read it: " + ex);
 		}
 	}
 

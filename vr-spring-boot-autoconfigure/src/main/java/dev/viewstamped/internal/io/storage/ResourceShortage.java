@@ -65,7 +65,7 @@ final class ResourceShortage {
 				}
 				if (!logged) {
 					logged = true;
-					logger.warn("The directory %s cannot be used now, and is tried again for %s s: %s"
+					logger.warn("The directory %s is temporarily unusable; retrying for up to %s s: %s"
 						.formatted(this.location, TimeUnit.NANOSECONDS.toSeconds(this.patienceNanos), ex));
 				}
 				LockSupport.parkNanos(PAUSE_NANOS);

@@ -65,7 +65,7 @@ final class StateLoader {
 		}
 		Superblock found = this.superblockFile.read();
 		if (found == null) {
-			return lost(Superblock.empty(identity), "No copy of the superblock can be read");
+			return lost(Superblock.empty(identity), "No slot of the superblock is readable");
 		}
 		if (found.state() != Superblock.State.KEPT) {
 			this.superblockFile.write(found);
@@ -105,8 +105,9 @@ final class StateLoader {
 		long first = entries.isEmpty() ? found.journalBase() + 1 : entries.get(0).opNumber();
 		long last = entries.isEmpty() ? found.journalBase() : entries.get(entries.size() - 1).opNumber();
 		if (promises == null || first > found.journalBase() + 1 || last < found.latestOpNumber()) {
-			throw new MalformedRecordException("The journal has the entries %s to %s, and %s to %s or more are needed"
-				.formatted(first, last, found.journalBase() + 1, found.latestOpNumber()));
+			throw new MalformedRecordException(
+					"The journal contains entries %s to %s, but at least %s to %s are required".formatted(first, last,
+							found.journalBase() + 1, found.latestOpNumber()));
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		List<Entry> suffix = entries.stream().filter((entry) -> entry.opNumber() > base).toList();
@@ -159,16 +160,16 @@ final class StateLoader {
 	}
 
 	private String notTrusted() {
-		String why = "What the directory %s holds is not trusted any more, since an earlier start or on an operator's word"
+		String why = "The data in the directory %s was marked as untrusted during an earlier start or by an operator"
 			.formatted(this.directory.location());
-		this.messages.accept(why + ". This member takes its state from the others");
+		this.messages.accept(why + ". This member will recover its state from the other members");
 		return why;
 	}
 
 	private Loaded lost(Superblock superblock, String reason) throws IOException {
-		String why = "What the directory %s holds cannot be trusted: %s".formatted(this.directory.location(), reason);
-		this.messages.accept(why + ". This member counts as lost and takes its state from the others; the files stay "
-				+ "as they are until then");
+		String why = "The data in the directory %s cannot be trusted: %s".formatted(this.directory.location(), reason);
+		this.messages.accept(why + ". This member treats its state as lost and will recover it from the other "
+				+ "members. Until then, the files are left unchanged");
 		return create(superblock.lost(), why);
 	}
 

@@ -30,7 +30,7 @@ public class StorageException extends RuntimeException {
 
 	static StorageException unwritable(StorageDirectory directory, Exception cause) {
 		return new StorageException("The directory %s cannot be written: %s".formatted(directory.location(), cause),
-				"Make sure that the disk works and has space, then start again", cause);
+				"Check that the disk works and has free space, then restart the application", cause);
 	}
 
 	/**

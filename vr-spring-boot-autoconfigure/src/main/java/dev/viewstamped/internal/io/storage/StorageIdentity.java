@@ -17,11 +17,12 @@ public record StorageIdentity(String groupName, int memberId) {
 
 	public StorageIdentity {
 		if (groupName.length() > MAX_NAME_LENGTH) {
-			throw new IllegalArgumentException("vr.group has %s characters, and a durable group's name %s at most"
-				.formatted(groupName.length(), MAX_NAME_LENGTH));
+			throw new IllegalArgumentException(
+					"vr.group has %s characters, but the name of a durable group is limited to %s"
+						.formatted(groupName.length(), MAX_NAME_LENGTH));
 		}
 		if (memberId < 0) {
-			throw new IllegalArgumentException("No member has the id " + memberId);
+			throw new IllegalArgumentException("Invalid member ID " + memberId);
 		}
 	}
 
@@ -95,7 +96,8 @@ public record StorageIdentity(String groupName, int memberId) {
 		if (superblock != null && !superblock.identity().equals(this)) {
 			StorageIdentity other = superblock.identity();
 			throw new StorageException(
-					"The directory %s is that of member %s of group '%s', and this replica is member %s of group '%s'"
+					("The directory %s belongs to member %s of group '%s', but this replica is "
+							+ "member %s of group '%s'")
 						.formatted(directory.location(), other.memberId, other.groupName, this.memberId,
 								this.groupName),
 					"Set vr.storage.directory to this replica's own directory, or correct vr.group and vr.member-id",

@@ -67,7 +67,7 @@ public final class StorageThreads implements StorageLanes {
 		try {
 			if (!this.commit.awaitTermination(1, TimeUnit.MINUTES)
 					|| !this.background.awaitTermination(1, TimeUnit.MINUTES)) {
-				throw new StorageException("A write to the disk does not end", "Check the disk", null);
+				throw new StorageException("Timed out waiting for a disk write to complete", "Check the disk", null);
 			}
 		}
 		catch (InterruptedException ex) {

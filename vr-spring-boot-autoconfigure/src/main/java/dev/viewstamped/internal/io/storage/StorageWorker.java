@@ -166,7 +166,7 @@ final class StorageWorker {
 		Journal journal = this.files.journal();
 		if (task instanceof StorageQueue.Append append) {
 			if (journal == null) {
-				throw new IllegalStateException("There is no journal");
+				throw new IllegalStateException("The journal is not open");
 			}
 			journal.append(append.entry());
 		}

@@ -110,7 +110,7 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 		StorageIdentity identity = new StorageIdentity(in.readString(), (int) in.readNumber());
 		int state = in.readByte();
 		if (state >= STATES.size()) {
-			throw new MalformedRecordException("No state " + state);
+			throw new MalformedRecordException("Unknown superblock state " + state);
 		}
 		long generation = in.readNumber();
 		long firstSegment = in.readNumber();

@@ -144,12 +144,13 @@ final class SuperblockFile {
 		DirectoryFormat format = DirectoryFormat.numbered(number);
 		if (format == null) {
 			throw new StorageException(
-					"The directory %s was written in format %s, and this version of the library reads formats %s to %s"
+					("The directory %s was written in format %s, but this version of the library "
+							+ "only reads formats %s to %s")
 						.formatted(this.directory.location(), number, DirectoryFormat.FORMAT_2.number(),
 								DirectoryFormat.newest().number()),
 					((release != null) ? "Run the application with vr-spring-boot " + release + " or later"
 							: "Run the version of the library that wrote it")
-							+ "; or set vr.storage.directory to another directory",
+							+ ", or set vr.storage.directory to another directory",
 					null);
 		}
 		return format;

@@ -99,7 +99,7 @@ final class Values {
 	private static Operation readOperation(ByteReader in) throws MalformedRecordException {
 		int code = in.readByte();
 		if (code >= OPERATIONS.size()) {
-			throw new MalformedRecordException("No operation " + code);
+			throw new MalformedRecordException("Unknown operation code " + code);
 		}
 		return OPERATIONS.get(code);
 	}

@@ -112,7 +112,7 @@ final class AddressBook {
 			return (address != null) ? MemberAddresses.hostAndPort(address) : "unknown";
 		}
 		catch (RuntimeException ex) {
-			logger.debug("The address of member " + memberId + " cannot be told", ex);
+			logger.debug("Failed to resolve the address of member " + memberId, ex);
 			return "unknown";
 		}
 	}
@@ -144,7 +144,7 @@ final class AddressBook {
 			return !this.addresses.base(address).toString().isEmpty();
 		}
 		catch (RuntimeException ex) {
-			logger.warn("The group says that member " + memberId + " is at '" + address + "', which cannot be dialled: "
+			logger.warn("The group lists member " + memberId + " at '" + address + "', which is not a usable address: "
 					+ ex.getMessage());
 			return false;
 		}

@@ -138,7 +138,7 @@ final class ChannelSocket implements ByteSocket {
 					throw new EOFException("The connection is closed");
 				}
 				if (Thread.currentThread().isInterrupted()) {
-					throw new InterruptedIOException("Nobody waits for the connection any more");
+					throw new InterruptedIOException("Interrupted while waiting for the connection");
 				}
 				ready = selector.select((key) -> {
 				}, LOOK_MILLIS);
@@ -166,7 +166,7 @@ final class ChannelSocket implements ByteSocket {
 			resource.close();
 		}
 		catch (Exception ex) {
-			logger.debug("Closing a connection failed", ex);
+			logger.debug("Failed to close a connection", ex);
 		}
 	}
 

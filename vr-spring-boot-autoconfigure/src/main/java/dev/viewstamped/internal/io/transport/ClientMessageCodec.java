@@ -180,11 +180,12 @@ final class ClientMessageCodec {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
 				attempt(in), FieldCodec.OPERATIONS.read(in), in.readBytes(), FieldCodec.readMemberIdOrNone(in));
 		if (!CLIENT_OPERATIONS.contains(request.operation())) {
-			throw new MalformedFrameException(request.operation() + " is made by the primary, not by a client");
+			throw new MalformedFrameException(
+					"Only the primary may issue " + request.operation() + ", but a client sent it");
 		}
 		if (request.operation() != Operation.COMMAND && request.payload().length > 0) {
 			throw new MalformedFrameException(
-					request.operation() + " with a payload of " + request.payload().length + " bytes");
+					request.operation() + " must not have a payload, but has " + request.payload().length + " bytes");
 		}
 		return request;
 	}

@@ -65,7 +65,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	private ClientTransport(ConnectionRole role, TransportSettings settings, MemberAddresses addresses,
 			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
 		if (settings.memberId() != TransportSettings.NO_MEMBER) {
-			throw new IllegalArgumentException("A client has no member id, but was given " + settings.memberId());
+			throw new IllegalArgumentException(
+					"A client must not have a member ID, but was given " + settings.memberId());
 		}
 		if (settings.memberCount() < 1) {
 			throw new IllegalArgumentException("A client needs at least one address");

@@ -137,7 +137,7 @@ final class ConnectAttempt {
 			this.socket.close();
 		}
 		catch (IOException ex) {
-			logger.debug("Closing a connection failed", ex);
+			logger.debug("Failed to close a connection", ex);
 		}
 	}
 
@@ -153,12 +153,13 @@ final class ConnectAttempt {
 					ConnectHints.ofTls(failure.getMessage()));
 		}
 		if (failure instanceof EOFException) {
-			return ConnectFailedException.of("connection closed by the other end");
+			return ConnectFailedException.of("connection closed by the remote side");
 		}
 		if (failure instanceof ConnectException) {
 			return ConnectFailedException.nobodyListens(lowerCase(failure.getMessage(), "connection refused"));
 		}
-		return ConnectFailedException.of("no WebSocket: " + lowerCase(failure.getMessage(), failure.toString()));
+		return ConnectFailedException
+			.of("WebSocket upgrade failed: " + lowerCase(failure.getMessage(), failure.toString()));
 	}
 
 	private static String lowerCase(@Nullable String text, String otherwise) {

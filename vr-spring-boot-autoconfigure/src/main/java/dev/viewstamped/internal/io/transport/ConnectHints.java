@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectHints {
 
-	private static final String EXPECTS_TLS = ". If that port expects TLS, set 'vr.transport.ssl-bundle' here";
+	private static final String EXPECTS_TLS = ". If that port expects TLS, set 'vr.transport.ssl-bundle' in this application";
 
 	private ConnectHints() {
 	}
@@ -29,9 +29,10 @@ final class ConnectHints {
 			case "301", "302", "303", "307", "308" ->
 				(!secure && location != null && location.startsWith("https:")) ? EXPECTS_TLS : permit(path);
 			case "401" -> permit(path);
-			case "403" -> permit(path) + ". Without 'vr.transport.secret' it takes links from its own machine only";
-			case "404" -> ". Nothing serves '" + path
-					+ "' there: see that a replica runs there, with the same 'vr.transport.path' and context path";
+			case "403" -> permit(path) + ". Without 'vr.transport.secret', that application only accepts "
+					+ "connections from its own machine";
+			case "404" -> ". That server has no endpoint at '" + path
+					+ "'. Check that it runs a replica with the same 'vr.transport.path' and context path";
 			default -> "";
 		};
 	}
@@ -50,9 +51,11 @@ final class ConnectHints {
 			return "";
 		}
 		if (problem.contains("unrecognized SSL message")) {
-			return ". That port speaks no TLS: set 'server.ssl.bundle' there, or leave it out here";
+			return ". That port does not use TLS. Set 'server.ssl.bundle' in that application, or "
+					+ "disable TLS in this one";
 		}
-		return problem.contains("PKIX path") ? ". The SSL bundle of the links must trust that certificate" : "";
+		return problem.contains("PKIX path")
+				? ". The SSL bundle used for outbound connections must trust that certificate" : "";
 	}
 
 }

@@ -62,13 +62,13 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	 */
 	void open(Connection conversation, ByteSocket socket) {
 		DirectFrameSocket wire = new DirectFrameSocket(this.context, conversation, socket,
-				DirectFrameSocket.input(this.context, socket, true), null, "a connection that was accepted");
+				DirectFrameSocket.input(this.context, socket, true), null, "an inbound connection");
 		try {
 			this.context.thread("link-accepted", wire::run).start();
 		}
 		catch (OutOfMemoryError ex) {
 			socket.close();
-			conversation.cut(CloseStatus.SERVER_ERROR, "no thread");
+			conversation.cut(CloseStatus.SERVER_ERROR, "no thread available");
 			throw ex;
 		}
 	}
@@ -85,7 +85,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 			this.context.onReadIdle();
 		}
 		else if (!(message instanceof PongMessage)) {
-			conversation(session).malformed("not binary");
+			conversation(session).malformed("expected a binary message");
 		}
 	}
 
@@ -97,7 +97,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	@Override
 	public void afterConnectionClosed(WebSocketSession session, CloseStatus status) {
 		if (isViolation(status)) {
-			conversation(session).malformed("no WebSocket frame (code " + status.getCode() + ")");
+			conversation(session).malformed("invalid WebSocket frame (code " + status.getCode() + ")");
 		}
 		else {
 			conversation(session).cut(CloseStatus.NORMAL, describe(status));
@@ -112,13 +112,13 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 
 	static String describe(CloseStatus status) {
 		if (status.equalsCode(CloseStatus.NORMAL)) {
-			return "closed normally by the other end";
+			return "closed normally by the remote side";
 		}
 		if (status.equalsCode(CloseStatus.GOING_AWAY)) {
-			return "closed by the other end, which stops";
+			return "closed because the remote side is shutting down";
 		}
-		return status.equalsCode(CloseStatus.NO_CLOSE_FRAME) ? "connection broke"
-				: "closed by the other end with code " + status.getCode();
+		return status.equalsCode(CloseStatus.NO_CLOSE_FRAME) ? "connection closed unexpectedly"
+				: "closed by the remote side with code " + status.getCode();
 	}
 
 	@Override

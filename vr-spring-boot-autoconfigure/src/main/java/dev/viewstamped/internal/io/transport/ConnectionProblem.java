@@ -16,7 +16,7 @@ final class ConnectionProblem {
 
 	private final TransportContext context;
 
-	private @Nullable String text = "not dialled yet";
+	private @Nullable String text = "no connection attempt yet";
 
 	/** Whether an answer is waited for, or was not given. */
 	private boolean waiting;

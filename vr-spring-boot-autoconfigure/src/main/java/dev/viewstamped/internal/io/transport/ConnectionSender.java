@@ -94,7 +94,8 @@ final class ConnectionSender<M extends Message> {
 
 	private void failed(Exception ex) {
 		if (ex instanceof RuntimeException) {
-			logger.warn("Sending to " + this.name + " failed unexpectedly; its link is made anew", ex);
+			logger.warn("Sending to " + this.name
+					+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
 		}
 		this.conversation.cut(CloseStatus.SERVER_ERROR, "sending failed");
 	}

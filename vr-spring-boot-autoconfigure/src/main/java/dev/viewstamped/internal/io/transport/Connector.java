@@ -143,7 +143,7 @@ final class Connector {
 			other = this.boot != null && !process.equals(this.boot);
 		}
 		if (other) {
-			redial("another process answers there");
+			redial("a different process now responds at that address");
 		}
 		else {
 			hurry();
@@ -169,7 +169,7 @@ final class Connector {
 			}
 		}
 		catch (InterruptedException ex) {
-			logger.debug("Dialling member " + this.memberId + " has ended");
+			logger.debug("Stopped connecting to member " + this.memberId);
 		}
 	}
 
@@ -191,8 +191,8 @@ final class Connector {
 			return dial();
 		}
 		catch (RuntimeException | Error ex) {
-			if (this.problem.set(ConnectFailedException.of("cannot be dialled: " + ex.getMessage()))) {
-				logger.warn(StringUtils.capitalize(describeOther(expected())) + " cannot be dialled", ex);
+			if (this.problem.set(ConnectFailedException.of("cannot connect: " + ex.getMessage()))) {
+				logger.warn("Cannot connect to " + describeOther(expected()), ex);
 			}
 			return false;
 		}
@@ -220,7 +220,7 @@ final class Connector {
 			conversation.dial(base, this.context.settings().dialTimeout());
 			conversation.outcome().join();
 			if (!isClosed()) {
-				logger.info("Link to " + this.other + " is down: " + conversation.end());
+				logger.info("Connection to " + this.other + " is down: " + conversation.end());
 			}
 			this.problem.set(conversation.end());
 			this.lost = true;
@@ -245,7 +245,7 @@ final class Connector {
 		this.problem.clear();
 		this.context.refusals().dialled(this.memberId, null);
 		this.other = describeOther(other.memberId());
-		logger.info("Link to " + this.other + " is up");
+		logger.info("Connection to " + this.other + " is up");
 		this.listener.onAnswer(this.memberId, other.boot());
 	}
 

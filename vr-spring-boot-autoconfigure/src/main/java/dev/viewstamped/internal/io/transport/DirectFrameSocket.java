@@ -84,7 +84,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 			read();
 		}
 		finally {
-			this.conversation.cut(CloseStatus.SERVER_ERROR, "receiving ended");
+			this.conversation.cut(CloseStatus.SERVER_ERROR, "the receiving thread stopped");
 			this.context.onReadIdle();
 			readToEnd();
 		}
@@ -113,7 +113,8 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 			this.conversation.cut(CloseStatus.SERVER_ERROR, "connection lost");
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Receiving from " + this.description + " failed unexpectedly; its link is made anew", ex);
+			logger.warn("Receiving from " + this.description
+					+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
 			this.conversation.cut(CloseStatus.SERVER_ERROR, "receiving failed");
 		}
 	}
@@ -215,7 +216,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 			}
 		}
 		catch (IOException ex) {
-			logger.debug("Closing a connection failed", ex);
+			logger.debug("Failed to close a connection", ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -44,7 +44,7 @@ final class EnumFormat<E extends Enum<E>> {
 	E read(FrameReader in) throws MalformedFrameException {
 		int place = in.readByte();
 		if (place >= this.since.length || this.since[place] > in.version()) {
-			throw new MalformedFrameException("Not one of " + this.constants + ": " + place);
+			throw new MalformedFrameException("Unknown ordinal " + place + "; expected one of " + this.constants);
 		}
 		return this.constants.get(place);
 	}

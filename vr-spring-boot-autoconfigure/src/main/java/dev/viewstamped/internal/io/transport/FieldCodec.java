@@ -84,7 +84,7 @@ final class FieldCodec {
 			return new History(begin, runs);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new MalformedFrameException("The runs of a history do not ascend");
+			throw new MalformedFrameException("The runs of a history are not in ascending order");
 		}
 	}
 

@@ -37,7 +37,7 @@ final class FrameAssembler {
 		long total = (long) this.length + part.remaining();
 		if (total > maxBytes) {
 			clear();
-			throw new MalformedFrameException("A frame of more than " + maxBytes + " bytes");
+			throw new MalformedFrameException("The frame exceeds the limit of " + maxBytes + " bytes");
 		}
 		if (last && this.length == 0) {
 			return part;
@@ -59,7 +59,7 @@ final class FrameAssembler {
 			int size = (int) Math.min(maxBytes, Math.max(total, 2L * this.length));
 			if (!this.budget.tryAcquire(size - this.buffer.length)) {
 				clear();
-				throw new IOException("no room for another large frame");
+				throw new IOException("no buffer capacity for another large frame");
 			}
 			this.buffer = Arrays.copyOf(this.buffer, size);
 		}

@@ -64,7 +64,7 @@ final class FrameBatch<M extends Message> {
 			return true;
 		}
 		catch (NotInVersionException ex) {
-			logger.debug("Not sent to an older process: " + ex.getMessage());
+			logger.debug("Dropped a message that an older peer does not support: " + ex.getMessage());
 			return false;
 		}
 		catch (FrameOverflowException | IllegalArgumentException ex) {
@@ -112,7 +112,8 @@ final class FrameBatch<M extends Message> {
 	private void warnOnce(M message, RuntimeException ex) {
 		if (!this.warned) {
 			this.warned = true;
-			logger.warn(message.getClass().getSimpleName() + " can never be sent: " + ex.getMessage());
+			logger.warn("Dropped a " + message.getClass().getSimpleName() + " message that cannot be encoded: "
+					+ ex.getMessage());
 		}
 	}
 

@@ -65,7 +65,7 @@ final class FrameReader {
 
 	void expectEnd() throws MalformedFrameException {
 		if (this.in.hasRemaining()) {
-			throw new MalformedFrameException(this.in.remaining() + " bytes too many");
+			throw new MalformedFrameException("The frame has " + this.in.remaining() + " unexpected trailing bytes");
 		}
 	}
 
@@ -77,7 +77,7 @@ final class FrameReader {
 	boolean readBoolean() throws MalformedFrameException {
 		int value = readByte();
 		if (value > 1) {
-			throw new MalformedFrameException("Not a boolean: " + value);
+			throw new MalformedFrameException("Invalid boolean value " + value);
 		}
 		return value == 1;
 	}
@@ -101,7 +101,7 @@ final class FrameReader {
 				return value;
 			}
 		}
-		throw new MalformedFrameException("A number of more than 63 bits");
+		throw new MalformedFrameException("A number exceeds 63 bits");
 	}
 
 	long readNumberOrNone() throws MalformedFrameException {
@@ -111,7 +111,7 @@ final class FrameReader {
 	int readNumber(int max) throws MalformedFrameException {
 		long value = readNumber();
 		if (value > max) {
-			throw new MalformedFrameException(value + " is more than " + max);
+			throw new MalformedFrameException("The value " + value + " exceeds the maximum of " + max);
 		}
 		return (int) value;
 	}
@@ -137,7 +137,7 @@ final class FrameReader {
 			return text.toString();
 		}
 		catch (CharacterCodingException ex) {
-			throw new MalformedFrameException("Not UTF-8");
+			throw new MalformedFrameException("A string is not valid UTF-8");
 		}
 	}
 
@@ -165,7 +165,8 @@ final class FrameReader {
 
 	private void need(int bytes) throws MalformedFrameException {
 		if (this.in.remaining() < bytes) {
-			throw new MalformedFrameException(bytes + " bytes expected where " + this.in.remaining() + " are left");
+			throw new MalformedFrameException(
+					"Expected " + bytes + " bytes, but only " + this.in.remaining() + " remain");
 		}
 	}
 

@@ -102,7 +102,7 @@ final class FrameWriter extends ByteWriter {
 	@Override
 	protected int grow(long needed) {
 		if (needed > this.maxBytes) {
-			throw new FrameOverflowException("No room for " + needed + " bytes where " + this.maxBytes + " fit");
+			throw new FrameOverflowException("The frame needs " + needed + " bytes, but the limit is " + this.maxBytes);
 		}
 		// With room for the fields after a large payload, which would double the buffer
 		return (int) Math.min(this.maxBytes, Math.max(needed + TRAILER_BYTES, 2L * buffer().length));

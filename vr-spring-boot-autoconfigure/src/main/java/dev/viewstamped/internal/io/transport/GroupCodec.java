@@ -153,7 +153,7 @@ final class GroupCodec {
 			return new Configuration(epoch, members);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new MalformedFrameException("The members of a configuration do not ascend");
+			throw new MalformedFrameException("The members of a configuration are not in ascending order");
 		}
 	}
 

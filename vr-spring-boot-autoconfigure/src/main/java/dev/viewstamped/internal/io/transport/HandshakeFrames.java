@@ -152,7 +152,7 @@ final class HandshakeFrames {
 		return readAll(frame.duplicate(), (in) -> {
 			int actual = in.readByte();
 			if (actual != kind) {
-				throw new MalformedFrameException("Not the frame expected in the handshake: " + actual);
+				throw new MalformedFrameException("Unexpected frame type " + actual + " in the handshake");
 			}
 			return content.read(in);
 		});

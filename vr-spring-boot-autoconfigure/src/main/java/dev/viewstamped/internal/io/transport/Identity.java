@@ -66,16 +66,16 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 	static @Nullable Refusal compare(Identity own, Identity other) {
 		if (!own.group().equals(other.group())) {
 			return new Refusal(Refusal.Reason.GROUP_MISMATCH,
-					StringUtils.capitalize(own.describe()) + " belongs to group '" + own.group() + "', "
-							+ other.describe() + " to group '" + other.group()
-							+ "'; set vr.group to the same name on all of them");
+					StringUtils.capitalize(own.describe()) + " belongs to group '" + own.group() + "', but "
+							+ other.describe() + " belongs to group '" + other.group()
+							+ "'. Set vr.group to the same name on all instances");
 		}
 		boolean members = hasList(own) && hasList(other);
 		if (members && (own.memberCount() != other.memberCount() || listsDiffer(own.members(), other.members()))) {
 			return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
-					StringUtils.capitalize(own.describe()) + " has vr.members=" + own.members() + ", "
+					StringUtils.capitalize(own.describe()) + " has vr.members=" + own.members() + ", but "
 							+ other.describe() + " has vr.members=" + other.members()
-							+ "; make vr.members the same on all replicas");
+							+ ". Set vr.members to the same list on all replicas");
 		}
 		return null;
 	}
@@ -93,15 +93,15 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 		}
 		if (actual == TransportSettings.NO_MEMBER) {
 			return new Refusal(Refusal.Reason.NOT_THERE,
-					dialled + " was dialled as member " + expected + " and has no member id yet");
+					"Expected member " + expected + " at " + dialled + ", but the process there has no member ID yet");
 		}
 		if (actual > expected && actual >= first) {
-			return new Refusal(Refusal.Reason.NOT_THERE,
-					dialled + " was dialled as member " + expected + " and is member " + actual + " now");
+			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + expected + " at " + dialled
+					+ ", but the process there is now member " + actual);
 		}
 		return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
-				dialled + " was dialled as member " + expected + " and is member " + actual
-						+ "; correct vr.member-id of the process there, or the order of vr.members");
+				"Expected member " + expected + " at " + dialled + ", but found member " + actual
+						+ ". Correct vr.member-id of that process, or the order of vr.members");
 	}
 
 	private static boolean hasList(Identity identity) {

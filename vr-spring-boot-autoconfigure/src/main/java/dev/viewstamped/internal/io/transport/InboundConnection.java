@@ -75,10 +75,10 @@ final class InboundConnection extends Connection {
 		long now = context().nanoTime();
 		long since = this.arrivingNanos;
 		if (!isEstablished() && now - this.beginNanos > context().settings().dialTimeout().toNanos()) {
-			cut(CloseStatus.POLICY_VIOLATION, "no handshake in time");
+			cut(CloseStatus.POLICY_VIOLATION, "handshake timed out");
 		}
 		else if (since != 0 && now - since > context().settings().silenceTimeout().toNanos()) {
-			cut(CloseStatus.POLICY_VIOLATION, "a frame did not arrive in time");
+			cut(CloseStatus.POLICY_VIOLATION, "timed out waiting for the rest of a frame");
 		}
 	}
 
@@ -91,7 +91,7 @@ final class InboundConnection extends Connection {
 	void onHandshake(ByteBuffer frame) throws MalformedFrameException, IOException {
 		ConnectionRole wanted = this.role;
 		if (this.decided) {
-			throw new MalformedFrameException("nothing is expected on this link");
+			throw new MalformedFrameException("no further frame is expected on this connection");
 		}
 		if (wanted == null) {
 			onHello(frame);
@@ -144,7 +144,7 @@ final class InboundConnection extends Connection {
 	private void onHello(ByteBuffer frame) throws MalformedFrameException, IOException {
 		Hello received = HandshakeFrames.readHello(frame);
 		if (received.nonce().length != HandshakeFrames.NONCE_BYTES) {
-			throw new MalformedFrameException("a nonce of " + received.nonce().length + " bytes");
+			throw new MalformedFrameException("invalid nonce length of " + received.nonce().length + " bytes");
 		}
 		int newest = context().protocols(received.role()).newest();
 		Refusal refusal = speak(Math.max(received.version(), Math.min(received.newest(), newest)), received.role());
@@ -153,7 +153,7 @@ final class InboundConnection extends Connection {
 			return;
 		}
 		if (this.clientEndpoint == received.role().isMember()) {
-			throw new MalformedFrameException("a " + received.role() + " at the wrong endpoint");
+			throw new MalformedFrameException("a " + received.role() + " connection was opened at the wrong endpoint");
 		}
 		this.secret = context().secret(received.role());
 		if (received.secured() != this.secret.isSet()) {

@@ -88,7 +88,7 @@ final class InboundConnections {
 		InboundConnection conversation = new InboundConnection(this.context, this, clientEndpoint);
 		Connection oldest = add(conversation);
 		if (oldest != null) {
-			oldest.abandon("gave way to a newer connection");
+			oldest.abandon("evicted by a newer connection");
 		}
 		this.context.add(conversation);
 		return conversation;
@@ -130,7 +130,9 @@ final class InboundConnections {
 	void endUnless(int memberId, UUID boot) {
 		Peer peer = this.peers.get(memberId);
 		if (peer != null && !peer.boot().equals(boot)) {
-			peer.link().conversation().cut(CloseStatus.POLICY_VIOLATION, "another process is member " + memberId);
+			peer.link()
+				.conversation()
+				.cut(CloseStatus.POLICY_VIOLATION, "a different process is now member " + memberId);
 		}
 	}
 
@@ -159,7 +161,7 @@ final class InboundConnections {
 		}
 		if (refusal == null && role == ConnectionRole.PEER && !hasRoomFor(other.memberId())) {
 			refusal = new Refusal(Refusal.Reason.BUSY,
-					MAX_STRANGERS + " replicas of other epochs are connected already");
+					"The limit of " + MAX_STRANGERS + " connections from replicas of other epochs has been reached");
 		}
 		if (refusal != null) {
 			this.context.refusals().accepted(other.memberId(), refusal);
@@ -172,7 +174,8 @@ final class InboundConnections {
 			return;
 		}
 		if (role.isMember() == (other.memberId() == TransportSettings.NO_MEMBER)) {
-			throw new MalformedFrameException("a " + role + " with member id " + other.memberId());
+			throw new MalformedFrameException(
+					"member ID " + other.memberId() + " is invalid for a " + role + " connection");
 		}
 		switch (role) {
 			case PROBE -> conversation.accept();
@@ -215,10 +218,10 @@ final class InboundConnections {
 		conversation.establish(null, () -> endPeer(memberId, peer));
 		this.context.refusals().accepted(memberId, null);
 		if (before != null) {
-			before.link().conversation().cut(CloseStatus.NORMAL, "replaced by a newer link");
+			before.link().conversation().cut(CloseStatus.NORMAL, "replaced by a newer connection");
 		}
 		else {
-			logger.debug("Sending to member " + memberId);
+			logger.debug("Started sending to member " + memberId);
 		}
 		this.onPeer.accept(peer.member());
 	}
@@ -226,13 +229,14 @@ final class InboundConnections {
 	private void endPeer(int memberId, Peer peer) {
 		peer.link().close();
 		if (this.peers.remove(memberId, peer)) {
-			logger.debug("Not sending to member " + memberId + " any more");
+			logger.debug("Stopped sending to member " + memberId);
 		}
 	}
 
 	private void acceptClient(InboundConnection conversation, MessageCodec<ClientMessage> taken) throws IOException {
 		if (this.clients.size() >= MAX_CLIENTS) {
-			conversation.refuse(new Refusal(Refusal.Reason.BUSY, MAX_CLIENTS + " clients are connected already"));
+			conversation.refuse(new Refusal(Refusal.Reason.BUSY,
+					"The limit of " + MAX_CLIENTS + " client connections has been reached"));
 			return;
 		}
 		long id = this.lastClient.incrementAndGet();

@@ -65,8 +65,9 @@ final class MemberFence {
 
 	private Refusal inUse(int memberId, UUID boot) {
 		return new Refusal(Refusal.Reason.DUPLICATE_MEMBER,
-				"Member id " + memberId + " is in use by the process at " + this.roster.describeAddress(memberId)
-						+ " (boot " + boot + "); give this process another vr.member-id or stop the other");
+				"Member ID " + memberId + " is in use by the process at " + this.roster.describeAddress(memberId)
+						+ " (process ID " + boot
+						+ "). Give this process a different vr.member-id, or stop the other process");
 	}
 
 }

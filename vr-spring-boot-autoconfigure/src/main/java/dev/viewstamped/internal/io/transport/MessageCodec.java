@@ -83,7 +83,7 @@ final class MessageCodec<M extends Message> {
 	void writeContent(FrameWriter out, M message) {
 		WireFormat<? extends M> type = this.byClass.get(message.getClass());
 		if (type == null) {
-			throw new IllegalArgumentException("No code for " + message.getClass());
+			throw new IllegalArgumentException("No message code is registered for " + message.getClass());
 		}
 		out.writeByte(type.code());
 		type.write(out, message);
@@ -93,7 +93,7 @@ final class MessageCodec<M extends Message> {
 		int code = in.readByte();
 		WireFormat<? extends M> type = this.byCode.get(code);
 		if (type == null) {
-			throw new MalformedFrameException("Unknown kind of message: " + code);
+			throw new MalformedFrameException("Unknown message code " + code);
 		}
 		return type.read(in);
 	}
@@ -121,17 +121,19 @@ final class MessageCodec<M extends Message> {
 
 	private void check(ByteBuffer frame) throws MalformedFrameException {
 		if (frame.remaining() < FRAME_HEADER_BYTES) {
-			throw new MalformedFrameException("A frame of " + frame.remaining() + " bytes");
+			throw new MalformedFrameException(
+					"A frame of " + frame.remaining() + " bytes is shorter than the frame header");
 		}
 		int start = frame.position();
 		if (frame.get(start) != VERSION || frame.get(start + 1) != 0) {
-			throw new MalformedFrameException("Version " + frame.get(start) + " and flags " + frame.get(start + 1));
+			throw new MalformedFrameException(
+					"Unsupported frame version " + frame.get(start) + " or flags " + frame.get(start + 1));
 		}
 		CRC32C checksum = new CRC32C();
 		checksum.update(frame.slice(start, CHECKSUM_AT));
 		checksum.update(frame.slice(start + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES));
 		if ((int) checksum.getValue() != frame.getInt(start + CHECKSUM_AT)) {
-			throw new MalformedFrameException("The checksum differs");
+			throw new MalformedFrameException("The frame checksum does not match");
 		}
 	}
 

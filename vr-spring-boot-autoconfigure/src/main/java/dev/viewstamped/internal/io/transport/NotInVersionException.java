@@ -10,7 +10,7 @@ final class NotInVersionException extends RuntimeException {
 	private static final long serialVersionUID = 1L;
 
 	NotInVersionException(String what, int version) {
-		super("Version " + version + " of the protocol has no " + what, null, false, false);
+		super("Protocol version " + version + " does not support " + what, null, false, false);
 	}
 
 }

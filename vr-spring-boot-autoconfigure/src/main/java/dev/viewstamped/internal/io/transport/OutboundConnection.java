@@ -82,7 +82,7 @@ final class OutboundConnection extends Connection {
 			attempt.run((int) timeout.toMillis());
 		}
 		catch (IllegalArgumentException | IOException ex) {
-			fail(ConnectFailedException.of("cannot be dialled: " + ex.getMessage()));
+			fail(ConnectFailedException.of("cannot connect: " + ex.getMessage()));
 		}
 	}
 
@@ -130,7 +130,7 @@ final class OutboundConnection extends Connection {
 		long silence = context().nanoTime() - this.heardNanos;
 		if (this.role == ConnectionRole.PEER && isEstablished()
 				&& silence > context().settings().silenceTimeout().toNanos()) {
-			cut(CloseStatus.GOING_AWAY, "nothing heard for " + TimeUnit.NANOSECONDS.toSeconds(silence) + " s");
+			cut(CloseStatus.GOING_AWAY, "nothing received for " + TimeUnit.NANOSECONDS.toSeconds(silence) + " s");
 		}
 	}
 

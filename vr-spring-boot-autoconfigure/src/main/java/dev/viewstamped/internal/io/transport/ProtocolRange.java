@@ -52,8 +52,8 @@ record ProtocolRange(int oldest, int newest) {
 		}
 		int place = subprotocols().indexOf(subprotocol);
 		if (place < 0) {
-			throw ConnectFailedException
-				.of("no WebSocket: the answer names the subprotocol '" + subprotocol + "', which was not asked for");
+			throw ConnectFailedException.of("WebSocket upgrade failed: the server selected the subprotocol '"
+					+ subprotocol + "', which was not requested");
 		}
 		return this.newest - place;
 	}

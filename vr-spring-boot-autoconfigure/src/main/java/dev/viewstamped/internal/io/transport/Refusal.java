@@ -18,15 +18,16 @@ record Refusal(Reason reason, String text) {
 	 * @param spoken what is spoken instead
 	 */
 	static Refusal version(int version, ProtocolRange spoken) {
-		return new Refusal(Reason.VERSION, "Protocol version " + version + " meets a group that speaks "
-				+ spoken.describe() + "; run the release that its other members run, or a later one");
+		return new Refusal(Reason.VERSION,
+				"Protocol version " + version + " is not compatible with this group, which uses " + spoken.describe()
+						+ ". Run the same release as the other members, or a later one");
 	}
 
 	static Refusal unauthorized(ConnectionRole role, String who) {
 		String cure = (role == ConnectionRole.CLIENT)
-				? "vr.client.secret; set the same vr.client.secret on all members and clients, or on none of them "
-						+ "to use vr.transport.secret instead"
-				: "vr.transport.secret; set the same vr.transport.secret on all members";
+				? "vr.client.secret. Set the same vr.client.secret on all "
+						+ "members and clients, or remove it everywhere to use vr.transport.secret instead"
+				: "vr.transport.secret. Set the same vr.transport.secret on all members";
 		return new Refusal(Reason.UNAUTHORIZED, StringUtils.capitalize(who) + " does not have the same " + cure);
 	}
 

@@ -257,8 +257,8 @@ public final class ReplicaTransport implements AutoCloseable {
 			List<PeerMessage> messages = spoken.read(frame);
 			for (PeerMessage message : messages) {
 				if (message.header().from() != memberId) {
-					throw new MalformedFrameException(
-							"member " + memberId + " sent a message of member " + message.header().from());
+					throw new MalformedFrameException("member " + memberId + " sent a message that names member "
+							+ message.header().from() + " as its sender");
 				}
 			}
 			conversation.deliver(messages, this.listener::onPeerMessage);
@@ -322,7 +322,7 @@ public final class ReplicaTransport implements AutoCloseable {
 			if (refusal != null && refusal.reason() == Refusal.Reason.DUPLICATE_MEMBER
 					&& ReplicaTransport.this.member.getAndSet(false)) {
 				ReplicaTransport.this.listener
-					.onSuperseded("A newer process has taken this member's place. " + refusal.text());
+					.onSuperseded("A newer process has replaced this member. " + refusal.text());
 			}
 		}
 

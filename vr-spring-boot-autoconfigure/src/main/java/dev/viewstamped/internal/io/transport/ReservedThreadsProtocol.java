@@ -78,11 +78,11 @@ public final class ReservedThreadsProtocol extends Http11NioProtocol {
 				}
 			}
 			catch (RejectedExecutionException ex) {
-				getLog().debug("No thread is left for a member either", ex);
+				getLog().debug("The threads reserved for member connections are also exhausted", ex);
 			}
 			catch (LinkageError ex) {
 				this.reserves = false;
-				getLog().info("This Tomcat has no threads in reserve for members: " + ex);
+				getLog().info("Cannot reserve threads for member connections in this version of Tomcat: " + ex);
 			}
 			return false;
 		}
@@ -111,7 +111,7 @@ public final class ReservedThreadsProtocol extends Http11NioProtocol {
 				return ReservedThreadsProtocol.isMember(text);
 			}
 			catch (IOException ex) {
-				getLog().debug("Whoever reads next will see this too", ex);
+				getLog().debug("Failed to peek at a request; leaving the connection to Tomcat", ex);
 				return false;
 			}
 			finally {

@@ -52,7 +52,7 @@ final class SessionFrameSocket implements FrameSocket {
 			this.session.close(status);
 		}
 		catch (IOException | IllegalStateException ex) {
-			logger.debug("Closing a connection failed", ex);
+			logger.debug("Failed to close a connection", ex);
 		}
 	}
 

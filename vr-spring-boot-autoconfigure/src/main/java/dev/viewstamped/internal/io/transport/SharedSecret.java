@@ -53,7 +53,7 @@ final class SharedSecret {
 			return mac.doFinal();
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException(ALGORITHM + " is missing in this JVM", ex);
+			throw new IllegalStateException(ALGORITHM + " is not available in this JVM", ex);
 		}
 	}
 

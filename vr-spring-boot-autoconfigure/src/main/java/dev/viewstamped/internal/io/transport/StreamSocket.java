@@ -57,7 +57,7 @@ final class StreamSocket implements ByteSocket {
 			this.connection.close();
 		}
 		catch (IOException ex) {
-			logger.debug("Closing a connection failed", ex);
+			logger.debug("Failed to close a connection", ex);
 		}
 	}
 

@@ -62,7 +62,7 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		this.failed = null;
 		ByteSocket socket;
 		try {
-			socket = open(Objects.requireNonNull(socketWrapper, "Tomcat has given no connection"));
+			socket = open(Objects.requireNonNull(socketWrapper, "Tomcat did not provide a socket"));
 		}
 		catch (IOException | RuntimeException | LinkageError ex) {
 			onFailure.accept(ex);
@@ -75,7 +75,7 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	private static ByteSocket open(SocketWrapperBase<?> socketWrapper) throws IOException {
 		Object socket = socketWrapper.getSocket();
 		if (!(socket instanceof NioChannel channel) || channel instanceof SecureNioChannel) {
-			throw new IllegalStateException("its connections are of " + socket.getClass());
+			throw new IllegalStateException("Unsupported Tomcat socket type: " + socket.getClass());
 		}
 		// Now, and not when it is too late to do without
 		Lock lock = socketWrapper.getLock();

@@ -93,7 +93,7 @@ public final class TomcatUpgradeStrategy implements RequestUpgradeStrategy {
 		try {
 			request.upgrade(TomcatUpgrade.class).to((socket) -> conversations.open(conversation, socket), (reason) -> {
 				failed(reason);
-				conversation.cut(CloseStatus.SERVER_ERROR, "not taken over");
+				conversation.cut(CloseStatus.SERVER_ERROR, "socket takeover failed");
 			});
 			return true;
 		}
@@ -106,7 +106,8 @@ public final class TomcatUpgradeStrategy implements RequestUpgradeStrategy {
 	private void failed(Throwable reason) {
 		// What fails because the other end has gone says nothing of Tomcat
 		if (!(reason instanceof IOException) && this.takesOver.getAndSet(false)) {
-			logger.info("Connections cannot be taken over from this Tomcat, so links use its WebSockets: " + reason);
+			logger.info("Cannot take over sockets from this Tomcat; falling back to its WebSocket implementation: "
+					+ reason);
 		}
 	}
 

@@ -48,7 +48,7 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	public TransportSettings {
 		if (memberCount < 0 || memberId < NO_MEMBER || memberId >= FieldCodec.MAX_MEMBER_ID) {
 			throw new IllegalArgumentException(
-					"Member id " + memberId + " does not fit a group of " + memberCount + " members");
+					"Member ID " + memberId + " is invalid for a group of " + memberCount + " members");
 		}
 		if (maxCommandBytes < 1) {
 			throw new IllegalArgumentException("'maxCommandBytes' must be positive, was " + maxCommandBytes);

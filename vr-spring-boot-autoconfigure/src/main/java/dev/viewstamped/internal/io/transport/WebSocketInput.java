@@ -59,7 +59,7 @@ final class WebSocketInput {
 			}
 			line.append(character);
 		}
-		throw new IOException("a line of its answer is longer than " + maxBytes + " bytes");
+		throw new IOException("a line of the HTTP response exceeds " + maxBytes + " bytes");
 	}
 
 	void readFrame(Receiver receiver) throws IOException, MalformedFrameException {
@@ -71,7 +71,7 @@ final class WebSocketInput {
 		}
 		int second = this.in.readByte();
 		if ((first & 0x70) != 0 || ((second & 0x80) != 0) != this.masked) {
-			throw new MalformedFrameException("WebSocket header " + Integer.toHexString(first << 8 | second));
+			throw new MalformedFrameException("invalid WebSocket header " + Integer.toHexString(first << 8 | second));
 		}
 		long length = readLength(second & 0x7f);
 		int key = this.masked ? (int) this.in.readNumber(Integer.BYTES) : 0;
@@ -92,7 +92,7 @@ final class WebSocketInput {
 		}
 		long length = this.in.readNumber(Long.BYTES);
 		if (length < 0) {
-			throw new MalformedFrameException("WebSocket length " + length);
+			throw new MalformedFrameException("invalid WebSocket frame length " + length);
 		}
 		return length;
 	}
@@ -100,7 +100,8 @@ final class WebSocketInput {
 	private void readControl(int code, boolean last, long length, int key, Receiver receiver)
 			throws IOException, MalformedFrameException {
 		if (!last || length > MAX_CONTROL_BYTES || code > PONG) {
-			throw new MalformedFrameException("WebSocket control frame " + code + " of " + length + " bytes");
+			throw new MalformedFrameException(
+					"invalid WebSocket control frame (opcode " + code + ", " + length + " bytes)");
 		}
 		ByteBuffer content = this.in.readBytes((int) length, key);
 		if (code == CLOSE) {
@@ -117,7 +118,7 @@ final class WebSocketInput {
 		}
 		int code = (content.remaining() >= Short.BYTES) ? content.getShort() & 0xffff : 0;
 		if (code < MIN_CODE || code > MAX_CODE) {
-			throw new MalformedFrameException("WebSocket close code " + code);
+			throw new MalformedFrameException("invalid WebSocket close code " + code);
 		}
 		return code;
 	}
@@ -125,10 +126,10 @@ final class WebSocketInput {
 	private void readData(int code, boolean last, long length, int key, Receiver receiver)
 			throws IOException, MalformedFrameException {
 		if (code == TEXT) {
-			throw new MalformedFrameException("not binary");
+			throw new MalformedFrameException("expected a binary message");
 		}
 		if (code != (this.unfinished ? CONTINUATION : BINARY)) {
-			throw new MalformedFrameException("WebSocket frame " + code + " out of turn");
+			throw new MalformedFrameException("unexpected WebSocket opcode " + code);
 		}
 		this.unfinished = !last;
 		// What is long comes in parts. Each begins with the key's first byte, since those

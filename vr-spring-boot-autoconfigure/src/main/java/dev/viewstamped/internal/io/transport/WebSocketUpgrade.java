@@ -79,15 +79,16 @@ final class WebSocketUpgrade {
 	int readAnswer(WebSocketInput in) throws IOException, ConnectFailedException {
 		String[] status = in.readLine(MAX_LINE_BYTES).split(" ", 3);
 		if (status.length < 2 || !status[0].startsWith("HTTP/1.")) {
-			throw ConnectFailedException.of("no WebSocket: no HTTP");
+			throw ConnectFailedException.of("WebSocket upgrade failed: the response is not HTTP");
 		}
 		Map<String, String> headers = readHeaders(in);
 		if (!status[1].equals(SWITCHING_PROTOCOLS)) {
-			throw ConnectFailedException.of("no WebSocket: HTTP status " + status[1],
+			throw ConnectFailedException.of("WebSocket upgrade failed: HTTP status " + status[1],
 					ConnectHints.ofStatus(this.endpoint, status[1], headers.get("Location")));
 		}
 		if (!accept(this.key).equals(headers.get("Sec-WebSocket-Accept"))) {
-			throw ConnectFailedException.of("no WebSocket: the answer is not one to the request");
+			throw ConnectFailedException
+				.of("WebSocket upgrade failed: Sec-WebSocket-Accept does not match the request");
 		}
 		return this.offered.selected(headers.get("Sec-WebSocket-Protocol"));
 	}
@@ -102,7 +103,7 @@ final class WebSocketUpgrade {
 			int colon = line.indexOf(':');
 			headers.put(line.substring(0, Math.max(0, colon)).trim(), line.substring(colon + 1).trim());
 		}
-		throw ConnectFailedException.of("no WebSocket: an answer of more than " + MAX_LINES + " lines");
+		throw ConnectFailedException.of("WebSocket upgrade failed: the response has more than " + MAX_LINES + " lines");
 	}
 
 	static String accept(String key) {
@@ -112,7 +113,7 @@ final class WebSocketUpgrade {
 			return Base64.getEncoder().encodeToString(digest);
 		}
 		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-1", ex);
+			throw new IllegalStateException("SHA-1 is not available in this JVM", ex);
 		}
 	}
 

@@ -35,7 +35,7 @@ record WireFormat<M extends Message>(int code, Class<M> type, BiConsumer<FrameWr
 	M read(FrameReader in) throws MalformedFrameException {
 		if (this.since > in.version()) {
 			throw new MalformedFrameException(
-					"Version " + in.version() + " of the protocol has no " + this.type.getSimpleName());
+					"Protocol version " + in.version() + " does not support " + this.type.getSimpleName());
 		}
 		return this.reader.read(in);
 	}

@@ -76,7 +76,8 @@ class DrainRuleTests {
 	void backupWaitsWhileAnotherMemberIsAwayAndNamesIt() {
 		Step step = this.rule.next(report(Role.BACKUP, Status.NORMAL, 2, 0, 2 * SECOND));
 		assertThat(step.kind()).isEqualTo(Kind.WAIT);
-		assertThat(step.reason()).isEqualTo("until 2 other members are normal, of which 1 are; missing: host2:8080");
+		assertThat(step.reason())
+			.isEqualTo("until 2 other members are in normal status (currently 1, missing: host2:8080)");
 	}
 
 	@Test
@@ -121,7 +122,7 @@ class DrainRuleTests {
 	@Test
 	void replicaThatIsReplacedWaitsUntilItIsRetired() {
 		assertThat(this.rule.next(report(Role.NONE, Status.TRANSITIONING, 3, 0, 0)))
-			.isEqualTo(new Step(Kind.WAIT, "until the group has gone on without it"));
+			.isEqualTo(new Step(Kind.WAIT, "until the group has removed it"));
 		assertThat(this.rule.next(report(Role.NONE, Status.RETIRED, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 

@@ -38,15 +38,16 @@ class DrainTests {
 	void awaitEndsWhenTheReplicaHasRetired(CapturedOutput output) {
 		this.statuses.addAll(List.of(Status.TRANSITIONING, Status.TRANSITIONING, Status.RETIRED));
 		assertThat(drain(() -> false).await(Duration.ofHours(1))).isTrue();
-		assertThat(output).containsOnlyOnce("is to stop and waits until the group has gone on without it")
-			.contains("it has status retired");
+		assertThat(output).containsOnlyOnce("is draining and waits until the group has removed it")
+			.contains("its status is retired");
 	}
 
 	@Test
 	void awaitEndsWithTheTimeout(CapturedOutput output) {
 		this.statuses.add(Status.TRANSITIONING);
 		assertThat(drain(() -> false).await(Duration.ofSeconds(20))).isFalse();
-		assertThat(output).contains("stops after 20000 ms, as 'vr.drain.timeout' says, without having waited until");
+		assertThat(output)
+			.contains("is stopping because 'vr.drain.timeout' (20000 ms) elapsed while it was still waiting until");
 	}
 
 	@Test

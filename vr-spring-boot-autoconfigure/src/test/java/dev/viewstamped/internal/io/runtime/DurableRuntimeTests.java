@@ -99,7 +99,7 @@ class DurableRuntimeTests {
 			assertThat(wornOut).as("a restart alone is no cure").isFalse();
 			RepairResult answer = runtime.repair();
 			assertThat(answer.begun()).isFalse();
-			assertThat(answer.message()).startsWith("Member 0 has stopped because of 'storage-error'");
+			assertThat(answer.message()).startsWith("Member 0 stopped with condition 'storage-error'");
 		}
 		this.broken.set(false);
 		try (ReplicaRuntime runtime = runtime()) {

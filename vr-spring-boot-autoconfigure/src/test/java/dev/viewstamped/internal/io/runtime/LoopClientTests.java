@@ -57,7 +57,7 @@ class LoopClientTests {
 		assertThat(reply).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withCauseInstanceOf(ReplicaUnavailableException.class)
-			.withMessageContaining("did not happen");
+			.withMessageContaining("was not executed");
 		taken.get(0).begin(this.session, null);
 		assertThat(this.session.pending()).isZero();
 	}

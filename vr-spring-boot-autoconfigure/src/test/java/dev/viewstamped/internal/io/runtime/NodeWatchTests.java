@@ -174,13 +174,13 @@ class NodeWatchTests {
 		assertThat(output).doesNotContain("clock");
 		clocks.accept("Member 0", clock(2, 3600 * SECOND));
 		clocks.accept("Member 0", clock(2, 3601 * SECOND));
-		assertThat(lines(output, "The clock of member 2 is 3600 s ahead of those of a quorum")).singleElement()
+		assertThat(lines(output, "The clock of member 2 is 3600 s ahead of the quorum's time")).singleElement()
 			.asString()
 			.contains("WARN");
 		clocks.accept("Member 0", clock(2, 0));
-		assertThat(lines(output, "The clock of member 2 is right again")).hasSize(1);
+		assertThat(lines(output, "The clock of member 2 is back in sync")).hasSize(1);
 		clocks.accept("Member 0", clock(2, -60 * SECOND));
-		assertThat(lines(output, "The clock of member 2 is 60 s behind those of a quorum")).hasSize(1);
+		assertThat(lines(output, "The clock of member 2 is 60 s behind the quorum's time")).hasSize(1);
 	}
 
 	private static PeerReport clock(int memberId, long aheadNanos) {

@@ -279,7 +279,7 @@ class ReplicaRuntimeTests {
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
 		RepairResult answer = this.runtime.repair();
 		assertThat(answer.begun()).isFalse();
-		assertThat(answer.message()).startsWith("Member 0 has stopped because of 'handler-error'")
+		assertThat(answer.message()).startsWith("Member 0 stopped with condition 'handler-error'")
 			.containsIgnoringCase("restart it");
 	}
 
@@ -287,7 +287,7 @@ class ReplicaRuntimeTests {
 	void startAfterStopIsRefused() {
 		this.runtime.start();
 		this.runtime.stop(TIMEOUT);
-		assertThatIllegalStateException().isThrownBy(this.runtime::start).withMessageContaining("start another one");
+		assertThatIllegalStateException().isThrownBy(this.runtime::start).withMessageContaining("start a new one");
 	}
 
 	@Test
@@ -315,7 +315,7 @@ class ReplicaRuntimeTests {
 			logging.setLogLevel("dev.viewstamped.internal.protocol.replica", null);
 		}
 		assertThat(output)
-			.contains("Ignored PrepareOk of member 0 in epoch 3, view 4: it names this member as its sender");
+			.contains("Ignored PrepareOk from member 0 in epoch 3, view 4: it names this member as its sender");
 	}
 
 	static int scheduledTasks(GroupThreads threads) {

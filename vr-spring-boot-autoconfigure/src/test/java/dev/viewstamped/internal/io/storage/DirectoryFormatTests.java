@@ -67,12 +67,11 @@ class DirectoryFormatTests {
 		int next = DirectoryFormat.newest().number() + 1;
 		directory.change(SuperblockFile.FILE, (bytes) -> FileDirectoryTests.withVersion(bytes, next));
 		assertThatThrownBy(() -> StorageIdentity.peek(directory)).isInstanceOf(StorageException.class)
-			.hasMessage(
-					"The directory memory was written in format %s, and this version of the library reads formats 2 to %s",
-					next, next - 1)
+			.hasMessage("The directory memory was written in format %s, but this version of the library only reads "
+					+ "formats 2 to %s", next, next - 1)
 			.extracting((ex) -> ((StorageException) ex).getCure())
 			.isEqualTo("Run the application with vr-spring-boot " + DirectoryFormat.newest().release()
-					+ " or later; or set vr.storage.directory to another directory");
+					+ " or later, or set vr.storage.directory to another directory");
 	}
 
 	/**

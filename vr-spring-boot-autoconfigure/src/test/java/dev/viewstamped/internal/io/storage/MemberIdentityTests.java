@@ -47,7 +47,7 @@ class MemberIdentityTests {
 		ScriptedRun next = new ScriptedRun(this.run.directory, Expected.LOST);
 		assertThat(next.open()).isNull();
 		assertThat(next.storage().whyStateLost())
-			.endsWith("is not trusted any more, since an earlier start or on an " + "operator's word");
+			.endsWith("was marked as untrusted during an earlier start or by an operator");
 	}
 
 	/**
@@ -114,7 +114,7 @@ class MemberIdentityTests {
 		MemoryDirectory next = this.run.directory.nextProcess();
 		assertThatExceptionOfType(StorageException.class)
 			.isThrownBy(() -> openAnew(next, new StorageIdentity("other", 1)))
-			.withMessageContaining("is that of member 1 of group 'group'");
+			.withMessageContaining("belongs to member 1 of group 'group'");
 		assertThat(next.contents()).isEqualTo(this.run.directory.contents());
 	}
 

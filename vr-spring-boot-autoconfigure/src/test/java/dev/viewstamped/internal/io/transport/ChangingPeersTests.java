@@ -34,7 +34,7 @@ class ChangingPeersTests {
 		TransportNode first = member(0, new Ports(1));
 		TransportNode joiner = newcomer(TransportSettings.NO_MEMBER);
 		first.transport.exchangeWith(List.of(joiner.member(5)));
-		patiently().until(() -> problem(first, 5).contains("has no member id yet"));
+		patiently().until(() -> problem(first, 5).contains("has no member ID yet"));
 		assertThat(first.transport.condition()).isNull();
 		assertThat(joiner.transport.links()).isEmpty();
 		joiner.become(5);
@@ -46,7 +46,7 @@ class ChangingPeersTests {
 		assertThat(joiner.transport.condition()).isNull();
 		joiner.become(TransportSettings.NO_MEMBER);
 		assertThat(joiner.transport.links()).isEmpty();
-		patiently().until(() -> problem(first, 5).contains("has no member id yet"));
+		patiently().until(() -> problem(first, 5).contains("has no member ID yet"));
 	}
 
 	@Test
@@ -140,7 +140,7 @@ class ChangingPeersTests {
 		second.transport.exchangeWith(List.of(first.member()));
 		first.transport.exchangeWith(List.of(second.member(1), second.member(4)), Set.of(1));
 		awaitExchange(first, second);
-		patiently().until(() -> problem(first, 1).contains("is member 4 now"));
+		patiently().until(() -> problem(first, 1).contains("is now member 4"));
 		assertThat(first.transport.condition()).isNull();
 		assertThat(second.transport.condition()).isNull();
 		assertThat(second.superseded).isEmpty();

@@ -10,12 +10,12 @@ class ConnectionHandlerTests {
 
 	@Test
 	void closeIsDescribedInWords() {
-		assertThat(ConnectionHandler.describe(CloseStatus.NORMAL)).isEqualTo("closed normally by the other end");
+		assertThat(ConnectionHandler.describe(CloseStatus.NORMAL)).isEqualTo("closed normally by the remote side");
 		assertThat(ConnectionHandler.describe(CloseStatus.GOING_AWAY))
-			.isEqualTo("closed by the other end, which stops");
-		assertThat(ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME)).isEqualTo("connection broke");
+			.isEqualTo("closed because the remote side is shutting down");
+		assertThat(ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME)).isEqualTo("connection closed unexpectedly");
 		assertThat(ConnectionHandler.describe(CloseStatus.POLICY_VIOLATION))
-			.isEqualTo("closed by the other end with code 1008");
+			.isEqualTo("closed by the remote side with code 1008");
 	}
 
 }

@@ -112,12 +112,13 @@ class LinkVersionTests {
 			patiently().untilAsserted(() -> assertThat(node.transport.links()).singleElement()
 				.isEqualTo(new ConnectionReport(node == first ? 1 : 0,
 						"localhost:" + (node == first ? second : first).port, false,
-						"handshake refused: Protocol version 9 meets a group that speaks version " + NEWEST
-								+ "; run the release that its other members run, or a later one")));
+						"handshake refused: Protocol version 9 is not compatible with this group, which uses version "
+								+ NEWEST + ". Run the same release as the other members, or a later one")));
 		}
 		assertThat(first.transport.condition()).isNull();
-		Condition outdated = new Condition(Condition.OUTDATED, "Protocol version 9 meets a group that speaks version "
-				+ NEWEST + "; run the release that its other members run, or a later one");
+		Condition outdated = new Condition(Condition.OUTDATED,
+				"Protocol version 9 is not compatible with this group, which uses version " + NEWEST
+						+ ". Run the same release as the other members, or a later one");
 		patiently().until(() -> outdated.equals(second.transport.condition()));
 	}
 
@@ -128,7 +129,8 @@ class LinkVersionTests {
 		first.transport.require(NEWEST);
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> dial(first, role).outcome().join())
 			.havingCause()
-			.withMessageContaining("Protocol version 9 meets a group that speaks version " + NEWEST);
+			.withMessageContaining(
+					"Protocol version 9 is not compatible with this group, which uses version " + NEWEST);
 	}
 
 	@Test
@@ -147,7 +149,8 @@ class LinkVersionTests {
 		TransportNode second = start(1, LATER, new TomcatUpgradeStrategy());
 		for (TransportNode node : List.of(first, second)) {
 			patiently().untilAsserted(() -> assertThat(node.transport.links().get(0).problem())
-				.contains("Protocol version %s meets a group that speaks versions %s to %s; run the release"
+				.contains(("Protocol version %s is not compatible with this group, which uses versions %s to %s. "
+						+ "Run the same release")
 					.formatted(NEWEST, NEWEST + 1, NEWEST + 2)));
 		}
 	}

@@ -46,8 +46,8 @@ class MemberFenceTests {
 		answer(0, KNOWN);
 		assertThat(decision.join()).hasValueSatisfying((refusal) -> {
 			assertThat(refusal.reason()).isEqualTo(Refusal.Reason.DUPLICATE_MEMBER);
-			assertThat(refusal.text()).isEqualTo("Member id 1 is in use by the process at localhost:9002 (boot " + KNOWN
-					+ "); give this process another vr.member-id or stop the other");
+			assertThat(refusal.text()).isEqualTo("Member ID 1 is in use by the process at localhost:9002 (process ID "
+					+ KNOWN + "). Give this process a different vr.member-id, or stop the other process");
 		});
 	}
 

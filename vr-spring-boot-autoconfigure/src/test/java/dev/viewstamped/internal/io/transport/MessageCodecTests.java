@@ -94,7 +94,7 @@ class MessageCodecTests {
 		assertThat(frame(this.peerCodec, List.of(prepare)).remaining()).isPositive();
 		assertThatExceptionOfType(NotInVersionException.class)
 			.isThrownBy(() -> frame(this.peerCodec.of(9), List.of(prepare)))
-			.withMessage("Version 9 of the protocol has no UPGRADE");
+			.withMessage("Protocol version 9 does not support UPGRADE");
 	}
 
 	@Test
@@ -117,7 +117,7 @@ class MessageCodecTests {
 		assertThatExceptionOfType(NotInVersionException.class).isThrownBy(() -> frame(codec.of(9), messages));
 		assertThatExceptionOfType(MalformedFrameException.class)
 			.isThrownBy(() -> codec.of(9).read(frame(codec.of(10), messages)))
-			.withMessage("Version 9 of the protocol has no PrepareOk");
+			.withMessage("Protocol version 9 does not support PrepareOk");
 	}
 
 	@Test
@@ -182,7 +182,7 @@ class MessageCodecTests {
 		Request request = new Request(Header.NO_GROUP, new UUID(1, 2), 0, 0, 0, 1, operation, new byte[1]);
 		assertThatExceptionOfType(MalformedFrameException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))))
-			.withMessageContaining("with a payload of 1 bytes");
+			.withMessageContaining("must not have a payload, but has 1 bytes");
 		assertThatExceptionOfType(MalformedFrameException.class)
 			.isThrownBy(() -> this.peerCodec.read(frame(this.peerCodec, List.of(new Forward(HEADER, request)))));
 	}
@@ -193,7 +193,7 @@ class MessageCodecTests {
 		Request request = new Request(Header.NO_GROUP, new UUID(1, 2), 0, 0, 0, 1, operation, new byte[0]);
 		assertThatExceptionOfType(MalformedFrameException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))))
-			.withMessage(operation + " is made by the primary, not by a client");
+			.withMessage("Only the primary may issue " + operation + ", but a client sent it");
 	}
 
 	@Test

@@ -110,7 +110,7 @@ class ReplicaTransportTests {
 		broken.set(true);
 		first.transport.start();
 		patiently().untilAsserted(() -> assertThat(first.transport.links().get(0).problem())
-			.isEqualTo("cannot be dialled: no addresses today"));
+			.isEqualTo("cannot connect: no addresses today"));
 		broken.set(false);
 		start(1, ports);
 		awaitUp(first, 1);
@@ -122,7 +122,7 @@ class ReplicaTransportTests {
 		TransportNode first = start(TransportNode.settings("test", 0, 2, "a secret"), ports, ports);
 		TransportNode second = start(TransportNode.settings("test", 1, 2, "another"), ports, ports);
 		awaitCondition(first, Condition.UNAUTHORIZED, "localhost:" + second.port,
-				"set the same vr.transport.secret on all members");
+				"Set the same vr.transport.secret on all members");
 		awaitCondition(second, Condition.UNAUTHORIZED, "localhost:" + first.port, "vr.transport.secret");
 		assertThat(first.transport.links().get(0).connected()).isFalse();
 		assertThat(first.transport.links().get(0).problem()).startsWith("handshake refused: ");
@@ -152,8 +152,8 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("a", 0, 2, "s"), ports, ports);
 		TransportNode second = start(TransportNode.settings("b", 1, 2, "s"), ports, ports);
-		awaitCondition(first, Condition.GROUP_MISMATCH, "'a'", "'b'", "set vr.group");
-		awaitCondition(second, Condition.GROUP_MISMATCH, "'a'", "'b'", "set vr.group");
+		awaitCondition(first, Condition.GROUP_MISMATCH, "'a'", "'b'", "Set vr.group");
+		awaitCondition(second, Condition.GROUP_MISMATCH, "'a'", "'b'", "Set vr.group");
 	}
 
 	@Test
@@ -172,7 +172,7 @@ class ReplicaTransportTests {
 		second.transport.start();
 		for (TransportNode node : List.of(first, second)) {
 			awaitCondition(node, Condition.MEMBER_MISMATCH, "vr.members=" + ports.describe(),
-					"vr.members=" + others.describe(), "make vr.members the same on all replicas");
+					"vr.members=" + others.describe(), "Set vr.members to the same list on all replicas");
 		}
 		others.set(2, 2);
 		awaitUp(first, 1);
@@ -184,10 +184,10 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(3);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(TransportNode.settings(2, 3), ports, 1);
-		awaitCondition(first, Condition.MEMBER_MISMATCH, "localhost:" + second.port + " was dialled as member 1",
-				"is member 2", "vr.member-id");
-		awaitCondition(second, Condition.MEMBER_MISMATCH, "localhost:" + second.port + " was dialled as member 1",
-				"is member 2");
+		awaitCondition(first, Condition.MEMBER_MISMATCH, "Expected member 1 at localhost:" + second.port,
+				"but found member 2", "vr.member-id");
+		awaitCondition(second, Condition.MEMBER_MISMATCH, "Expected member 1 at localhost:" + second.port,
+				"but found member 2");
 	}
 
 	@Test
@@ -200,8 +200,8 @@ class ReplicaTransportTests {
 		TransportNode double1 = node(TransportNode.settings(1, 3), ports);
 		double1.transport.start();
 		awaitCondition(double1, Condition.MEMBER_MISMATCH,
-				"Member id 1 is in use by the process at localhost:" + second.port,
-				"give this process another vr.member-id or stop the other");
+				"Member ID 1 is in use by the process at localhost:" + second.port,
+				"Give this process a different vr.member-id, or stop the other process");
 		assertThat(double1.superseded).isEmpty();
 		first.send(1, 5);
 		patiently().until(() -> second.hasReceived(0, 5));
@@ -228,7 +228,7 @@ class ReplicaTransportTests {
 		next.transport.start();
 		awaitUp(next, 0);
 		patiently().untilAsserted(() -> assertThat(old.superseded).hasSize(1));
-		assertThat(old.superseded.peek()).contains("Member id 1 is in use by the process at localhost:" + next.port);
+		assertThat(old.superseded.peek()).contains("Member ID 1 is in use by the process at localhost:" + next.port);
 		assertThat(next.superseded).isEmpty();
 		patiently().untilAsserted(() -> {
 			first.send(1, 6);

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class TomcatUpgradeStrategyTests {
 
-	private static final String GIVEN_UP = "Connections cannot be taken over from this Tomcat";
+	private static final String GIVEN_UP = "Cannot take over sockets from this Tomcat";
 
 	private final List<TransportNode> nodes = new ArrayList<>();
 
@@ -79,7 +79,7 @@ class TomcatUpgradeStrategyTests {
 			public void close() {
 			}
 		});
-		assertThat(reasons).singleElement().asString().contains("Tomcat has given no connection");
+		assertThat(reasons).singleElement().asString().contains("Tomcat did not provide a socket");
 		assertThat(upgrade.hasAsyncIO()).isFalse();
 	}
 

@@ -20,16 +20,16 @@ class WebSocketUpgradeTests {
 			wss | 403 |                  | Permit '/shop/vr/**' in the security configuration
 			ws  | 302 | /login           | Permit '/shop/vr/**' in the security configuration
 			wss | 302 | https://a/login  | Permit '/shop/vr/**' in the security configuration
-			ws  | 302 | https://a/vr     | set 'vr.transport.ssl-bundle' here
-			ws  | 400 |                  | set 'vr.transport.ssl-bundle' here
-			ws  | 404 |                  | Nothing serves '/shop/vr/peer' there
+			ws  | 302 | https://a/vr     | set 'vr.transport.ssl-bundle' in this application
+			ws  | 400 |                  | set 'vr.transport.ssl-bundle' in this application
+			ws  | 404 |                  | That server has no endpoint at '/shop/vr/peer'
 			""")
 	void refusalNamesItsCure(String scheme, String status, String location, String cure) {
 		String answer = "HTTP/1.1 " + status + " \r\n" + ((location != null) ? "location: " + location + "\r\n" : "")
 				+ "\r\n";
 		assertThatExceptionOfType(ConnectFailedException.class)
 			.isThrownBy(() -> upgrade(scheme).readAnswer(input(answer)))
-			.withMessageStartingWith("no WebSocket: HTTP status " + status + ". ")
+			.withMessageStartingWith("WebSocket upgrade failed: HTTP status " + status + ". ")
 			.withMessageContaining(cure);
 	}
 
@@ -38,12 +38,12 @@ class WebSocketUpgradeTests {
 	void refusalForOtherReasonsHasNoCure(String scheme, String status) {
 		assertThatExceptionOfType(ConnectFailedException.class)
 			.isThrownBy(() -> upgrade(scheme).readAnswer(input("HTTP/1.1 " + status + "\r\n\r\n")))
-			.withMessage("no WebSocket: HTTP status " + status);
+			.withMessage("WebSocket upgrade failed: HTTP status " + status);
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			Unsupported or unrecognized SSL message | That port speaks no TLS
+			Unsupported or unrecognized SSL message | That port does not use TLS
 			PKIX path building failed: no path      | must trust that certificate
 			""")
 	void failedTlsNamesItsCure(String problem, String cure) {
@@ -71,7 +71,7 @@ class WebSocketUpgradeTests {
 	@Test
 	void answerWithWhatWasNotOfferedIsRefused() {
 		assertThatExceptionOfType(ConnectFailedException.class).isThrownBy(() -> ProtocolRange.SPOKEN.selected("chat"))
-			.withMessageContaining("'chat', which was not asked for");
+			.withMessageContaining("'chat', which was not requested");
 	}
 
 	private static WebSocketUpgrade upgrade(String scheme) {
