@@ -9,7 +9,6 @@ import dev.viewstamped.internal.protocol.message.DoViewChange;
 import dev.viewstamped.internal.protocol.message.EpochStarted;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
-import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
@@ -21,7 +20,6 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 import dev.viewstamped.simulator.ViewLog.View;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -102,8 +100,8 @@ class EpochCheckerTests {
 		this.first.append(0, 4);
 		fails("S12-LAST-OF-EPOCH",
 				() -> logs.sent(this.first.life(),
-						new Prepare(FabricatedReplica.header(1, 0, 1), CrashVector.of(), new Viewstamp(0, 0, 2), 0,
-								List.of(this.first.entry(3), this.first.entry(4)), Request.PRIMARY)));
+						new Prepare(FabricatedReplica.header(1, 0, 1), false, CrashVector.of(), new Viewstamp(0, 0, 2),
+								0, List.of(this.first.entry(3), this.first.entry(4)))));
 	}
 
 	@Test
@@ -196,9 +194,8 @@ class EpochCheckerTests {
 	}
 
 	private static Prepare prepare(long epoch, long view, int from, long op) {
-		return new Prepare(FabricatedReplica.header(epoch, from, view, 1), CrashVector.of(),
-				new Viewstamp(epoch, view, op - 1), 0, List.of(FabricatedReplica.entry(epoch, view, op, "x")),
-				Request.PRIMARY);
+		return new Prepare(FabricatedReplica.header(epoch, from, view, 1), false, CrashVector.of(),
+				new Viewstamp(epoch, view, op - 1), 0, List.of(FabricatedReplica.entry(epoch, view, op, "x")));
 	}
 
 	private static DoViewChange promise(int from) {

@@ -9,13 +9,11 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -154,9 +152,9 @@ class LogCheckerTests {
 
 	private void prepare(long view, long... ops) {
 		for (long op : ops) {
-			sent(new Prepare(header(FabricatedReplica.MEMBERS.primary(view), view), CrashVector.of(),
+			sent(new Prepare(header(FabricatedReplica.MEMBERS.primary(view), view), false, CrashVector.of(),
 					(op > 1) ? new Viewstamp(0, view, op - 1) : Viewstamp.ZERO, 0,
-					List.of(FabricatedReplica.entry(view, op, "x")), Request.PRIMARY));
+					List.of(FabricatedReplica.entry(view, op, "x"))));
 		}
 	}
 

@@ -101,7 +101,7 @@ class BackupAnswersTests {
 
 	@Test
 	void tellingOnlyWhatThePrimaryKnowsIsCaught() {
-		NaiveRule.replace("isQuorumWithAnyBackup() ? this.preparedNumber", "false ? 0")
+		NaiveRule.replace("isEarly() ? this.preparedNumber", "false ? 0")
 			.isCaughtBy(getClass(), "backupAnswersBeforeThePrimaryKnows", "should be answered by now");
 	}
 
@@ -130,7 +130,7 @@ class BackupAnswersTests {
 
 	@Test
 	void takingTwoOfFiveForAQuorumIsCaught() {
-		NaiveRule.replace("this.state.quorums().needed() <= 2 &&", "")
+		NaiveRule.replace("state.quorums().needed() <= 2 &&", "")
 			.isCaughtBy(getClass(), "backupOfFiveWaitsForThePrimary", "HELD-BY-QUORUM");
 	}
 
@@ -155,7 +155,7 @@ class BackupAnswersTests {
 
 	@Test
 	void takingAStandbyForAMemberIsCaught() {
-		NaiveRule.replace("&& this.state.participants().membership().standbys().isEmpty()", "")
+		NaiveRule.replace("&& state.participants().membership().standbys().isEmpty()", "")
 			.isCaughtBy(getClass(), "standbyWaitsForThePrimary", "HELD-BY-QUORUM");
 	}
 
@@ -181,7 +181,7 @@ class BackupAnswersTests {
 
 	@Test
 	void answeringBeforeAPrimaryWithALeaseKnowsIsCaught() {
-		NaiveRule.replace("&& this.state.timing().leaseNanos() == 0", "")
+		NaiveRule.replace("&& state.timing().leaseNanos() == 0", "")
 			.isCaughtBy(getClass(), "backupWaitsForAPrimaryWithALease", "LINEARIZABLE-READ: LEASE");
 	}
 
@@ -190,7 +190,7 @@ class BackupAnswersTests {
 	 */
 	@Test
 	void takingWhatIsInMemoryForDurableIsCaught() {
-		NaiveRule.replace("&& !this.state.durability().isDurable()", "")
+		NaiveRule.replace("&& !state.durability().isDurable()", "")
 			.isCaughtBy(getClass(), "backupWaitsForTheDisks", "HELD-BY-QUORUM");
 	}
 
@@ -230,7 +230,7 @@ class BackupAnswersTests {
 
 	@Test
 	void takingItselfForAPartOfTheQuorumBeforeItsDiskHasItIsCaught() {
-		NaiveRule.replace("lives.length() > 0 && this.state.durability().isDurable()", "false")
+		NaiveRule.replace("early && this.state.durability().isDurable()", "false")
 			.isCaughtBy(getClass(), "backupWaitsForItsOwnDisk", "HELD-BY-QUORUM");
 	}
 

@@ -18,7 +18,10 @@ enum DirectoryFormat {
 	FORMAT_3(3, 10, "0.2.0"),
 
 	/** Has fencing tokens that are derived from the replicated time. */
-	FORMAT_4(4, 11, "0.2.0");
+	FORMAT_4(4, 11, "0.2.0"),
+
+	/** Belongs to protocol 12. */
+	FORMAT_5(5, 12, "0.2.0");
 
 	private final int number;
 

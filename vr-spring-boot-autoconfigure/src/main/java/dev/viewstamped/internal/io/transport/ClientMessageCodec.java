@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
 import dev.viewstamped.internal.protocol.message.QueryRefused;
@@ -60,7 +61,7 @@ final class ClientMessageCodec {
 			out.writeNumber(request.attempt());
 			FieldCodec.OPERATIONS.write(out, request.operation());
 			out.writeBytes(request.payload());
-			out.writeNumberOrNone(request.replier());
+			LegacyMessageFields.writeReplier(out, Prepare.NO_REPLIER);
 		}, ClientMessageCodec::readRequest), new WireFormat<>(65, Reply.class, (out, reply) -> {
 			out.writeUuid(reply.groupId());
 			out.writeUuid(reply.client());
@@ -178,7 +179,9 @@ final class ClientMessageCodec {
 	 */
 	private static Request readRequest(FrameReader in) throws MalformedFrameException {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
-				attempt(in), FieldCodec.OPERATIONS.read(in), in.readBytes(), FieldCodec.readMemberIdOrNone(in));
+				attempt(in), FieldCodec.OPERATIONS.read(in), in.readBytes());
+		// An older client may offer a backup as the replier. The primary always declines.
+		LegacyMessageFields.readReplier(in);
 		if (!CLIENT_OPERATIONS.contains(request.operation())) {
 			throw new MalformedFrameException(
 					"Only the primary may issue " + request.operation() + ", but a client sent it");

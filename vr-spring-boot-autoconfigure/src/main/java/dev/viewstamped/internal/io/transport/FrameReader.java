@@ -74,6 +74,11 @@ final class FrameReader {
 		return this.in.get() & 0xFF;
 	}
 
+	int peekByte() throws MalformedFrameException {
+		need(1);
+		return this.in.get(this.in.position()) & 0xFF;
+	}
+
 	boolean readBoolean() throws MalformedFrameException {
 		int value = readByte();
 		if (value > 1) {

@@ -73,20 +73,21 @@ final class PeerMessageCodec {
 					out.writeLong(pong.wallClockNanos());
 				}, (in) -> new Pong(header(in), in.readLong(), in.readLong())),
 				type(3, Prepare.class, (out, prepare) -> {
-					FieldCodec.write(out, prepare.crashVector());
+					LegacyMessageFields.writeCommitRule(out, prepare.earlyCommit(), prepare.crashVector());
 					FieldCodec.write(out, prepare.parent());
 					out.writeNumber(prepare.commitNumber());
 					out.writeList(prepare.entries(), FieldCodec::write);
-					out.writeNumberOrNone(prepare.replier());
-				}, (in) -> new Prepare(header(in), readCrashVector(in), readViewstamp(in), in.readNumber(),
-						readEntries(in), FieldCodec.readMemberIdOrNone(in))),
+					LegacyMessageFields.writeReplier(out, prepare.legacyReplier());
+				}, (in) -> new Prepare(header(in), LegacyMessageFields.readEarlyCommit(in), readCrashVector(in),
+						readViewstamp(in), in.readNumber(), readEntries(in), LegacyMessageFields.readReplier(in))),
 				type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
 						(in) -> new PrepareOk(header(in), in.readNumber())),
 				type(5, Commit.class, (out, commit) -> {
-					FieldCodec.write(out, commit.crashVector());
+					LegacyMessageFields.writeCommitRule(out, commit.earlyCommit(), commit.crashVector());
 					out.writeNumber(commit.opNumber());
 					out.writeNumber(commit.commitNumber());
-				}, (in) -> new Commit(header(in), readCrashVector(in), in.readNumber(), in.readNumber())),
+				}, (in) -> new Commit(header(in), LegacyMessageFields.readEarlyCommit(in), readCrashVector(in),
+						in.readNumber(), in.readNumber())),
 				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
 						(in) -> new StartViewChange(header(in), in.readBoolean())),
 				type(7, DoViewChange.class, (out, change) -> {

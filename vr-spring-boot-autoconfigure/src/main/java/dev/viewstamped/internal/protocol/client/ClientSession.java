@@ -213,9 +213,7 @@ public final class ClientSession {
 			return;
 		}
 		long now = this.time.monotonicNanos();
-		if (this.routing.replier().forgetIfLost()) {
-			this.commands.sendAgain(now);
-		}
+
 		this.commands.tick(now);
 		register(now);
 		this.queries.tick(now);

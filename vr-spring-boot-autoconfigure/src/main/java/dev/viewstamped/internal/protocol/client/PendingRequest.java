@@ -38,8 +38,6 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	private long acknowledgedAtFirst;
 
-	private int replier = Request.PRIMARY;
-
 	PendingRequest(Registration registration, byte[] payload, long timeoutNanos, long now,
 			Completion<Reply> completion) {
 		super(timeoutNanos, now, completion);
@@ -50,7 +48,7 @@ final class PendingRequest extends PendingOperation<Reply> {
 	@Override
 	Request message(long now) {
 		return new Request(this.registration.groupId(), this.registration.client(), this.registration.session(),
-				number(), this.finished.getAsLong(), attempts(), Operation.COMMAND, this.payload, this.replier);
+				number(), this.finished.getAsLong(), attempts(), Operation.COMMAND, this.payload);
 	}
 
 	/**
@@ -75,21 +73,6 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	int busyRefusals() {
 		return this.busyRefusals;
-	}
-
-	/**
-	 * The first transmission may name a backup that replies. If that is silent, it says
-	 * nothing against the primary.
-	 */
-	@Override
-	int nextTarget(Routing routing) {
-		boolean unansweredByReplier = this.replier != Request.PRIMARY && this.refusedUpTo < attempts();
-		this.replier = (attempts() == 0) ? routing.replier().memberId() : Request.PRIMARY;
-		if (!unansweredByReplier) {
-			return super.nextTarget(routing);
-		}
-		routing.replier().forget();
-		return routing.first();
 	}
 
 	/**

@@ -134,7 +134,7 @@ final class Registration extends RetransmittedMessage {
 		this.session = 0;
 		this.busy = false;
 		forgetTransmissions(now);
-		this.routing.replier().forget();
+
 	}
 
 }

@@ -24,8 +24,6 @@ final class Routing {
 
 	private final ClientNetwork network;
 
-	private final ReplyingBackup replier;
-
 	private final long locateIntervalNanos;
 
 	private UUID groupId = Header.NO_GROUP;
@@ -62,7 +60,7 @@ final class Routing {
 
 	Routing(ClientNetwork network, long locateIntervalNanos, long now) {
 		this.network = network;
-		this.replier = new ReplyingBackup(network);
+
 		this.locateIntervalNanos = Math.min(locateIntervalNanos,
 				PendingOperation.MAX_TIMEOUT_NANOS / OUTDATED_INTERVALS);
 		this.locateAtNanos = now;
@@ -74,13 +72,6 @@ final class Routing {
 
 	int primary(long now) {
 		return (now - this.confirmedNanos <= OUTDATED_INTERVALS * this.locateIntervalNanos) ? this.primary : -1;
-	}
-
-	/**
-	 * The backup that may reply to commands in the primary's place.
-	 */
-	ReplyingBackup replier() {
-		return this.replier;
 	}
 
 	/**
@@ -278,7 +269,7 @@ final class Routing {
 			believe(location.epoch(), location.view(), location.primary(), now);
 		}
 		this.confirmedNanos = now;
-		this.replier.located(target, location);
+
 		if (isPrimary(target)) {
 			this.suspected = false;
 		}
@@ -330,7 +321,7 @@ final class Routing {
 		this.primary = primary;
 		this.suspected = false;
 		this.heardPrimaryNanos = now;
-		this.replier.forget();
+
 	}
 
 	private boolean isPrimary(int target) {

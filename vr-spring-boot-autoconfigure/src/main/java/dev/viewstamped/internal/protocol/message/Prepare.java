@@ -11,18 +11,26 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * (§6.2).
  *
  * @param header the primary
- * @param crashVector what the primary knows of lives, if whoever has the entries may take
- * himself for a part of the quorum that commits them; else empty
+ * @param earlyCommit whether the commit-number counts the receiver towards the quorum
+ * @param crashVector the incarnations that the primary knows, so that a superseded backup
+ * does not count itself; empty unless the commit is early
  * @param parent viewstamp of the entry before the first one
  * @param commitNumber op-number up to which entries are committed, for a backup that has
  * them
  * @param entries the entries, by ascending op-number without a gap
- * @param replier the backup that replies to the clients of these entries and acknowledges
- * them at once, while others may take their time; {@link Request#PRIMARY} if the primary
- * replies, for which all acknowledge at once
+ * @param legacyReplier the backup to which a primary of protocol 11 or older delegated
+ * the replies for these entries, or {@link #NO_REPLIER}
  */
-public record Prepare(Header header, CrashVector crashVector, Viewstamp parent, long commitNumber, List<Entry> entries,
-		int replier) implements PeerMessage {
+public record Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
+		List<Entry> entries, int legacyReplier) implements PeerMessage {
+
+	/** The primary did not delegate the replies. This is always so since protocol 12. */
+	public static final int NO_REPLIER = -1;
+
+	public Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
+			List<Entry> entries) {
+		this(header, earlyCommit, crashVector, parent, commitNumber, entries, NO_REPLIER);
+	}
 
 	@Override
 	public Kind kind() {

@@ -17,32 +17,8 @@ import dev.viewstamped.internal.protocol.model.Operation;
  * @param attempt number of this transmission of the request, from 1
  * @param operation what is asked for
  * @param payload the command
- * @param replier a backup that may reply, which has the result a message earlier than the
- * primary; {@link #PRIMARY} if there is none
  */
 public record Request(UUID groupId, UUID client, long session, long requestNumber, long acknowledged, int attempt,
-		Operation operation, byte[] payload, int replier) implements ClientMessage {
-
-	/**
-	 * Stands for the primary, where a backup could reply.
-	 */
-	public static final int PRIMARY = -1;
-
-	/**
-	 * Create a request that the primary answers.
-	 * @param groupId the group that the session belongs to; {@link Header#NO_GROUP} to
-	 * register
-	 * @param client identity of the client
-	 * @param session the session, 0 to register
-	 * @param requestNumber the client's number of the request, 0 to register
-	 * @param acknowledged every request of the client up to this number is finished
-	 * @param attempt number of this transmission of the request, from 1
-	 * @param operation what is asked for
-	 * @param payload the command
-	 */
-	public Request(UUID groupId, UUID client, long session, long requestNumber, long acknowledged, int attempt,
-			Operation operation, byte[] payload) {
-		this(groupId, client, session, requestNumber, acknowledged, attempt, operation, payload, PRIMARY);
-	}
+		Operation operation, byte[] payload) implements ClientMessage {
 
 }

@@ -15,7 +15,7 @@ public record Versions(int protocol, int level) {
 	public static final int OLDEST_PROTOCOL = 9;
 
 	/** The newest version of the protocol that this build speaks. */
-	public static final int NEWEST_PROTOCOL = 11;
+	public static final int NEWEST_PROTOCOL = 12;
 
 	/** The versions of an empty log. */
 	public static final Versions FIRST = new Versions(OLDEST_PROTOCOL, 0);

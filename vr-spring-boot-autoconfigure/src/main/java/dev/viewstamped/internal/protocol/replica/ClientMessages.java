@@ -35,12 +35,9 @@ final class ClientMessages {
 			this.protocols.joining.on(origin, locate);
 		}
 		else if (message instanceof LocatePrimary) {
-			this.protocols.requests.introduce(message.client(), origin);
-			// Without a quorum there may be a later view, or no primary at all. Who is
-			// told by a backup may take replies from it, which it must not be late with
+			// Without a quorum, there may be a later view or no primary at all
 			boolean known = this.state.isNormal()
-					&& this.protocols.liveness.reachable() >= this.state.quorums().needed()
-					&& (this.state.isPrimary() || this.protocols.requests.keepsUp());
+					&& this.protocols.liveness.reachable() >= this.state.quorums().needed();
 			int primary = known ? this.state.primary() : -1;
 			this.state.network()
 				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),

@@ -111,8 +111,8 @@ class MailboxListenerTests {
 	void bytesOfEveryMessageThatCarriesAnyAreCounted() {
 		byte[] bytes = new byte[500];
 		Entry entry = new Entry(0, 0, 1, 1, Operation.COMMAND, ID, 1, 1, 0, bytes);
-		assertThat(MessageBytes
-			.of(new Prepare(HEADER, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry, entry), Request.PRIMARY)))
+		assertThat(
+				MessageBytes.of(new Prepare(HEADER, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry, entry))))
 			.isGreaterThan(1000);
 		assertThat(MessageBytes.of(new NewState(HEADER, Viewstamp.ZERO, List.of(entry), 0))).isGreaterThan(500);
 		assertThat(MessageBytes.of(new Reply(ID, ID, 0, 0, 1, Viewstamp.ZERO, Reply.Outcome.EXECUTED, bytes)))

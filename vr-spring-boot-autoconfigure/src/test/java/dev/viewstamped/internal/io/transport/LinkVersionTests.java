@@ -14,7 +14,6 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Prepare;
-import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -84,8 +83,8 @@ class LinkVersionTests {
 		awaitPing(second, first, Build.OLDEST);
 		long dropped = first.transport.counters().dropped();
 		Entry upgrade = new Entry(0, 0, 1, 1, Operation.UPGRADE, new UUID(1, 2), 0, 0, 0, new byte[0]);
-		first.transport.send(1, new Prepare(new Header(TransportNode.GROUP_ID, 0, 0, 0, 1), CrashVector.of(),
-				Viewstamp.ZERO, 0, List.of(upgrade), Request.PRIMARY));
+		first.transport.send(1, new Prepare(new Header(TransportNode.GROUP_ID, 0, 0, 0, 1), false, CrashVector.of(),
+				Viewstamp.ZERO, 0, List.of(upgrade)));
 		first.send(1, 5);
 		patiently().until(() -> second.hasReceived(0, 5));
 		assertThat(second.peerMessages).noneMatch(Prepare.class::isInstance);

@@ -13,6 +13,7 @@ import java.util.zip.CRC32C;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.MethodSource;
+
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,11 +92,22 @@ class MessageCodecTests {
 	@Test
 	void prepareWithWhatAVersionDoesNotHaveIsNotWritten() {
 		Entry entry = new Entry(0, 0, 1, 1, Operation.UPGRADE, new UUID(1, 2), 0, 0, 0, new byte[0]);
-		Prepare prepare = new Prepare(HEADER, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry), Request.PRIMARY);
+		Prepare prepare = new Prepare(HEADER, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry));
 		assertThat(frame(this.peerCodec, List.of(prepare)).remaining()).isPositive();
 		assertThatExceptionOfType(NotInVersionException.class)
 			.isThrownBy(() -> frame(this.peerCodec.of(9), List.of(prepare)))
 			.withMessage("Protocol version 9 does not support UPGRADE");
+	}
+
+	@Test
+	void olderVersionsSignalAnEarlyCommitByANonEmptyCrashVector() throws Exception {
+		MessageCodec<PeerMessage> older = this.peerCodec.of(11);
+		List<Commit> commits = List.of(new Commit(HEADER, true, CrashVector.of(), 2, 1),
+				new Commit(HEADER, true, CrashVector.of(0, 3), 2, 1),
+				new Commit(HEADER, false, CrashVector.of(0, 3), 2, 1));
+		assertThat(older.read(frame(older, commits))).containsExactly(new Commit(HEADER, true, CrashVector.of(0), 2, 1),
+				commits.get(1), new Commit(HEADER, false, CrashVector.of(), 2, 1));
+		assertThat(this.peerCodec.read(frame(this.peerCodec, commits))).isEqualTo(commits);
 	}
 
 	@Test

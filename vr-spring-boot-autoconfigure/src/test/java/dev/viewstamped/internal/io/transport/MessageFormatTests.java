@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,13 +83,42 @@ class MessageFormatTests {
 		try {
 			MessageDigest digest = MessageDigest.getInstance("SHA-256");
 			for (int seed = 0; seed < SAMPLES; seed++) {
-				digest.update(frame(codec, new RandomMessages(seed, version).next(type)));
+				RandomMessages messages = new RandomMessages(seed, version);
+				M message = messages.next(type);
+				Message content = (message instanceof Forward forward) ? forward.message() : message;
+				digest.update((version < 12 && content instanceof Request request)
+						? frameWithReplier(codec, message, messages.legacyReplier(request)) : frame(codec, message));
 			}
 			return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
 		}
-		catch (NoSuchAlgorithmException ex) {
+		catch (NoSuchAlgorithmException | MalformedFrameException ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	/**
+	 * Build the frame of an older client that names a backup as the replier. This release
+	 * names none, so the recorded bytes differ from its own in that field only. It must
+	 * read such a frame as the same request.
+	 */
+	private static <M extends Message> ByteBuffer frameWithReplier(MessageCodec<M> codec, M message, int replier)
+			throws MalformedFrameException {
+		FrameWriter out = codec.writer(MAX_BYTES);
+		codec.begin(out);
+		codec.write(out, message);
+		byte[] own = out.toByteArray();
+		int field = own.length - ((message instanceof Forward) ? 2 : 1);
+		assertThat(own[field]).isZero();
+		out.rewindTo(field);
+		out.writeNumberOrNone(replier);
+		for (int i = field + 1; i < own.length; i++) {
+			out.writeByte(own[i]);
+		}
+		out.putInt(MessageCodec.FRAME_HEADER_BYTES, out.position() - MessageCodec.FRAME_HEADER_BYTES - Integer.BYTES);
+		codec.seal(out, 0, out.position());
+		ByteBuffer frame = ByteBuffer.wrap(out.toByteArray());
+		assertThat(frame(codec, codec.read(frame).get(0))).isEqualTo(frame(codec, message));
+		return frame;
 	}
 
 	private static <M extends Message> ByteBuffer frame(MessageCodec<M> codec, M message) {

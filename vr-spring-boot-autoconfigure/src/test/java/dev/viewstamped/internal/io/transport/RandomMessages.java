@@ -5,13 +5,16 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.Prepare;
@@ -41,6 +44,9 @@ class RandomMessages {
 	/** Messages and constants that the first version did not have. */
 	private static final Map<Object, Integer> SINCE = Map.of(Operation.UPGRADE, 10, OperatorCommand.UPGRADE, 10);
 
+	/** The replier that each request had in the versions before 12. */
+	private final Map<Request, Integer> legacyRepliers;
+
 	private final SplittableRandom random;
 
 	private final int version;
@@ -50,6 +56,11 @@ class RandomMessages {
 	}
 
 	RandomMessages(long seed, int version) {
+		this(seed, version, new HashMap<>());
+	}
+
+	private RandomMessages(long seed, int version, Map<Request, Integer> legacyRepliers) {
+		this.legacyRepliers = legacyRepliers;
 		this.random = new SplittableRandom(seed);
 		this.version = version;
 	}
@@ -59,6 +70,13 @@ class RandomMessages {
 	 */
 	static boolean isIn(int version, Object what) {
 		return SINCE.getOrDefault(what, 0) <= version;
+	}
+
+	/**
+	 * Return the backup that an older client would have named in a generated request.
+	 */
+	int legacyReplier(Request request) {
+		return Objects.requireNonNull(this.legacyRepliers.get(request));
 	}
 
 	<T> T next(Class<T> type) {
@@ -176,14 +194,17 @@ class RandomMessages {
 				(Versions) value(Versions.class, "versions"));
 	}
 
+	private Object field(long seed, Type type, String name) {
+		return new RandomMessages(seed + name.hashCode(), this.version, this.legacyRepliers).value(type, name);
+	}
+
 	private Object record(Class<?> type) {
 		RecordComponent[] components = type.getRecordComponents();
 		Object[] values = new Object[components.length];
 		long seed = this.random.nextLong();
 		for (int i = 0; i < components.length; i++) {
 			String name = components[i].getName();
-			values[i] = new RandomMessages(seed + name.hashCode(), this.version).value(components[i].getGenericType(),
-					name);
+			values[i] = field(seed, components[i].getGenericType(), name.replace("legacyReplier", "replier"));
 		}
 		if (this.version < 11 && type == HelloResponse.class) {
 			values[values.length - 1] = new Versions(this.version, 0);
@@ -191,13 +212,17 @@ class RandomMessages {
 		if (this.version < 11 && type == Propose.class) {
 			values[values.length - 1] = Versions.FIRST;
 		}
-		boolean endsWithMember = type == PrimaryLocation.class || type == Request.class || type == Prepare.class;
-		if (endsWithMember && this.random.nextBoolean()) {
+		if (this.version < 12 && (type == Prepare.class || type == Commit.class)) {
+			values[1] = ((CrashVector) values[2]).length() > 0;
+		}
+		boolean endsWithMember = type == PrimaryLocation.class || type == Prepare.class;
+		if (endsWithMember && (this.random.nextBoolean() || (type == Prepare.class && this.version >= 12))) {
 			values[values.length - 1] = -1;
 		}
+		boolean namesReplier = type == Request.class && !this.random.nextBoolean();
 		if (type == Request.class && !List.of(values).contains(Operation.COMMAND)) {
-			values[values.length - 3] = this.random.nextBoolean() ? Operation.REGISTER : Operation.ACKNOWLEDGE;
-			values[values.length - 2] = new byte[0];
+			values[values.length - 2] = this.random.nextBoolean() ? Operation.REGISTER : Operation.ACKNOWLEDGE;
+			values[values.length - 1] = new byte[0];
 		}
 		if (type == GroupChange.class && this.random.nextBoolean()) {
 			values[values.length - 1] = null;
@@ -207,7 +232,11 @@ class RandomMessages {
 		}
 		try {
 			Class<?>[] types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-			return type.getDeclaredConstructor(types).newInstance(values);
+			Object record = type.getDeclaredConstructor(types).newInstance(values);
+			if (record instanceof Request request) {
+				this.legacyRepliers.put(request, namesReplier ? (int) field(seed, int.class, "replier") : -1);
+			}
+			return record;
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException(ex);

@@ -118,8 +118,8 @@ public final class DurableReplica implements Network, Time, EchoService {
 
 	public void prepare(long view, Viewstamp parent, Entry... entries) {
 		int primary = configuration(this.size).primary(view);
-		receive(new Prepare(header(view, primary), CrashVector.of(), parent, parent.opNumber(), List.of(entries),
-				Request.PRIMARY));
+		receive(new Prepare(header(view, primary), false, CrashVector.of(), parent, parent.opNumber(),
+				List.of(entries)));
 	}
 
 	public void prepareOk(long view, int from, long opNumber) {

@@ -1,19 +1,21 @@
 package dev.viewstamped.internal.protocol.replica;
 
+import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
-
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.Entries.command;
@@ -59,7 +61,8 @@ class ForwardedRequestsTests {
 
 	@Test
 	void backupThatIsBehindLeavesTheAnswerToThePrimary() {
-		this.backup.normalCase.on(new Commit(new Header(LoneReplica.GROUP, 0, 0, 0, 0), CrashVector.of(), 103, 2));
+		this.backup.normalCase
+			.on(new Commit(new Header(LoneReplica.GROUP, 0, 0, 0, 0), false, CrashVector.of(), 103, 2));
 		this.backup.sent.clear();
 		this.backup.request(A, 1, 1, 0, "x");
 		assertHandedOn(false);
@@ -96,6 +99,27 @@ class ForwardedRequestsTests {
 	void backupLeavesTheAnswerIfItDoesNotKnowTheSession() {
 		this.backup.request(A, 3, 1, 0, "x");
 		assertHandedOn(false);
+	}
+
+	/**
+	 * A primary of protocol 11 does not reply once the named backup has acknowledged.
+	 */
+	@Test
+	void backupRepliesThroughALegacyPrimaryThatDelegatesTheReply() {
+		this.backup.routes.forget(LoneReplica.ORIGIN);
+		receiveFromLegacyPrimary(1);
+		assertThat(this.backup.sent).hasSize(2).first().isInstanceOf(PrepareOk.class);
+		assertThat(this.backup.lastReceiver).isZero();
+		Reply reply = (Reply) ((Forward) this.backup.sent.get(1)).message();
+		assertThat(reply.client()).isEqualTo(A);
+		assertThat(reply.requestNumber()).isEqualTo(1);
+	}
+
+	@Test
+	void backupOnlyAcknowledgesWhenALegacyPrimaryDelegatesToAnotherBackup() {
+		receiveFromLegacyPrimary(2);
+		assertThat(this.backup.sent).singleElement().isInstanceOf(PrepareOk.class);
+		assertThat(this.backup.replies).isEmpty();
 	}
 
 	@Test
@@ -202,6 +226,13 @@ class ForwardedRequestsTests {
 		this.primary.state.commit(this.primary.state.log().opNumber());
 		forward(1, B, 1, 0, true);
 		assertThat(announcedCommitNumber()).isEqualTo(12 + MAX_BATCH);
+	}
+
+	private void receiveFromLegacyPrimary(int replier) {
+		this.backup.normalCase.on(new Prepare(new Header(LoneReplica.GROUP, 0, 0, 0, 0), true, CrashVector.of(0),
+				new Viewstamp(0, 0, 2), 3, List.of(command(3, A, 1, 1, 0, "x")), replier));
+		this.backup.normalCase.flush();
+		this.backup.execution.execute(1);
 	}
 
 	private long announcedCommitNumber() {

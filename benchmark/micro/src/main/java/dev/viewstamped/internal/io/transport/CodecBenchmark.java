@@ -59,8 +59,8 @@ public class CodecBenchmark {
 			.mapToObj((op) -> new Entry(0, 3, 1000 + op, op, Operation.COMMAND, group, 1, op, op - 1,
 					new byte[PAYLOAD_BYTES]))
 			.toList();
-		this.prepare = new Prepare(new Header(group, 0, 3, 0, 1), CrashVector.of(), new Viewstamp(0, 3, 1000), 999,
-				batch, Request.PRIMARY);
+		this.prepare = new Prepare(new Header(group, 0, 3, 0, 1), false, CrashVector.of(), new Viewstamp(0, 3, 1000), 999,
+				batch);
 		this.frame = write();
 	}
 

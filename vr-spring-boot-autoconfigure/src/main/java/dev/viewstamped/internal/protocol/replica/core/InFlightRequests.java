@@ -13,15 +13,13 @@ import dev.viewstamped.internal.protocol.replica.log.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replica-side index of the client requests that are in the log but not yet applied, by
- * which the primary detects duplicates. The primary takes no request that is here or in
- * the client table, so each is executed once. This has to be exact, since all that is in
- * the log is applied: nobody looks a second time. Made anew from the log at each entry
- * into a view.
+ * Index of the client requests that are in the log but not yet applied. The primary
+ * rejects any request that is in this index or in the client table, so each request is
+ * executed once. The index must be exact, because every logged entry is applied without a
+ * second check. It is rebuilt from the log whenever the replica enters a view.
  * <p>
- * A backup may reply to a command that came through it, or that the primary leaves to it,
- * which saves the reply a part of its way: both the primary and that backup have it
- * marked here until they apply it.
+ * A backup can reply to a command that it forwarded, which saves one message. Both the
+ * primary and that backup mark the command here until they apply it.
  */
 public final class InFlightRequests {
 

@@ -301,18 +301,6 @@ public final class LogApplier {
 						Math.max(before.checkedEpoch(), entry.epoch()), before.versions());
 	}
 
-	/**
-	 * Reply to a command that was executed, in the place of whoever should have.
-	 */
-	public void replyAgain(Entry entry) {
-		ClientTableEntry session = this.clientTable.find(entry.client(), entry.session());
-		CachedReply stored = (session != null && entry.operation() == Operation.COMMAND)
-				? session.find(entry.requestNumber()) : null;
-		if (stored != null) {
-			reply(entry.client(), stored);
-		}
-	}
-
 	private boolean answers(Entry entry) {
 		boolean leftToBackup = this.inFlight.isLeftToBackup(entry.session(), entry.requestNumber());
 		return leftToBackup ? this.state.isBackup() : this.state.isPrimary();

@@ -85,16 +85,6 @@ public final class ClientRequests {
 		on(new CommandSequencer.Arrival(origin, request, answered));
 	}
 
-	/**
-	 * A client looks for the primary from an origin. If it has a session, it may take the
-	 * replies of this backup there.
-	 */
-	public void introduce(UUID client, long origin) {
-		if (this.execution.clientTable().find(client) != null) {
-			this.routes.learn(client, origin);
-		}
-	}
-
 	private void handOn(long origin, Request request) {
 		boolean answered = request.operation() == Operation.COMMAND && keepsUp() && isInWindow(request);
 		if (answered) {
@@ -112,7 +102,7 @@ public final class ClientRequests {
 	/**
 	 * Whether this backup soon executes what the primary takes now, as far as it knows.
 	 */
-	public boolean keepsUp() {
+	private boolean keepsUp() {
 		long behind = this.state.commitNumber() - this.execution.executedNumber() + this.normalCase.ownLag();
 		return this.state.isBackup() && behind <= this.state.limits().maxBatch();
 	}

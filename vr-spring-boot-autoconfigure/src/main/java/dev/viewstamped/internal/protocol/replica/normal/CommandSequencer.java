@@ -16,7 +16,6 @@ import dev.viewstamped.internal.protocol.replica.core.InFlightRequests;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
@@ -423,10 +422,7 @@ public final class CommandSequencer {
 		 * The request has its place in the log: settle who replies to it.
 		 */
 		private void settleReply(Entry entry, InFlightRequests inFlight, NormalCase normalCase) {
-			boolean direct = !ReplyRoutes.isMember(this.origin);
-			int replier = direct ? this.request.replier()
-					: this.answered ? ReplyRoutes.member(this.origin) : Request.PRIMARY;
-			normalCase.backupReplies().offer(entry.opNumber(), replier);
+
 			if (this.answered) {
 				inFlight.leaveToBackup(entry.session(), entry.requestNumber(), entry.acknowledged());
 				normalCase.announcements().await(entry.opNumber());

@@ -1,28 +1,30 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
 import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which commit-number the primary announces to its backups, and when (§4.1 steps
  * 5 and 7), and derives the read index from it.
  * <p>
- * Where two members are a quorum, the primary and a backup are one as soon as the backup
- * has an entry. So there a Prepare says of its own entries that they are committed, for
- * whoever has them: the backup through which a command came answers it one round trip
- * after it was asked, and nobody has to tell it more.
+ * The {@link CommitRule} determines whether the announcement may run ahead of the
+ * acknowledgements.
  */
 public final class CommitAnnouncements {
 
-	private static final CrashVector NOT_TOLD = CrashVector.of();
-
-	/** Of a primary that has heard of no later lives, which is not to tell nothing. */
-	private static final CrashVector FIRST_LIVES = CrashVector.of(0);
+	private static final CrashVector NO_CRASH_VECTOR = CrashVector.of();
 
 	private final ReplicaState state;
 
 	private final LogApplier execution;
+
+	private CommitRule rule = CommitRule.ACKNOWLEDGED;
+
+	/** The membership for which {@link #rule} was chosen in this view. */
+	private @Nullable Membership ruleMembership;
 
 	private long inheritedNumber;
 
@@ -48,6 +50,7 @@ public final class CommitAnnouncements {
 		this.preparedNumber = this.state.log().opNumber();
 		this.toldNumber = 0;
 		this.awaitedNumber = 0;
+		this.ruleMembership = null;
 	}
 
 	/**
@@ -109,16 +112,23 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * What the primary knows of lives, if a backup has to count itself: it could be one
-	 * that is over.
-	 * @return the lives; a vector without any if the backup has not to
+	 * Return whether announcements follow {@link CommitRule#EARLY}.
+	 */
+	boolean isEarly() {
+		Membership membership = this.state.participants().membership();
+		if (membership != this.ruleMembership) {
+			this.ruleMembership = membership;
+			this.rule = CommitRule.of(this.state);
+		}
+		return this.rule == CommitRule.EARLY;
+	}
+
+	/**
+	 * Return the crash vector to send with an announcement. Only an early commit needs
+	 * one: it prevents a superseded backup from counting itself towards the quorum.
 	 */
 	CrashVector crashVector() {
-		if (!isQuorumWithAnyBackup()) {
-			return NOT_TOLD;
-		}
-		CrashVector known = this.state.crashVector();
-		return (known.length() > 0) ? known : FIRST_LIVES;
+		return isEarly() ? this.state.crashVector() : NO_CRASH_VECTOR;
 	}
 
 	/**
@@ -140,19 +150,39 @@ public final class CommitAnnouncements {
 	 */
 	private long mayTell() {
 		long done = Math.max(this.execution.executedNumber(), this.inheritedNumber);
-		long committed = isQuorumWithAnyBackup() ? this.preparedNumber : this.state.commitNumber();
+		long committed = isEarly() ? this.preparedNumber : this.state.commitNumber();
 		return Math.min(committed, done + this.state.limits().maxBatch());
 	}
 
 	/**
-	 * Whether an entry is committed as soon as anybody has it who is told. Not if
-	 * standbys are, who are in no quorum; nor if this primary may lose with its memory
-	 * what is not on its disk yet; nor with leases, since reads on a lease would have to
-	 * wait for what others may have acknowledged.
+	 * When a backup may treat an entry as committed. The primary chooses the rule once
+	 * for each configuration and set of standbys.
 	 */
-	private boolean isQuorumWithAnyBackup() {
-		return this.state.quorums().needed() <= 2 && !this.state.durability().isDurable()
-				&& this.state.timing().leaseNanos() == 0 && this.state.participants().membership().standbys().isEmpty();
+	private enum CommitRule {
+
+		/**
+		 * After the primary has received acknowledgements from a quorum, as in the paper.
+		 */
+		ACKNOWLEDGED,
+
+		/**
+		 * As soon as the backup has the entry, because the backup and the primary form a
+		 * quorum. A backup that forwarded a command can then reply after one round trip.
+		 */
+		EARLY;
+
+		/**
+		 * Choose the rule. Three things prevent an early commit in a small group. A
+		 * durable primary may not have the entry on disk yet. A lease read would miss
+		 * commands that backups have already answered. A standby receives the same
+		 * announcements, but belongs to no quorum.
+		 */
+		static CommitRule of(ReplicaState state) {
+			boolean early = state.quorums().needed() <= 2 && !state.durability().isDurable()
+					&& state.timing().leaseNanos() == 0 && state.participants().membership().standbys().isEmpty();
+			return early ? EARLY : ACKNOWLEDGED;
+		}
+
 	}
 
 }

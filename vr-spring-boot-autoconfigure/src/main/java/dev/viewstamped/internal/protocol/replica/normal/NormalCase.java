@@ -8,8 +8,6 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.internal.protocol.message.Request;
-import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -35,7 +33,7 @@ public final class NormalCase {
 
 	private final CommitAnnouncements announcements;
 
-	private final BackupReplies backupReplies;
+	private final LogApplier execution;
 
 	/** What each member has acknowledged in this view, by member id. */
 	private final Map<Integer, Long> acknowledged = new HashMap<>();
@@ -54,16 +52,13 @@ public final class NormalCase {
 
 	private boolean acknowledgementDue;
 
-	/** Whether there is something to acknowledge that nobody waits for. */
-	private boolean acknowledgementDueWithTick;
-
 	private boolean silent;
 
 	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier execution) {
 		this.state = state;
 		this.stateTransfer = stateTransfer;
 		this.announcements = new CommitAnnouncements(state, execution);
-		this.backupReplies = new BackupReplies(state, execution);
+		this.execution = execution;
 	}
 
 	/**
@@ -73,14 +68,14 @@ public final class NormalCase {
 		long now = this.state.nowNanos();
 		this.acknowledged.clear();
 		this.announcements.enteredView();
-		this.backupReplies.enteredView();
+
 		this.lastSentNanos = now;
 		this.lastProgressNanos = now;
 		this.lastHeardPrimaryNanos = now;
 		this.silent = false;
 		this.primaryOpNumber = 0;
 		this.committedOnceStored = 0;
-		this.acknowledgementDueWithTick = false;
+
 		this.acknowledgementDue = this.state.isBackup();
 		advanceCommit();
 	}
@@ -90,13 +85,6 @@ public final class NormalCase {
 	 */
 	public CommitAnnouncements announcements() {
 		return this.announcements;
-	}
-
-	/**
-	 * Who replies to clients while this replica is the primary.
-	 */
-	BackupReplies backupReplies() {
-		return this.backupReplies;
 	}
 
 	public long lastHeardPrimaryNanos() {
@@ -226,15 +214,23 @@ public final class NormalCase {
 	public void on(Prepare prepare) {
 		this.lastHeardPrimaryNanos = this.state.nowNanos();
 		append(prepare.parent(), prepare.entries());
-		learnCommit(prepare.crashVector(), prepare.commitNumber());
-		if (prepare.replier() == this.state.self()) {
-			this.backupReplies.accept(prepare);
+		learnCommit(prepare.earlyCommit(), prepare.commitNumber());
+		if (prepare.legacyReplier() == this.state.self()) {
+			replyForLegacyPrimary(prepare.entries());
 		}
-		if (prepare.replier() == Request.PRIMARY || prepare.replier() == this.state.self()) {
-			this.acknowledgementDue = true;
-		}
-		else {
-			this.acknowledgementDueWithTick = true;
+		this.acknowledgementDue = true;
+	}
+
+	/**
+	 * Reply to these commands when they are applied. During a rolling upgrade, a primary
+	 * of protocol 11 or older can delegate a reply, and then sends none itself. If this
+	 * backup has no connection to the client, the reply travels through the primary.
+	 */
+	private void replyForLegacyPrimary(List<Entry> entries) {
+		for (Entry entry : entries) {
+			if (entry.opNumber() > this.execution.executedNumber()) {
+				this.execution.inFlight().leaveToBackup(entry.session(), entry.requestNumber(), entry.acknowledged());
+			}
 		}
 	}
 
@@ -244,7 +240,7 @@ public final class NormalCase {
 	public void on(Commit commit) {
 		this.lastHeardPrimaryNanos = this.state.nowNanos();
 		this.primaryOpNumber = Math.max(this.primaryOpNumber, commit.opNumber());
-		learnCommit(commit.crashVector(), commit.commitNumber());
+		learnCommit(commit.earlyCommit(), commit.commitNumber());
 		if (commit.opNumber() > this.state.log().opNumber()) {
 			this.stateTransfer.fillGap();
 		}
@@ -252,12 +248,15 @@ public final class NormalCase {
 	}
 
 	/**
-	 * The primary has said what is committed for a backup that has it, if it has told
-	 * lives too. A durable backup can have a primary in memory mode while the mode of the
-	 * group is changed.
+	 * Advance the commit-number to the one that the primary announced.
+	 * <p>
+	 * An early commit counts this backup towards the quorum. A durable backup may count
+	 * itself only once the entries are on disk, so it defers the commit until then. This
+	 * case arises during a rolling change of the storage mode, when the primary is still
+	 * in memory mode.
 	 */
-	private void learnCommit(CrashVector lives, long commitNumber) {
-		if (lives.length() > 0 && this.state.durability().isDurable()) {
+	private void learnCommit(boolean early, long commitNumber) {
+		if (early && this.state.durability().isDurable()) {
 			this.committedOnceStored = Math.max(this.committedOnceStored, commitNumber);
 			advanceCommit();
 		}
@@ -317,11 +316,6 @@ public final class NormalCase {
 			if (due || this.announcements.areThere()) {
 				sendCommit();
 			}
-			this.backupReplies.tick(this::acknowledged);
-		}
-		if (this.acknowledgementDueWithTick) {
-			this.acknowledgementDueWithTick = false;
-			this.acknowledgementDue = true;
 		}
 	}
 
@@ -374,10 +368,10 @@ public final class NormalCase {
 			List<Entry> entries = log.slice(this.announcements.preparedNumber() + 1, this.state.limits().maxBatch(),
 					this.state.limits().maxBatchBytes());
 			this.announcements.prepared(entries.size());
-			long toldNumber = this.announcements.tell();
+
 			this.state.participants()
-				.broadcastToFollowers(new Prepare(this.state.header(), this.announcements.crashVector(), parent,
-						toldNumber, entries, this.backupReplies.choose(entries, toldNumber)));
+				.broadcastToFollowers(new Prepare(this.state.header(), this.announcements.isEarly(),
+						this.announcements.crashVector(), parent, this.announcements.tell(), entries));
 			this.lastSentNanos = this.state.nowNanos();
 		}
 	}
@@ -385,8 +379,8 @@ public final class NormalCase {
 	private void sendCommit() {
 		this.lastSentNanos = this.state.nowNanos();
 		this.state.participants()
-			.broadcastToFollowers(new Commit(this.state.header(), this.announcements.crashVector(),
-					this.announcements.preparedNumber(), this.announcements.tell()));
+			.broadcastToFollowers(new Commit(this.state.header(), this.announcements.isEarly(),
+					this.announcements.crashVector(), this.announcements.preparedNumber(), this.announcements.tell()));
 	}
 
 }

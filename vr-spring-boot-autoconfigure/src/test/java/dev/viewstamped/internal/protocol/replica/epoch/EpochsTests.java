@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.model.CrashVector;
@@ -29,7 +28,6 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -255,9 +253,9 @@ class EpochsTests {
 		Replica replica = group.replica(1);
 		List<Object> before = Inside.of(replica).variables();
 		Header old = new Header(group.report(1).groupId(), 0, 7, 2, 0);
-		for (PeerMessage message : List.of(new Commit(old, CrashVector.of(), 1000, 1000),
+		for (PeerMessage message : List.of(new Commit(old, false, CrashVector.of(), 1000, 1000),
 				new StartViewChange(old, true), new PrepareOk(old, 1),
-				new Prepare(old, CrashVector.of(), Viewstamp.ZERO, 0, List.of(), Request.PRIMARY),
+				new Prepare(old, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of()),
 				new DoViewChange(old, CrashVector.of(), 6, History.EMPTY, 0))) {
 			List<PeerMessage> answers = new ArrayList<>();
 			group.run(ChangingGroup.TIMEOUT_NANOS / 10);

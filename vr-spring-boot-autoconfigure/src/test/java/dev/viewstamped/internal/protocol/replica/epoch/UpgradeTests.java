@@ -32,9 +32,9 @@ class UpgradeTests {
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(upgrade(0).waitingFor())
 			.isEqualTo("member 0 at h0:1 runs a release that can do no more than protocol 9. "
-					+ "Others can do protocol 11 and application level 1");
+					+ "Others can do protocol 12 and application level 1");
 		assertThat(ask(0).message()).isEqualTo("The group stays with protocol 9: member 0 at h0:1 runs a release "
-				+ "that can do no more than protocol 9. Others can do protocol 11 and application level 1. "
+				+ "that can do no more than protocol 9. Others can do protocol 12 and application level 1. "
 				+ "Replace these by the newer release, and ask again.");
 		OperatorReply reply = ask(1);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
@@ -48,10 +48,10 @@ class UpgradeTests {
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
 		int primary = this.group.primary();
 		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER,
-				"an operator to have the group go on to " + "protocol 11 and application level 1 [UPGRADE]"));
+				"an operator to have the group go on to " + "protocol 12 and application level 1 [UPGRADE]"));
 		OperatorReply reply = ask(0);
 		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
-		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 11 and application level 1.");
+		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 12 and application level 1.");
 		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER, null));
 		assertThat(ask(0).message()).isEqualTo(reply.message());
 	}
@@ -61,7 +61,7 @@ class UpgradeTests {
 		replace(600_000_000_000L, 1, 2, 0);
 		this.group.run(30_000_000_000L);
 		assertThat(upgrade(this.group.primary()).waitingFor()).isEqualTo("9 min to pass until the group goes on to "
-				+ "protocol 11 and application level 1; until then each copy can be replaced by the release before");
+				+ "protocol 12 and application level 1; until then each copy can be replaced by the release before");
 	}
 
 	@Test
@@ -106,8 +106,8 @@ class UpgradeTests {
 		this.group.runUntil(() -> this.group.report(2).status() == Status.STOPPED);
 		Condition condition = Objects.requireNonNull(this.group.report(2).condition());
 		assertThat(condition.code()).isEqualTo(Condition.OUTDATED);
-		assertThat(condition.message()).isEqualTo("The group has agreed on protocol 11 and application level 1, and "
-				+ "this process can do no more than protocol 11. It has stopped. Start a release here that is as new "
+		assertThat(condition.message()).isEqualTo("The group has agreed on protocol 12 and application level 1, and "
+				+ "this process can do no more than protocol 12. It has stopped. Start a release here that is as new "
 				+ "as that of the other members.");
 	}
 
