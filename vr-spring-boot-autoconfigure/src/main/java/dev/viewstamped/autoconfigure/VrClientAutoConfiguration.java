@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.io.runtime.ClientRuntime;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
 import dev.viewstamped.internal.io.runtime.SystemTime;
@@ -69,6 +70,12 @@ public final class VrClientAutoConfiguration {
 	@ConditionalOnBean(ClientRuntime.class)
 	VrClient vrClient(ClientRuntime runtime) {
 		return runtime.client();
+	}
+
+	@Bean
+	@ConditionalOnBean(ClientRuntime.class)
+	GroupMonitor vrGroupMonitor(ClientRuntime runtime) {
+		return runtime.monitor();
 	}
 
 	@Bean

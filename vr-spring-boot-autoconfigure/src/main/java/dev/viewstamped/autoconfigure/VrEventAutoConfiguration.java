@@ -1,5 +1,6 @@
 package dev.viewstamped.autoconfigure;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -94,7 +95,7 @@ public final class VrEventAutoConfiguration {
 		}
 		Condition condition = replica.condition();
 		return replica.status() == Status.RETIRED || replica.status() == Status.STOPPED
-				|| (condition != null && Condition.SUPERSEDED.equals(condition.code()));
+				|| (condition != null && condition.code() == Code.SUPERSEDED);
 	}
 
 	@Bean

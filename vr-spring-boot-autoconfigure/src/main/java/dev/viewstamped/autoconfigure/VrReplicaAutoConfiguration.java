@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.Departure;
@@ -97,6 +98,12 @@ public final class VrReplicaAutoConfiguration {
 	@ConditionalOnBean(ReplicaRuntime.class)
 	VrClient vrReplicaClient(ReplicaRuntime runtime) {
 		return runtime.client();
+	}
+
+	@Bean
+	@ConditionalOnBean(ReplicaRuntime.class)
+	GroupMonitor vrGroupMonitor(ReplicaRuntime runtime) {
+		return runtime.monitor();
 	}
 
 	@Bean
@@ -198,7 +205,7 @@ public final class VrReplicaAutoConfiguration {
 			GroupThreads threads) {
 		SystemTime time = new SystemTime(Clock.systemUTC());
 		TimerDispatcher dispatcher = new TimerDispatcher(runtime.client(), properties.timing().requestTimeout(),
-				() -> runtime.report().isPrimary(),
+				() -> runtime.monitor().status().isPrimary(),
 				() -> time.wallClockNanos() + runtime.report().clockCorrectionNanos());
 		stateMachine.whenTimersChange(dispatcher);
 		return new PeriodicTask("timers", NodeLifecycle.PHASE + 1, Duration.ofMillis(1), () -> {

@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Duration;
 import java.util.List;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.io.runtime.NodeReport;
@@ -15,6 +16,7 @@ import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.template.CommandObserver;
 import dev.viewstamped.internal.service.template.VrTemplate;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.spring.context.GroupEventPublisher;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -49,6 +51,12 @@ public final class VrTemplateAutoConfiguration {
 		int maxCommandBytes = Math.toIntExact(properties.limits().commandSize().toBytes());
 		return new VrTemplate(client, mapper, registry, (service != null) ? service : LocalService.NONE,
 				properties.timing().requestTimeout(), maxCommandBytes, all(observers.orderedStream().toList()));
+	}
+
+	@Bean
+	@ConditionalOnBean(GroupMonitor.class)
+	GroupEventPublisher vrGroupEventPublisher(GroupMonitor monitor, ApplicationEventPublisher publisher) {
+		return new GroupEventPublisher(monitor, publisher);
 	}
 
 	@Bean

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.GroupCondition;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedCommand;
@@ -19,7 +20,6 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.awaitility.Awaitility;
@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -124,9 +125,9 @@ class ReplicaGroupTests {
 		Awaitility.await()
 			.atMost(PATIENCE)
 			.untilAsserted(() -> assertThat(report(0).condition()).isNotNull()
-				.extracting(Condition::message)
+				.extracting(GroupCondition::message)
 				.asString()
-				.contains("Not in contact: "));
+				.contains("Unreachable: "));
 		assertThat(replica(0).status()).isEqualTo(Status.RECOVERING);
 		assertThatExceptionOfType(VrException.class).isThrownBy(() -> vr(0).execute(new Append("x")));
 	}

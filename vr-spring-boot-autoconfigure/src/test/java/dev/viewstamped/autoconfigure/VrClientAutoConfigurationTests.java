@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Duration;
 import java.util.List;
 
+import dev.viewstamped.GroupCondition;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.io.runtime.ClientRuntime;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
@@ -10,12 +11,12 @@ import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.spring.context.NodeLifecycle;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -57,7 +58,8 @@ class VrClientAutoConfigurationTests {
 		this.contextRunner.withPropertyValues("vr.members=localhost:1")
 			.run((context) -> Awaitility.await()
 				.untilAsserted(() -> assertThat(context.getBean(VrNode.class).report().condition())
-					.isEqualTo(new Condition("no-quorum", "Waiting for a primary: localhost:1 (connection refused)"))));
+					.isEqualTo(new GroupCondition(GroupCondition.Code.NO_QUORUM, List.of("localhost:1"),
+							"Waiting for a primary: localhost:1 (connection refused)"))));
 	}
 
 	@Test

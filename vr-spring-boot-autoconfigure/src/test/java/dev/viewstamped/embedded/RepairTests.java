@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedCommand;
@@ -18,7 +20,6 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -80,10 +82,9 @@ class RepairTests {
 				operations(cluster, 0).execute(new Stamp());
 				return report(cluster, WRONG).status() == Status.STOPPED;
 			});
-			Condition condition = Objects.requireNonNull(cluster.node(WRONG).report().condition());
-			assertThat(condition.code()).isEqualTo(Condition.DIVERGED);
-			assertThat(condition.message())
-				.containsPattern("After op \\d+ the state of this replica has digest [0-9a-f]{64}")
+			GroupCondition condition = Objects.requireNonNull(cluster.node(WRONG).report().condition());
+			assertThat(condition.code()).isEqualTo(Code.DIVERGED);
+			assertThat(condition.message()).containsPattern("after op \\d+ has digest [0-9a-f]{64}")
 				.contains("POST /actuator/vr/repair");
 			HttpResponse<String> health = send(cluster, "GET", "/actuator/health/vr");
 			assertThat(health.statusCode()).isEqualTo(503);

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -126,7 +127,7 @@ public final class Releases {
 	 */
 	boolean isOutdated(ReplicaReport report) {
 		Condition condition = report.condition();
-		return condition != null && condition.code().equals(Condition.OUTDATED)
+		return condition != null && condition.code() == Code.OUTDATED
 				&& of(report.memberId()).protocol() > Versions.OLDEST_PROTOCOL;
 	}
 

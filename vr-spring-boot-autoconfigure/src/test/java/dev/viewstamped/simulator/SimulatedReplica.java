@@ -16,7 +16,6 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +134,7 @@ public final class SimulatedReplica {
 				this.cluster.splitRandom(), MixedStateMachine.of(this, this.stateMachine, this.cluster),
 				threads.background(), this.readers,
 				threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
-						(message) -> replica().stop(new Condition(Condition.STORAGE_ERROR, message))));
+						(message) -> replica().stop(new Condition.DiskFailed(message, null))));
 		Inside inside = Inside.of(this.replica);
 		this.stateMachine.checkHeadWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
 		this.stateMachine.checkQuotaWith(this.cluster.options().largestStateQuotaBytes());

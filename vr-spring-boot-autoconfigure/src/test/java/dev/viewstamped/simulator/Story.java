@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -348,7 +349,7 @@ public final class Story extends ChangeStory<Story> {
 		return tell(() -> check(condition.test(this.simulator.cluster()), "STORY", "it should be so: %s", what));
 	}
 
-	public Story eventuallyCondition(int member, String code) {
+	public Story eventuallyCondition(int member, Code code) {
 		return eventually("member " + member + " has condition " + code, (cluster) -> {
 			Condition condition = cluster.replica(member).report().condition();
 			return condition != null && condition.code().equals(code);

@@ -1,22 +1,21 @@
 package dev.viewstamped.sample.config;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandResult;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
 import dev.viewstamped.Query;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,12 +31,12 @@ class HttpOperations {
 
 	private final VrHeaders headers;
 
-	private final VrNode node;
+	private final GroupMonitor group;
 
-	HttpOperations(VrOperations operations, VrHeaders headers, VrNode node) {
+	HttpOperations(VrOperations operations, VrHeaders headers, GroupMonitor group) {
 		this.operations = operations;
 		this.headers = headers;
-		this.node = node;
+		this.group = group;
 	}
 
 	<R> R execute(Command<R> command, HttpServletResponse response) {
@@ -71,8 +70,8 @@ class HttpOperations {
 	}
 
 	private boolean hasQuorum() {
-		ReplicaReport replica = this.node.report().replica();
-		return replica == null || replica.quorum().reachable() >= replica.quorum().needed();
+		GroupStatus.Replica replica = this.group.status().replica();
+		return replica == null || replica.hasQuorum();
 	}
 
 	private <R> QueryResult<R> queryForResult(Query<R> query, ReadOptions options, HttpServletResponse response) {

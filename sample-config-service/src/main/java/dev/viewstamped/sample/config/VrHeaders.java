@@ -2,17 +2,15 @@ package dev.viewstamped.sample.config;
 
 import java.util.regex.Pattern;
 
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadToken;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-
-import dev.viewstamped.CommandResult;
-import dev.viewstamped.QueryResult;
-import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.service.common.ReadToken;
-
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.stereotype.Component;
 
 /**
@@ -36,12 +34,12 @@ class VrHeaders {
 
 	private static final Pattern ECHOED = Pattern.compile("[\\x21-\\x7e]{1,256}");
 
-	private final VrNode node;
+	private final GroupMonitor group;
 
 	private volatile @Nullable String latestToken;
 
-	VrHeaders(VrNode node) {
-		this.node = node;
+	VrHeaders(GroupMonitor group) {
+		this.group = group;
 	}
 
 	/**
@@ -87,9 +85,7 @@ class VrHeaders {
 
 	private static boolean isLater(String before, String now) {
 		try {
-			ReadToken seen = ReadToken.parse(before);
-			ReadToken answered = ReadToken.parse(now);
-			return seen.groupId().equals(answered.groupId()) && seen.opNumber() > answered.opNumber();
+			return ReadToken.parse(before).isAfter(ReadToken.parse(now));
 		}
 		catch (IllegalArgumentException ex) {
 			// Only a causal read needs a token, and refuses what is not one
@@ -106,19 +102,19 @@ class VrHeaders {
 		if (token != null) {
 			return token;
 		}
-		ReplicaReport replica = this.node.report().replica();
-		if (replica == null || replica.groupId().equals(Header.NO_GROUP)) {
+		GroupStatus.Replica replica = this.group.status().replica();
+		if (replica == null || replica.groupId() == null) {
 			return ReadToken.NOTHING_SEEN.encode();
 		}
-		return new ReadToken(replica.groupId(), replica.configuration().epoch(), 0).encode();
+		return new ReadToken(replica.groupId(), replica.epoch(), 0).encode();
 	}
 
 	private void describeReplica(HttpServletResponse response) {
-		ReplicaReport replica = this.node.report().replica();
+		GroupStatus.Replica replica = this.group.status().replica();
 		if (replica != null) {
 			response.setHeader(MEMBER, Integer.toString(replica.memberId()));
 			response.setHeader(VIEW, Long.toString(replica.view()));
-			response.setHeader(EPOCH, Long.toString(replica.configuration().epoch()));
+			response.setHeader(EPOCH, Long.toString(replica.epoch()));
 		}
 	}
 

@@ -2,22 +2,19 @@ package dev.viewstamped.sample.config;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import dev.viewstamped.CommandResult;
+import dev.viewstamped.GroupEvent;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
 import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.io.runtime.NodeReport;
-import dev.viewstamped.internal.io.transport.TransportCounters;
-import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
@@ -42,7 +39,7 @@ class VrHeadersTests {
 
 	@Test
 	void replicaWithoutGroupHasTokenOfNothingSeenThatGivesWayToAnyOther() {
-		headers(Header.NO_GROUP).begin(this.request, this.response);
+		headers(null).begin(this.request, this.response);
 		String nothing = ReadToken.NOTHING_SEEN.encode();
 		assertThat(this.response.getHeader("VR-Member")).isEqualTo("1");
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(nothing);
@@ -53,9 +50,8 @@ class VrHeadersTests {
 
 	@Test
 	void applicationWithoutReplicaHasTokenButNoMember() {
-		NodeReport report = new NodeReport("config", null, -1, null, List.of(), new TransportCounters(0, 0, 0, 0),
-				null);
-		new VrHeaders(() -> report).begin(this.request, this.response);
+
+		new VrHeaders(monitor(null)).begin(this.request, this.response);
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(ReadToken.NOTHING_SEEN.encode());
 		assertThat(this.response.getHeaderNames()).containsExactly("VR-Token");
 	}
@@ -93,13 +89,30 @@ class VrHeadersTests {
 		headers.answered(new QueryResult<>("a", 0, token), this.request, this.response);
 	}
 
-	private static VrHeaders headers(UUID groupId) {
-		Configuration configuration = new Configuration(3, List.of(new Member(1, "localhost:8080")));
-		ReplicaReport replica = new ReplicaReport(groupId, 1, Role.PRIMARY, Status.NORMAL, 7, 1, 0, 0, 0, configuration,
-				new QuorumReport(1, 1), null, List.of(), ReplicaStatistics.NONE, true);
-		NodeReport report = new NodeReport("config", replica, 1, null, List.of(), new TransportCounters(0, 0, 0, 0),
-				null);
-		return new VrHeaders(() -> report);
+	private static VrHeaders headers(@Nullable UUID groupId) {
+		return new VrHeaders(
+				monitor(new GroupStatus.Replica(groupId, 1, GroupStatus.Role.PRIMARY, 7, null, 3, List.of(), true)));
+	}
+
+	static GroupMonitor monitor(GroupStatus.@Nullable Replica replica) {
+		GroupStatus status = new GroupStatus("config", true, null, replica);
+		return new GroupMonitor() {
+
+			@Override
+			public GroupStatus status() {
+				return status;
+			}
+
+			@Override
+			public void addListener(Consumer<GroupEvent> listener) {
+				// The status never changes
+			}
+
+			@Override
+			public void removeListener(Consumer<GroupEvent> listener) {
+			}
+
+		};
 	}
 
 	private static String token(UUID groupId, long opNumber) {

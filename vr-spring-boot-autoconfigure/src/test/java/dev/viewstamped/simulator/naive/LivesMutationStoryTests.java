@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.naive;
 
+import dev.viewstamped.GroupCondition.Code;
 import org.junit.jupiter.api.Test;
 
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -72,7 +73,7 @@ class LivesMutationStoryTests {
 			.crash(C)
 			.happens((cluster) -> cluster.replica(C).forbidForming())
 			.restart(C)
-			.eventuallyCondition(A, "state-lost")
+			.eventuallyCondition(A, Code.STATE_LOST)
 			.later(10)
 			.now("no group is formed", (cluster) -> cluster.normalGroups().isEmpty());
 	}

@@ -1,8 +1,6 @@
 package dev.viewstamped.simulator.naive;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -16,15 +14,12 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
-
 import org.junit.jupiter.api.Test;
 
 /**
  * Stories for mistakes in who says what of which log, that random runs meet too seldom.
  */
 class LogMutationStoryTests {
-
-	private static final Pattern PROGRESS = Pattern.compile("^Fetching the log of the group: op (\\d+) of");
 
 	private static final int A = 0;
 
@@ -202,8 +197,8 @@ class LogMutationStoryTests {
 	 */
 	private static long reached(Cluster cluster, int member) {
 		Condition condition = cluster.replica(member).report().condition();
-		Matcher matcher = PROGRESS.matcher((condition != null) ? condition.message() : "");
-		return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
+		return (condition instanceof Condition.Fetching fetching && fetching.checkpoint() == null) ? fetching.opNumber()
+				: 0;
 	}
 
 }

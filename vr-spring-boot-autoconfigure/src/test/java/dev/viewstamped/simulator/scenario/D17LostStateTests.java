@@ -3,14 +3,14 @@ package dev.viewstamped.simulator.scenario;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Disks;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.SimulatedReplica;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,9 +86,9 @@ class D17LostStateTests {
 			.answered()
 			.crash(B, C)
 			.restart(B, C)
-			.eventuallyCondition(B, Condition.STATE_LOST)
-			.eventuallyCondition(C, Condition.STATE_LOST)
-			.eventuallyCondition(A, Condition.STATE_LOST)
+			.eventuallyCondition(B, Code.STATE_LOST)
+			.eventuallyCondition(C, Code.STATE_LOST)
+			.eventuallyCondition(A, Code.STATE_LOST)
 			.readAt(A, Consistency.LINEARIZABLE)
 			.ends(Outcome.DID_NOT_HAPPEN)
 			.readAt(A, Consistency.STALE)
@@ -117,8 +117,8 @@ class D17LostStateTests {
 			.heal()
 			.restart(B, C)
 			.later(20)
-			.eventuallyCondition(B, Condition.STATE_LOST)
-			.eventuallyCondition(C, Condition.STATE_LOST)
+			.eventuallyCondition(B, Code.STATE_LOST)
+			.eventuallyCondition(C, Code.STATE_LOST)
 			.now("the restarted ones have not recovered",
 					(cluster) -> !cluster.replica(B).isNormal() && !cluster.replica(C).isNormal());
 	}
@@ -141,11 +141,11 @@ class D17LostStateTests {
 			.crash(A, B, C)
 			.happens(Disks.corruptSuperblock(A, B, C))
 			.restart(A, B, C)
-			.eventuallyCondition(A, Condition.STATE_LOST)
-			.eventuallyCondition(B, Condition.STATE_LOST)
-			.eventuallyCondition(C, Condition.STATE_LOST)
+			.eventuallyCondition(A, Code.STATE_LOST)
+			.eventuallyCondition(B, Code.STATE_LOST)
+			.eventuallyCondition(C, Code.STATE_LOST)
 			.look(A, (report) -> assertThat(report.condition()).isNotNull()
-				.satisfies((condition) -> assertThat(condition.message()).contains("superblock")))
+				.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("superblock")))
 			.later(20)
 			.now("no group is formed", (cluster) -> cluster.normalGroups().isEmpty());
 	}
@@ -158,7 +158,7 @@ class D17LostStateTests {
 			.crash(A)
 			.happens(Disks.corruptSuperblock(A))
 			.restart(A)
-			.eventuallyCondition(A, Condition.STATE_LOST)
+			.eventuallyCondition(A, Code.STATE_LOST)
 			.later(20)
 			.now("no group is formed", (cluster) -> cluster.normalGroups().isEmpty());
 	}
@@ -198,8 +198,8 @@ class D17LostStateTests {
 			.later(10)
 			.now("they form nothing", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 1)
 			.heal()
-			.eventuallyCondition(A, Condition.STATE_LOST)
-			.eventuallyCondition(B, Condition.STATE_LOST)
+			.eventuallyCondition(A, Code.STATE_LOST)
+			.eventuallyCondition(B, Code.STATE_LOST)
 			.crash(C)
 			.restart(C)
 			.eventually("a group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 3);

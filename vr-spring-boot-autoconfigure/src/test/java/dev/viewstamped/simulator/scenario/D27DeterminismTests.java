@@ -1,13 +1,12 @@
 package dev.viewstamped.simulator.scenario;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -181,7 +180,7 @@ class D27DeterminismTests {
 			.happens((cluster) -> cluster.replica(C).breakService())
 			.write()
 			.answered()
-			.eventuallyCondition(C, Condition.HANDLER_ERROR)
+			.eventuallyCondition(C, Code.HANDLER_ERROR)
 			.look(C, (report) -> assertThat(report.status()).isEqualTo(Status.STOPPED))
 			.write()
 			.answered()

@@ -1,13 +1,12 @@
 package dev.viewstamped.simulator.scenario;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Disks;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -137,7 +136,7 @@ class D30AbdicationTests {
 			.write()
 			.answered()
 			.later(110)
-			.eventuallyCondition(C, Condition.STORAGE_ERROR)
+			.eventuallyCondition(C, Code.STORAGE_ERROR)
 			.write()
 			.answered()
 			.crash(C)

@@ -3,16 +3,15 @@ package dev.viewstamped.simulator.scenario;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Consent;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.SimulatedReplica;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
-
 import org.junit.jupiter.api.Test;
 
 /**
@@ -91,8 +90,8 @@ class D3LostFoundersTests {
 			.later(3)
 			.crash(0, 1)
 			.happens(start(0, 1))
-			.eventuallyCondition(0, Condition.STATE_LOST)
-			.eventuallyCondition(1, Condition.STATE_LOST)
+			.eventuallyCondition(0, Code.STATE_LOST)
+			.eventuallyCondition(1, Code.STATE_LOST)
 			.later(8);
 	}
 
@@ -231,8 +230,8 @@ class D3LostFoundersTests {
 			.eventuallyChecked(1)
 			.crash(0, 1, 2)
 			.happens(start(0, 1, 2))
-			.eventuallyCondition(0, Condition.STATE_LOST)
-			.eventuallyCondition(3, Condition.STATE_LOST);
+			.eventuallyCondition(0, Code.STATE_LOST)
+			.eventuallyCondition(3, Code.STATE_LOST);
 	}
 
 	private static Story ofSeven() {

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.scenario;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
@@ -92,15 +93,15 @@ class D5EvenGroupTests {
 			.answered()
 			.crash(A, D)
 			.restart(A, D)
-			.eventuallyCondition(A, Condition.STATE_LOST)
-			.eventuallyCondition(B, Condition.STATE_LOST)
-			.eventuallyCondition(C, Condition.STATE_LOST)
-			.eventuallyCondition(D, Condition.STATE_LOST);
+			.eventuallyCondition(A, Code.STATE_LOST)
+			.eventuallyCondition(B, Code.STATE_LOST)
+			.eventuallyCondition(C, Code.STATE_LOST)
+			.eventuallyCondition(D, Code.STATE_LOST);
 	}
 
 	private static boolean isLost(Cluster cluster, int member) {
 		Condition condition = cluster.replica(member).report().condition();
-		return condition != null && condition.code().equals(Condition.STATE_LOST);
+		return condition != null && condition.code() == Code.STATE_LOST;
 	}
 
 	@Test

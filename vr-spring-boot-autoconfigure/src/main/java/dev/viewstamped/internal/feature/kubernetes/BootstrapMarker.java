@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -114,7 +115,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
 		String why = this.refusal;
-		return (why != null && condition != null && condition.code().equals(Condition.STATE_LOST))
+		return (why != null && condition != null && condition.code() == Code.STATE_LOST)
 				? new ReconcilerAction.Wait("marker-refuses", "The " + this.name + " " + why) : ReconcilerAction.REST;
 	}
 

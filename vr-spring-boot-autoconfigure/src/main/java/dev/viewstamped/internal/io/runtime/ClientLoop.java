@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.runtime;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -93,8 +94,7 @@ final class ClientLoop implements EventLoop.Handler<LoopEvent> {
 			if (failure != null) {
 				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",
 						failure);
-				publish(new Condition(Condition.HANDLER_ERROR, "The client was stopped by " + failure
-						+ ". The log of this application has the details; restart it once the cause is mended"));
+				publish(new Condition.Failed(Activity.EVENT_LOOP, 0, failure));
 			}
 			this.session.close();
 		}
@@ -108,12 +108,11 @@ final class ClientLoop implements EventLoop.Handler<LoopEvent> {
 	private void publish(@Nullable Condition failure) {
 		int primary = (failure == null) ? this.session.primary() : -1;
 		List<ConnectionReport> links = this.transport.links();
-		Condition condition = failure;
-		if (condition == null && primary < 0) {
-			Condition refusal = this.transport.condition();
-			condition = (refusal != null) ? refusal : ConditionReport.withoutPrimary(links);
+		Diagnosis diagnosis = (failure != null) ? new Diagnosis(failure) : null;
+		if (failure == null && primary < 0) {
+			diagnosis = Diagnosis.ofClient(new Condition.NoPrimary(-1), links, this.transport.condition());
 		}
-		NodeReport report = new NodeReport(this.group, null, primary, condition, links, this.transport.counters(),
+		NodeReport report = new NodeReport(this.group, null, primary, diagnosis, links, this.transport.counters(),
 				null);
 		this.publisher.accept(report);
 		this.watch.accept(report, this.nanoTime.getAsLong());

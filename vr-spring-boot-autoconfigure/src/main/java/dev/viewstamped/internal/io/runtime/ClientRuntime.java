@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.io.transport.MemberAddresses;
 import dev.viewstamped.internal.io.transport.TransportCounters;
@@ -38,7 +39,7 @@ public final class ClientRuntime implements VrNode {
 
 	private final LoopClient client;
 
-	private volatile NodeReport report;
+	private final StatusPublisher status;
 
 	private boolean started;
 
@@ -63,16 +64,12 @@ public final class ClientRuntime implements VrNode {
 		LoopTime loopTime = new LoopTime(time);
 		ClientSession session = new ClientSession(clientOptions, this.transport, loopTime, random,
 				new SplittableRandom(random.nextLong()));
-		this.report = new NodeReport(transportSettings.group(), null, -1, null, List.of(),
-				new TransportCounters(0, 0, 0, 0), null);
+		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
+				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
 		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, completions,
-				time::monotonicNanos, gapNanos, this::publish);
+				time::monotonicNanos, gapNanos, this.status::publish);
 		this.loop = new EventLoop<>("client-loop", mailbox, handler, loopTime, gapNanos, threads);
 		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall, new LatestState(time));
-	}
-
-	private void publish(NodeReport report) {
-		this.report = report;
 	}
 
 	/**
@@ -109,7 +106,11 @@ public final class ClientRuntime implements VrNode {
 
 	@Override
 	public NodeReport report() {
-		return this.report;
+		return this.status.report();
+	}
+
+	public GroupMonitor monitor() {
+		return this.status;
 	}
 
 	/**

@@ -1,8 +1,11 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +24,15 @@ final class ConditionWatch {
 
 	private final long graceNanos;
 
-	private @Nullable String code;
+	private @Nullable Code code;
 
 	private long sinceNanos;
 
-	private @Nullable String announced;
+	private @Nullable Code announced;
 
 	private Weight announcedWeight = Weight.NONE;
 
-	private String progress = "";
+	private List<?> progress = List.of();
 
 	private long writtenNanos;
 
@@ -46,13 +49,14 @@ final class ConditionWatch {
 	/**
 	 * Compare the condition with the one before.
 	 * @param node the node, as operators know it
-	 * @param condition its condition, if any
+	 * @param report its report
 	 * @param progress how far it is with it; a line is worth writing whenever this
 	 * changes, but not more than one per second
 	 * @param stopped whether the node has stopped because of it
 	 * @param now the time
 	 */
-	void accept(String node, @Nullable Condition condition, String progress, boolean stopped, long now) {
+	void accept(String node, NodeReport report, List<?> progress, boolean stopped, long now) {
+		Diagnosis condition = report.diagnosis();
 		if (condition == null) {
 			this.code = null;
 			end(node);
@@ -70,29 +74,30 @@ final class ConditionWatch {
 			}
 			this.announced = condition.code();
 			this.announcedWeight = weight;
-			write(weight, node, condition, progress, now);
+			write(weight, node, report, progress, now);
 		}
 		else if (!changed && !progress.equals(this.progress) && now - this.writtenNanos >= PROGRESS_NANOS) {
-			write(Weight.INFO, node, condition, progress, now);
+			write(Weight.INFO, node, report, progress, now);
 		}
 	}
 
-	private Weight weight(String code, boolean stopped, long nanos) {
+	private Weight weight(Code code, boolean stopped, long nanos) {
 		if (stopped) {
 			return Weight.ERROR;
 		}
 		if (nanos < this.graceNanos) {
 			return Weight.NONE;
 		}
-		return (code.equals(Condition.RECOVERING) && nanos < LONG_RECOVERY_NANOS) ? Weight.INFO : Weight.WARN;
+		return (code == Code.RECOVERING && nanos < LONG_RECOVERY_NANOS) ? Weight.INFO : Weight.WARN;
 	}
 
-	private void write(Weight weight, String node, Condition condition, String progress, long now) {
+	private void write(Weight weight, String node, NodeReport report, List<?> progress, long now) {
 		this.progress = progress;
 		this.writtenNanos = now;
-		String line = node + ": " + condition.code() + ": " + condition.message();
+		GroupCondition condition = Objects.requireNonNull(report.condition());
+		String line = node + ": " + condition.code().label() + ": " + condition.message();
 		switch (weight) {
-			case ERROR -> this.log.error(line, condition.cause());
+			case ERROR -> this.log.error(line, Objects.requireNonNull(report.diagnosis()).condition().cause());
 			case WARN -> this.log.warn(line);
 			default -> this.log.info(line);
 		}
@@ -100,7 +105,7 @@ final class ConditionWatch {
 
 	private void end(String node) {
 		if (this.announced != null) {
-			this.log.info(node + ": '" + this.announced + "' is over");
+			this.log.info(node + ": '" + this.announced.label() + "' is resolved");
 			this.announced = null;
 		}
 	}

@@ -114,7 +114,7 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 	}
 
 	private void publish() {
-		Condition condition = new Condition(Condition.RECOVERING, this.joiner.waitingFor());
+		Condition condition = this.joiner.waitingFor();
 		this.publisher.publish(ReplicaReports.withoutPlace(this.address, condition), this.transport);
 	}
 

@@ -1,9 +1,6 @@
 package dev.viewstamped.internal.io.runtime;
 
-import java.util.stream.Collectors;
-
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -60,16 +57,9 @@ final class MembershipWatch {
 		if (membership == null || this.mayJoin || report.status() == Status.STOPPED) {
 			return report;
 		}
-		String where = membership.configuration()
-			.members()
-			.stream()
-			.map(Member::address)
-			.collect(Collectors.joining(", "));
+
 		return report.outOfGroup(Status.RETIRED, report.quorum().reachable(),
-				new Condition(Condition.RETIRED,
-						this.ownAddress + " is not a member of the group any more. In epoch " + membership.epoch()
-								+ " the group is at " + where + ". Stop this process, or start it with vr.join="
-								+ where.replace(" ", "") + " in place of vr.members for it to ask for a new place"));
+				new Condition.NotAMember(this.ownAddress, membership.configuration()));
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.io.runtime;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -34,7 +35,7 @@ final class NodePublisher {
 
 	private final Time time;
 
-	private final ConditionReport conditions;
+	private final long viewChangeTimeoutNanos;
 
 	private final NodeWatch watch;
 
@@ -60,7 +61,7 @@ final class NodePublisher {
 		this.transport = transport;
 		this.storage = storage;
 		this.time = time;
-		this.conditions = new ConditionReport(viewChangeTimeoutNanos);
+		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
 		this.watch = new NodeWatch(logger, viewChangeTimeoutNanos);
 		this.last = first;
 		this.publisher = publisher;
@@ -87,8 +88,7 @@ final class NodePublisher {
 	}
 
 	/**
-	 * Whether the last report is old.
-	 * @return {@code true} if another one should be published
+	 * Return whether the last report is too old.
 	 */
 	boolean isDue() {
 		return this.time.monotonicNanos() - this.publishedNanos >= PUBLISH_NANOS;
@@ -107,8 +107,8 @@ final class NodePublisher {
 	 */
 	void publish(ReplicaReport report) {
 		List<ConnectionReport> links = this.transport.links();
-		publish(report, this.conditions.condition(report, links, this.transport.condition()), links,
-				this.transport.counters());
+		publish(report, Diagnosis.ofReplica(report, links, this.transport.condition(), this.viewChangeTimeoutNanos),
+				links, this.transport.counters());
 	}
 
 	/**
@@ -126,17 +126,16 @@ final class NodePublisher {
 	 */
 	void publish(ReplicaReport report, ClientTransport links) {
 		List<ConnectionReport> reports = links.links();
-		Condition refusal = links.condition();
-		publish(report, (refusal != null) ? refusal : ConditionReport.withProblems(report.condition(), reports),
+		publish(report, Diagnosis.ofClient(Objects.requireNonNull(report.condition()), reports, links.condition()),
 				reports, links.counters());
 	}
 
-	private void publish(ReplicaReport report, @Nullable Condition condition, List<ConnectionReport> links,
+	private void publish(ReplicaReport report, @Nullable Diagnosis diagnosis, List<ConnectionReport> links,
 			TransportCounters counters) {
 		long now = this.time.monotonicNanos();
 		this.publishedNanos = now;
 		this.last = report;
-		NodeReport node = new NodeReport(this.group, report, report.primary(), condition, links, counters,
+		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, links, counters,
 				this.storage.report());
 		this.publisher.accept(node);
 		this.watch.accept(node, now);

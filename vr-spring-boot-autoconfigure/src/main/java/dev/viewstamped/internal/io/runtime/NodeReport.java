@@ -2,13 +2,13 @@ package dev.viewstamped.internal.io.runtime;
 
 import java.util.List;
 
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupStatus;
 import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param group the group's name
  * @param replica the replica; {@code null} in an application that is only a client
  * @param primary member id of the primary, -1 while unknown
- * @param condition what keeps the node from serving, if anything
+ * @param diagnosis the reason why the node cannot serve, if any
  * @param links the links to other members, in the order of the configuration
  * @param counters what the transport has counted
  * @param storage what the replica keeps on disk; {@code null} in memory mode and in an
  * application that is only a client
  */
-public record NodeReport(String group, @Nullable ReplicaReport replica, int primary, @Nullable Condition condition,
+public record NodeReport(String group, @Nullable ReplicaReport replica, int primary, @Nullable Diagnosis diagnosis,
 		List<ConnectionReport> links, TransportCounters counters, @Nullable StorageReport storage) {
 
 	/**
@@ -38,11 +38,33 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	}
 
 	/**
-	 * Whether the replica of this node is the primary.
-	 * @return {@code true} if it was at that moment
+	 * Return the diagnosis with its message for operators.
+	 * @return the condition, or {@code null} if the node is healthy
 	 */
-	public boolean isPrimary() {
-		return this.replica != null && this.replica.role() == Role.PRIMARY;
+	public @Nullable GroupCondition condition() {
+		return (this.diagnosis != null) ? this.diagnosis.describe(this.storage != null) : null;
+	}
+
+	/**
+	 * Return the part of this report that applications can see.
+	 * @return the status
+	 */
+	public GroupStatus status() {
+		return new GroupStatus(this.group, isAvailable(), condition(),
+				(this.replica != null) ? status(this.replica) : null);
+	}
+
+	private static GroupStatus.Replica status(ReplicaReport replica) {
+		List<GroupStatus.Member> members = replica.configuration()
+			.members()
+			.stream()
+			.map((member) -> new GroupStatus.Member(member.memberId(), member.address()))
+			.filter((member) -> member.memberId() >= 0)
+			.toList();
+		return new GroupStatus.Replica(replica.groupId().equals(Header.NO_GROUP) ? null : replica.groupId(),
+				replica.memberId(), GroupStatus.Role.valueOf(replica.role().name()), replica.view(),
+				members.stream().filter((member) -> member.memberId() == replica.primary()).findFirst().orElse(null),
+				replica.configuration().epoch(), members, replica.quorum().reachable() >= replica.quorum().needed());
 	}
 
 	/**

@@ -1,12 +1,14 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
 import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.apache.commons.logging.Log;
@@ -70,19 +72,22 @@ final class NodeWatch {
 			replica.peers().forEach((peer) -> this.clocks.accept(name(report), peer));
 		}
 		boolean stopped = replica != null && replica.status() == Status.STOPPED;
-		this.conditions.accept(name(report), report.condition(), progress(report), stopped, now);
+		this.conditions.accept(name(report), report, progress(report), stopped, now);
 		this.last = report;
 	}
 
 	/**
-	 * What the replica itself says: whom it is not in contact with, and for how long, is
-	 * no progress. A client has nothing else to say than what keeps it from the members.
+	 * Return a value that changes whenever the node makes progress. A growing silence is
+	 * not progress. For a client, a different connection failure is.
 	 */
-	private static String progress(NodeReport report) {
+	private static List<?> progress(NodeReport report) {
+		Diagnosis diagnosis = report.diagnosis();
 		ReplicaReport replica = report.replica();
-		Condition own = (replica != null) ? replica.condition() : report.condition();
-		String message = (own != null) ? own.message() : "";
-		return (replica != null) ? message : message.replaceAll("\\d+ s\\b", "");
+		if (replica != null) {
+			return Collections.singletonList(replica.condition());
+		}
+		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
+				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());
 	}
 
 	private void logStorage(NodeReport report, ReplicaReport replica) {

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.io.runtime;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.GroupCondition.Code;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +28,7 @@ final class ReplicaReports {
 	/**
 	 * What a replica waits for that was not started.
 	 */
-	static final Condition NOT_STARTED = new Condition(Condition.RECOVERING, "The replica has not been started yet");
+	static final Condition NOT_STARTED = new Condition.Recovering(Phase.NOT_STARTED);
 
 	private static final int UNKNOWN = -1;
 
@@ -40,7 +43,7 @@ final class ReplicaReports {
 	 */
 	static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
-		return report.status() == Status.STOPPED && condition != null && condition.code().equals(Condition.DIVERGED);
+		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.DIVERGED;
 	}
 
 	/**
@@ -52,8 +55,7 @@ final class ReplicaReports {
 	 */
 	static boolean isMendedByRestart(ReplicaReport report) {
 		Condition condition = report.condition();
-		return report.status() == Status.STOPPED && condition != null
-				&& condition.code().equals(Condition.HANDLER_ERROR);
+		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.HANDLER_ERROR;
 	}
 
 	/**
@@ -87,12 +89,9 @@ final class ReplicaReports {
 	 */
 	static Condition failure(Throwable failure) {
 		if (failure instanceof StorageException ex) {
-			return new Condition(Condition.STORAGE_ERROR, ex.getMessage() + ". " + ex.getCure(), ex);
+			return new Condition.DiskFailed(ex.getMessage() + ". " + ex.getCure(), ex);
 		}
-		return new Condition(Condition.HANDLER_ERROR,
-				"The replica was stopped by " + failure
-						+ ". The log of this application has the details; restart it once the cause is mended",
-				failure);
+		return new Condition.Failed(Activity.EVENT_LOOP, 0, failure);
 	}
 
 	/**

@@ -9,6 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.io.transport.ClientTransportListener;
 import dev.viewstamped.internal.io.transport.MemberAddresses;
@@ -21,7 +23,6 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -53,7 +54,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 
 	private final LongSupplier nanoTime;
 
-	private volatile NodeReport report;
+	private final StatusPublisher status;
 
 	private volatile Runnable whenWornOut = () -> {
 	};
@@ -100,8 +101,9 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 				threads);
 		ReplicaReport first = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
 				: ReplicaReports.withoutPlace(address(options), ReplicaReports.NOT_STARTED);
-		this.report = new NodeReport(transportSettings.group(), first, first.primary(), first.condition(), List.of(),
-				new TransportCounters(0, 0, 0, 0), this.storage.report());
+		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), first, first.primary(),
+				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
+				this.storage.report()), (task) -> threads.newThread("status", task).start());
 		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
 				options.timing().viewChangeTimeoutNanos(), first, this::publish);
 		LoopTime loopTime = new LoopTime(time);
@@ -139,7 +141,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 	}
 
 	private void publish(NodeReport report) {
-		this.report = report;
+		this.status.publish(report);
 		ReplicaReport replica = report.replica();
 		if (replica != null && ReplicaReports.isMendedByRestart(replica)) {
 			this.whenWornOut.run();
@@ -161,22 +163,23 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 
 	@Override
 	public RepairResult repair() {
-		ReplicaReport replica = this.report.replica();
+		ReplicaReport replica = report().replica();
 		if (replica == null || !ReplicaReports.isRepairable(replica) || !this.loop.isRunning()) {
-			return new RepairResult(false, refusal(replica));
+			return new RepairResult(false, refusal(report()));
 		}
 		this.mailbox.put(new LoopEvent.Repair());
 		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
 				+ replica.executedNumber() + " and will recover from the other members");
 	}
 
-	private static String refusal(@Nullable ReplicaReport replica) {
+	private static String refusal(NodeReport report) {
+		ReplicaReport replica = report.replica();
 		String node = (replica != null && replica.memberId() >= 0) ? "Member " + replica.memberId() : "This replica";
-		Condition condition = (replica != null) ? replica.condition() : null;
+		GroupCondition condition = report.condition();
 		if (replica == null || replica.status() != Status.STOPPED || condition == null) {
 			return node + " has not stopped, so there is nothing to repair";
 		}
-		return node + " stopped with condition '" + condition.code() + "', which a repair cannot fix. "
+		return node + " stopped with condition '" + condition.code().label() + "', which a repair cannot fix. "
 				+ condition.message();
 	}
 
@@ -241,7 +244,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		if (!ended || !this.started) {
 			this.transport.close();
 		}
-		ReplicaReport replica = this.report.replica();
+		ReplicaReport replica = report().replica();
 		if (ended && replica != null && replica.status() != Status.STOPPED) {
 			this.storage.finish(timeout);
 		}
@@ -266,7 +269,11 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 
 	@Override
 	public NodeReport report() {
-		return this.report;
+		return this.status.report();
+	}
+
+	public GroupMonitor monitor() {
+		return this.status;
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.io.runtime;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.GroupCondition.Code;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -75,8 +77,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 		NodePublisher publisher = this.context.publisher();
 		StorageReport stored = this.context.storage().report();
 		if (stored != null && publisher.last().status() == Status.RECOVERING) {
-			publisher.publish(publisher.last()
-				.withCondition(new Condition(Condition.RECOVERING, "Reading the state from " + stored.location())));
+			publisher.publish(publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 		}
 		this.replica.start();
 		this.exchange.deliver(this.replica, this.session);
@@ -92,10 +93,10 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 			begin(call);
 		}
 		else if (event instanceof LoopEvent.StorageFailed failure) {
-			fail(new Condition(Condition.STORAGE_ERROR, failure.message()));
+			fail(new Condition.DiskFailed(failure.message(), null));
 		}
 		else if (event instanceof LoopEvent.Superseded superseded) {
-			fail(new Condition(Condition.SUPERSEDED, superseded.why()));
+			fail(new Condition.ConnectionRefused(Code.SUPERSEDED, superseded.why()));
 		}
 		else if (event instanceof LoopEvent.Repair) {
 			repair();
@@ -161,11 +162,11 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	private void leave(String why, Runnable next) {
 		NodePublisher publisher = this.context.publisher();
 		logger.info(publisher.name() + " is starting a new incarnation because " + why);
-		this.replica.stop(new Condition(Condition.RECOVERING, why));
+		Condition condition = new Condition.Recovering(Phase.NEW_INCARNATION);
+		this.replica.stop(condition);
 		close();
-		publisher.publish(publisher.last()
-			.outOfGroup(Status.RECOVERING, publisher.last().quorum().reachable(),
-					new Condition(Condition.RECOVERING, "A new life of this replica begins, since " + why)));
+		publisher
+			.publish(publisher.last().outOfGroup(Status.RECOVERING, publisher.last().quorum().reachable(), condition));
 		this.over = true;
 		next.run();
 	}
@@ -177,7 +178,8 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 			this.session.tick();
 		}
 		deliver();
-		if (!this.over && this.context.publisher().isDue()) {
+		if (!this.over
+				&& (this.context.publisher().isDue() || this.replica.differsFrom(this.context.publisher().last()))) {
 			publish();
 		}
 	}

@@ -58,7 +58,7 @@ final class ClientTarget {
 	}
 
 	ConnectionReport report() {
-		return new ConnectionReport(this.memberId, this.dialer.address(), link() != null, this.dialer.problem());
+		return this.dialer.report(this.memberId, link() != null);
 	}
 
 	/**

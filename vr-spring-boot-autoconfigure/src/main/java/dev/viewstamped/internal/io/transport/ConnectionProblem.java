@@ -55,19 +55,18 @@ final class ConnectionProblem {
 		return this.text != null && !this.text.equals(before);
 	}
 
-	synchronized @Nullable String describe(@Nullable OutboundConnection conversation) {
+	synchronized ConnectionReport report(int memberId, String address, boolean connected,
+			@Nullable OutboundConnection conversation) {
 		long now = this.context.nanoTime();
+		long silentNanos = 0;
 		if (this.waiting && now - this.waitingSince > SHORT_NANOS) {
-			return noAnswerFor(now - this.waitingSince);
+			silentNanos = now - this.waitingSince;
 		}
-		if (this.text == null && conversation != null && now - conversation.heardNanos() > SILENCE_NANOS) {
-			return noAnswerFor(now - conversation.heardNanos());
+		else if (this.text == null && conversation != null && now - conversation.heardNanos() > SILENCE_NANOS) {
+			silentNanos = now - conversation.heardNanos();
 		}
-		return this.text;
-	}
-
-	private static String noAnswerFor(long nanos) {
-		return "no answer for " + Duration.ofNanos(nanos).toSeconds() + " s";
+		return new ConnectionReport(memberId, address, connected, (silentNanos > 0) ? null : this.text,
+				Duration.ofNanos(silentNanos).toSeconds());
 	}
 
 }

@@ -9,9 +9,23 @@ import org.jspecify.annotations.Nullable;
  * {@link TransportSettings#NO_MEMBER} while it does not know
  * @param address the address dialled last
  * @param connected whether messages can be sent to it
- * @param problem what is wrong with the link, for example {@code connection refused};
- * {@code null} if nothing is
+ * @param failure the latest failure, if any
+ * @param silentSeconds the time for which the member has not responded, or 0 if it
+ * responds
  */
-public record ConnectionReport(int memberId, String address, boolean connected, @Nullable String problem) {
+public record ConnectionReport(int memberId, String address, boolean connected, @Nullable String failure,
+		long silentSeconds) {
+
+	public ConnectionReport(int memberId, String address, boolean connected, @Nullable String failure) {
+		this(memberId, address, connected, failure, 0);
+	}
+
+	/**
+	 * Describe the failure or the silence for operators.
+	 * @return the description, or {@code null} if the connection is healthy
+	 */
+	public @Nullable String problem() {
+		return (this.silentSeconds > 0) ? "no answer for " + this.silentSeconds + " s" : this.failure;
+	}
 
 }

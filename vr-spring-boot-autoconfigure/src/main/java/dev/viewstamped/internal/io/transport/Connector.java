@@ -91,12 +91,13 @@ final class Connector {
 		return this.address;
 	}
 
-	@Nullable String problem() {
+	ConnectionReport report(int memberId, boolean connected) {
 		OutboundConnection conversation;
 		synchronized (this) {
 			conversation = (this.boot != null) ? this.current : null;
 		}
-		return this.problem.describe((this.role == ConnectionRole.PEER) ? conversation : null);
+		return this.problem.report(memberId, address(), connected,
+				(this.role == ConnectionRole.PEER) ? conversation : null);
 	}
 
 	/**

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.io.transport;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.GroupCondition.Code;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -37,19 +37,19 @@ record Refusal(Reason reason, String text) {
 	enum Reason {
 
 		/** A version of the protocol that the other end does not speak any more. */
-		VERSION(Condition.OUTDATED),
+		VERSION(Code.OUTDATED),
 
 		/** Another secret, or none. */
-		UNAUTHORIZED(Condition.UNAUTHORIZED),
+		UNAUTHORIZED(Code.UNAUTHORIZED),
 
 		/** Another group. */
-		GROUP_MISMATCH(Condition.GROUP_MISMATCH),
+		GROUP_MISMATCH(Code.GROUP_MISMATCH),
 
 		/** Another member list, or another member than expected. */
-		MEMBER_MISMATCH(Condition.MEMBER_MISMATCH),
+		MEMBER_MISMATCH(Code.MEMBER_MISMATCH),
 
 		/** The member id belongs to a process that is alive. */
-		DUPLICATE_MEMBER(Condition.MEMBER_MISMATCH),
+		DUPLICATE_MEMBER(Code.MEMBER_MISMATCH),
 
 		/** No room for another link now. */
 		BUSY(null),
@@ -57,9 +57,9 @@ record Refusal(Reason reason, String text) {
 		/** The member that was dialled is not at this address yet, or not any more. */
 		NOT_THERE(null);
 
-		private final @Nullable String conditionCode;
+		private final @Nullable Code conditionCode;
 
-		Reason(@Nullable String conditionCode) {
+		Reason(@Nullable Code conditionCode) {
 			this.conditionCode = conditionCode;
 		}
 
@@ -67,7 +67,7 @@ record Refusal(Reason reason, String text) {
 		 * The condition that a member reports which is refused for this reason.
 		 * @return its code; {@code null} if the reason passes by itself
 		 */
-		@Nullable String conditionCode() {
+		@Nullable Code conditionCode() {
 			return this.conditionCode;
 		}
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.transport;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -66,8 +67,8 @@ final class Refusals {
 	}
 
 	private static @Nullable Condition condition(Refusal refusal) {
-		String code = refusal.reason().conditionCode();
-		return (code != null) ? new Condition(code, refusal.text()) : null;
+		Code code = refusal.reason().conditionCode();
+		return (code != null) ? new Condition.ConnectionRefused(code, refusal.text()) : null;
 	}
 
 	private record Noted(Refusal refusal, long nanoTime) {

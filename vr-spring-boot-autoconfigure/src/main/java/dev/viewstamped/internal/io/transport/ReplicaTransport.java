@@ -268,11 +268,9 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	private ConnectionReport report(Connector dialer) {
 		boolean connected = this.accepted.peer(dialer.memberId()) != null;
-		String problem = dialer.problem();
-		if (problem == null && !connected) {
-			problem = "has not connected to this member yet";
-		}
-		return new ConnectionReport(dialer.memberId(), dialer.address(), connected, problem);
+		ConnectionReport report = dialer.report(dialer.memberId(), connected);
+		return (connected || report.problem() != null) ? report : new ConnectionReport(report.memberId(),
+				report.address(), false, "has not connected to this member yet");
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.client;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -100,20 +102,14 @@ public final class Joiner {
 	 * What a process without a place waits for.
 	 * @return the reason, as people read it
 	 */
-	public String waitingFor() {
+	public Condition waitingFor() {
 		int connected = connected();
-		if (connected == 0) {
-			return "Waiting for a member of the group to be reached at one of " + this.network.targets() + " addresses";
-		}
 		GroupLocation found = this.location;
-		if (found == null) {
-			return "Waiting to hear where the group is from " + connected
-					+ " process(es) that were reached: none of them has its state";
+		if (connected == 0 || found == null) {
+			return new Condition.Recovering((connected == 0) ? Phase.CONNECTING : Phase.LOCATING, connected,
+					this.network.targets());
 		}
-		Configuration configuration = found.membership().configuration();
-		return "Waiting for the group, in epoch " + configuration.epoch() + " with members "
-				+ configuration.members().stream().map(Member::address).toList() + ", to take in " + this.address
-				+ " as a standby; asked " + this.joins + " time(s). It takes a primary and a quorum of the members";
+		return new Condition.Joining(this.address, found.membership().configuration(), this.joins);
 	}
 
 	/**

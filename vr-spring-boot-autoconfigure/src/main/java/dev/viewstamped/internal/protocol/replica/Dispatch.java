@@ -29,7 +29,6 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ViewGate;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
@@ -332,8 +331,7 @@ final class Dispatch {
 				this.state.participants().losePlace();
 				return false;
 			}
-			this.state.stop(Condition.superseded("A newer process has taken the place of member " + this.state.self(),
-					this.state.advice(Remedy.START_OVER)));
+			this.state.stop(new Condition.Superseded(this.state.self()));
 			return false;
 		}
 		this.state.merge(known);

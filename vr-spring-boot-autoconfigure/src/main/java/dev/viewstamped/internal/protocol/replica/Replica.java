@@ -289,4 +289,14 @@ public final class Replica {
 		return this.reports.report(this.conditions.current());
 	}
 
+	/**
+	 * Return whether the status, view or epoch has changed since a report was made.
+	 * @param report an earlier report
+	 * @return whether the report is out of date
+	 */
+	public boolean differsFrom(ReplicaReport report) {
+		return this.state.status() != report.status() || this.state.view() != report.view()
+				|| this.state.epoch() != report.configuration().epoch();
+	}
+
 }

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateReader;
 import dev.viewstamped.internal.service.common.LongPoll;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;

@@ -76,10 +76,8 @@ public final class PayloadMapper {
 	 */
 	public static void checkSize(HandlerKind kind, String name, byte[] payload, int maxBytes) {
 		if (payload.length > maxBytes) {
-			throw new CommandRejectedException(
-					"The %s '%s' has %s bytes, but at most %s are accepted. Send less at once, or raise vr.limits.command-size"
-						.formatted(kind, name, payload.length, maxBytes),
-					CommandRejectedException.Reason.TOO_LARGE);
+			throw new CommandRejectedException("The %s '%s' has %s bytes, but at most %s are accepted".formatted(kind,
+					name, payload.length, maxBytes), CommandRejectedException.Reason.TOO_LARGE);
 		}
 	}
 

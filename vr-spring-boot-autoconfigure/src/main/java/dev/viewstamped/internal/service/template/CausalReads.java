@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.client.VrClient;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.ReadToken;
 import org.jspecify.annotations.Nullable;
 
 /**

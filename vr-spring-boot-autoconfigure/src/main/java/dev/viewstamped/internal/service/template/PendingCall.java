@@ -163,11 +163,9 @@ final class PendingCall<A, T> {
 
 	/** The client does not know by which property sizes are limited. */
 	private static Throwable withCure(Throwable failure) {
-		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE
-				&& !String.valueOf(rejection.getMessage()).contains(SIZE_PROPERTY)) {
-			return new CommandRejectedException(
-					"%s. What is sent is limited by %s, at each copy".formatted(rejection.getMessage(), SIZE_PROPERTY),
-					Reason.TOO_LARGE);
+		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE) {
+			return new CommandRejectedException("%s. Send less data at a time, or raise %s on every instance"
+				.formatted(rejection.getMessage(), SIZE_PROPERTY), Reason.TOO_LARGE);
 		}
 		return failure;
 	}

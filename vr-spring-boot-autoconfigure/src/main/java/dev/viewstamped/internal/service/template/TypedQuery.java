@@ -7,7 +7,7 @@ import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.replica.port.ReadableState;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.execution.LocalService;
 import dev.viewstamped.internal.service.execution.ServiceReader;
 import dev.viewstamped.internal.service.handler.HandlerKind;

@@ -14,7 +14,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.execution.LocalService;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;

@@ -106,7 +106,7 @@ final class NodeDescription {
 			.with("versions", member, (it) -> versions(it.membership().versions()))
 			.with("upgrade", member, (it) -> upgrade(it.membership().upgrade()))
 			.with("condition", this.report.condition(),
-					(it) -> new JsonObject().with("code", it.code()).with("message", it.message()))
+					(it) -> new JsonObject().with("code", it.code().label()).with("message", it.message()))
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("quorum", member, NodeDescription::quorum)

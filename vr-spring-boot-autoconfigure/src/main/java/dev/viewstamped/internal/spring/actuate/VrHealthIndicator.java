@@ -2,14 +2,15 @@ package dev.viewstamped.internal.spring.actuate;
 
 import java.util.List;
 
+import dev.viewstamped.GroupCondition;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
+
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -61,9 +62,9 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		if (!admitted) {
 			builder.withDetail("reason", "It is not remembered yet that this group was formed");
 		}
-		Condition condition = report.condition();
+		GroupCondition condition = report.condition();
 		if (condition != null) {
-			builder.withDetail("condition", condition.code()).withDetail("message", condition.message());
+			builder.withDetail("condition", condition.code().label()).withDetail("message", condition.message());
 		}
 	}
 

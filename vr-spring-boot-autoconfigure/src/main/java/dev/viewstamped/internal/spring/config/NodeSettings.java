@@ -27,6 +27,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Advice;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -37,6 +38,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
+
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
@@ -217,7 +219,7 @@ public class NodeSettings {
 				this.properties.limits().commandTime().toNanos(), stateQuotaBytes());
 		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits, checkpoints())
 			.withUpgrades(upgrades())
-			.withAdvice(new OperatorAdvice(this.properties.storage().mode() != StorageMode.MEMORY));
+			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade"));
 	}
 
 	private long stateQuotaBytes() {

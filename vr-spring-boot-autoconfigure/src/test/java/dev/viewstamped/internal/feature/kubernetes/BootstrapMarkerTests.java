@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
+import java.util.List;
+
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -38,7 +40,7 @@ class BootstrapMarkerTests {
 		marker.mayForm();
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
-		lost.condition = new Condition(Condition.STATE_LOST, "lost");
+		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
 		assertWaits(marker.advance(lost.report()), "marker-refuses", "restart the pod (no answer)");
 	}
 
@@ -105,7 +107,7 @@ class BootstrapMarkerTests {
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
 		assertThat(marker.advance(lost.report())).isEqualTo(ReconcilerAction.REST);
-		lost.condition = new Condition(Condition.STATE_LOST, "lost");
+		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
 		assertWaits(marker.advance(lost.report()), "marker-refuses", "set the marker's state to NEW");
 	}
 

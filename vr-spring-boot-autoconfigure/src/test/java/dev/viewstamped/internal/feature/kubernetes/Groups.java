@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.viewstamped.internal.io.runtime.Diagnosis;
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -172,7 +173,8 @@ final class Groups {
 	}
 
 	NodeReport node() {
-		return new NodeReport("vr", report(), 0, this.condition, List.of(), new TransportCounters(0, 0, 0, 0), null);
+		return new NodeReport("vr", report(), 0, (this.condition != null) ? new Diagnosis(this.condition) : null,
+				List.of(), new TransportCounters(0, 0, 0, 0), null);
 	}
 
 }

@@ -72,7 +72,7 @@ class DrainTests {
 
 	private NodeReport report() {
 		Status status = (this.statuses.size() > 1) ? this.statuses.remove() : this.statuses.element();
-		ReplicaReport replica = ConditionReportTests.replica(status, 3, null);
+		ReplicaReport replica = DiagnosisTests.replica(status, 3, null);
 		return new NodeReport("test", replica, -1, null, List.of(), new TransportCounters(0, 0, 0, 0), null);
 	}
 

@@ -15,6 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.io.storage.DurableOptions;
 import dev.viewstamped.internal.io.storage.FileDirectory;
@@ -26,7 +28,6 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -92,8 +93,8 @@ class DurableRuntimeTests {
 			this.broken.set(true);
 			runtime.client().submit("b".getBytes(StandardCharsets.UTF_8), TIMEOUT);
 			Awaitility.await().atMost(TIMEOUT).until(() -> replica(runtime).status() == Status.STOPPED);
-			Condition condition = Objects.requireNonNull(runtime.report().condition());
-			assertThat(condition.code()).isEqualTo(Condition.STORAGE_ERROR);
+			GroupCondition condition = Objects.requireNonNull(runtime.report().condition());
+			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(condition.message()).contains(this.path.toString()).contains("No space left");
 			Awaitility.await().atMost(TIMEOUT).until(() -> !runtime.isRunning());
 			assertThat(wornOut).as("a restart alone is no cure").isFalse();

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
@@ -44,26 +46,26 @@ class MembershipWatchTests {
 	@Test
 	void replicaWithoutPlaceIsRetiredAndSaysWhereTheGroupIs() {
 		MembershipWatch watch = new MembershipWatch(0, "a:1", false);
-		ReplicaReport waiting = ConditionReportTests.replica(Status.RECOVERING, 1, null);
+		ReplicaReport waiting = DiagnosisTests.replica(Status.RECOVERING, 1, null);
 		assertThat(watch.report(waiting)).isSameAs(waiting);
 		assertThat(watch.moved(LOCATION)).isEqualTo(MemberLookup.NONE);
 		ReplicaReport report = watch.report(waiting);
 		assertThat(report.status()).isEqualTo(Status.RETIRED);
 		Condition condition = Objects.requireNonNull(report.condition());
-		assertThat(condition.code()).isEqualTo(Condition.RETIRED);
-		assertThat(condition.message()).isEqualTo("a:1 is not a member of the group any more. In epoch 2 the group is "
-				+ "at c:1, d:1, e:1. Stop this process, or start it with vr.join=c:1,d:1,e:1 in place of vr.members "
-				+ "for it to ask for a new place");
+		assertThat(condition.code()).isEqualTo(Code.RETIRED);
+		assertThat(ConditionMessages.of(condition))
+			.isEqualTo("a:1 is no longer a member of the group. The members in epoch 2 are "
+					+ "c:1, d:1, e:1. Stop this process. To rejoin, start it with vr.join=c:1,d:1,e:1 instead of vr.members");
 		assertThat(watch.isLost(report)).isFalse();
 	}
 
 	@Test
 	void replicaThatAsksForItsPlaceIsLostUnlessItWasMemberSinceItStarted() {
 		MembershipWatch watch = new MembershipWatch(0, "a:1", true);
-		assertThat(watch.isLost(ConditionReportTests.replica(Status.VIEW_CHANGE, 1, null))).isFalse();
-		assertThat(watch.isLost(ConditionReportTests.replica(Status.RETIRED, 1, null))).isTrue();
-		assertThat(watch.isLost(ConditionReportTests.replica(Status.NORMAL, 3, null))).isFalse();
-		assertThat(watch.isLost(ConditionReportTests.replica(Status.RETIRED, 1, null))).isFalse();
+		assertThat(watch.isLost(DiagnosisTests.replica(Status.VIEW_CHANGE, 1, null))).isFalse();
+		assertThat(watch.isLost(DiagnosisTests.replica(Status.RETIRED, 1, null))).isTrue();
+		assertThat(watch.isLost(DiagnosisTests.replica(Status.NORMAL, 3, null))).isFalse();
+		assertThat(watch.isLost(DiagnosisTests.replica(Status.RETIRED, 1, null))).isFalse();
 	}
 
 }

@@ -5,12 +5,14 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.io.storage.StorageReport;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -22,6 +24,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -34,9 +37,9 @@ class NodeWatchTests {
 
 	private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-	private static final Condition RECOVERING = new Condition(Condition.RECOVERING, "Waiting for the other members");
+	private static final Condition RECOVERING = new Condition.Recovering(Phase.PROBING, 0, 2);
 
-	private static final Condition NO_QUORUM = new Condition(Condition.NO_QUORUM, "Waiting for 1 more");
+	private static final Condition NO_QUORUM = new Condition.NoQuorum(1, 3);
 
 	private final NodeWatch watch = new NodeWatch(logger, SECOND);
 
@@ -54,33 +57,33 @@ class NodeWatchTests {
 		assertThat(lines(output, line)).hasSize(2).last().asString().contains("WARN");
 		this.watch.accept(report(3, null), 100 * SECOND);
 		this.watch.accept(report(3, null), 101 * SECOND);
-		assertThat(lines(output, "Member 0 of group 'config': 'recovering' is over")).hasSize(1);
+		assertThat(lines(output, "Member 0 of group 'config': 'recovering' is resolved")).hasSize(1);
 	}
 
 	@Test
 	void progressIsLoggedOncePerSecond(CapturedOutput output) {
 		for (int percent = 0; percent < 100; percent++) {
-			this.watch.accept(report(3, new Condition(Condition.RECOVERING, percent + " %")), percent * SECOND / 10);
+			this.watch.accept(report(3, new Condition.Recovering(Phase.APPLYING_LOG, percent, 100)),
+					percent * SECOND / 10);
 		}
 		List<String> lines = lines(output, "Member 0 of group 'config': recovering: ");
 		assertThat(lines).hasSize(9);
-		assertThat(lines.get(0)).endsWith("recovering: 10 %");
-		assertThat(lines.get(8)).endsWith("recovering: 90 %").contains("INFO");
-		this.watch.accept(report(3, new Condition(Condition.RECOVERING, "99 %")), 300 * SECOND);
-		this.watch.accept(report(3, new Condition(Condition.RECOVERING, "99 %")), 400 * SECOND);
-		assertThat(lines(output, "recovering: 99 %")).hasSize(1);
+		assertThat(lines.get(0)).endsWith("op 10 of 100");
+		assertThat(lines.get(8)).endsWith("op 90 of 100").contains("INFO");
+		this.watch.accept(report(3, new Condition.Recovering(Phase.APPLYING_LOG, 99, 100)), 300 * SECOND);
+		this.watch.accept(report(3, new Condition.Recovering(Phase.APPLYING_LOG, 99, 100)), 400 * SECOND);
+		assertThat(lines(output, "op 99 of 100")).hasSize(1);
 	}
 
 	@Test
 	void silenceOfOthersIsNoProgress(CapturedOutput output) {
 		for (int second = 0; second < 9; second++) {
-			Condition shown = new Condition(Condition.RECOVERING,
-					"Waiting. Not in contact: b (no answer for " + second);
+			Diagnosis shown = new Diagnosis(RECOVERING, List.of(new ConnectionReport(1, "b", false, null, second + 1)));
 			NodeReport report = report(3, RECOVERING);
 			this.watch.accept(new NodeReport(report.group(), report.replica(), -1, shown, report.links(),
 					report.counters(), null), second * SECOND);
 		}
-		assertThat(lines(output, "Not in contact")).hasSize(1);
+		assertThat(lines(output, "Unreachable")).hasSize(1);
 	}
 
 	@Test
@@ -89,7 +92,7 @@ class NodeWatchTests {
 		this.watch.accept(report(3, RECOVERING), SECOND);
 		this.watch.accept(report(3, NO_QUORUM), SECOND + 1);
 		this.watch.accept(report(3, null), SECOND + 2);
-		assertThat(lines(output, "'recovering' is over")).hasSize(1);
+		assertThat(lines(output, "'recovering' is resolved")).hasSize(1);
 		assertThat(output).doesNotContain("no-quorum");
 	}
 
@@ -99,13 +102,13 @@ class NodeWatchTests {
 		this.watch.accept(report(3, RECOVERING), SECOND);
 		this.watch.accept(report(3, NO_QUORUM), SECOND + 1);
 		this.watch.accept(report(3, NO_QUORUM), 3 * SECOND);
-		assertThat(lines(output, "'recovering' is over")).hasSize(1);
+		assertThat(lines(output, "'recovering' is resolved")).hasSize(1);
 		assertThat(lines(output, "Member 0 of group 'config': no-quorum: Waiting for 1 more")).singleElement()
 			.asString()
 			.contains("WARN");
 		this.watch.accept(report(3, null), 4 * SECOND);
-		assertThat(lines(output, "'no-quorum' is over")).hasSize(1);
-		assertThat(lines(output, "'recovering' is over")).hasSize(1);
+		assertThat(lines(output, "'no-quorum' is resolved")).hasSize(1);
+		assertThat(lines(output, "'recovering' is resolved")).hasSize(1);
 	}
 
 	@Test
@@ -117,25 +120,27 @@ class NodeWatchTests {
 
 	@Test
 	void clientIsNamedAsOne(CapturedOutput output) {
-		this.watch.accept(client(NO_QUORUM.message()), 0);
-		this.watch.accept(client(NO_QUORUM.message()), SECOND);
-		assertThat(output).contains("Client of group 'config': no-quorum: Waiting for 1 more");
+		this.watch.accept(client("connection refused", 0), 0);
+		this.watch.accept(client("connection refused", 0), SECOND);
+		assertThat(output).contains("Client of group 'config': no-quorum: Waiting for a primary");
 	}
 
 	@Test
 	void clientSaysWhatElseKeepsItFromItsGroup(CapturedOutput output) {
-		this.watch.accept(client("a:1 (connection refused)"), 0);
-		this.watch.accept(client("a:1 (connection refused)"), SECOND);
+		this.watch.accept(client("connection refused", 0), 0);
+		this.watch.accept(client("connection refused", 0), SECOND);
 		for (int second = 2; second < 9; second++) {
-			this.watch.accept(client("a:1 (no answer for " + second + " s)"), second * SECOND);
+			this.watch.accept(client(null, second), second * SECOND);
 		}
 		assertThat(lines(output, "Client of group 'config': no-quorum: ")).hasSize(2);
 		assertThat(output).contains("a:1 (connection refused)", "a:1 (no answer for 2 s)");
 	}
 
-	private static NodeReport client(String reason) {
-		return new NodeReport("config", null, -1, new Condition(Condition.NO_QUORUM, reason), List.of(),
-				new TransportCounters(0, 0, 0, 0), null);
+	private static NodeReport client(@Nullable String failure, long silentSeconds) {
+		return new NodeReport("config", null, -1,
+				new Diagnosis(new Condition.NoPrimary(-1),
+						List.of(new ConnectionReport(-1, "a:1", false, failure, silentSeconds))),
+				List.of(), new TransportCounters(0, 0, 0, 0), null);
 	}
 
 	@Test
@@ -202,7 +207,8 @@ class NodeWatchTests {
 		ReplicaReport replica = new ReplicaReport(groupId, 0, Role.NONE, normal ? Status.NORMAL : Status.RECOVERING, 0,
 				-1, 0, 0, 0, configuration, new QuorumReport(size / 2 + 1, size), condition, List.of(),
 				ReplicaStatistics.NONE, true);
-		return new NodeReport("config", replica, -1, condition, List.of(), new TransportCounters(0, 0, 0, 0), null);
+		return new NodeReport("config", replica, -1, normal ? null : new Diagnosis(condition), List.of(),
+				new TransportCounters(0, 0, 0, 0), null);
 	}
 
 }

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.io.transport.TransportSettings;
@@ -27,7 +29,6 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.NoReaders;
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -221,8 +222,8 @@ class ReplicaRuntimeTests {
 		CompletableFuture<Reply> reply = this.runtime.client().submit(bytes("error"), TIMEOUT);
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
 		assertThat(this.runtime.report().condition()).isNotNull()
-			.extracting(Condition::code)
-			.isEqualTo(Condition.HANDLER_ERROR);
+			.extracting(GroupCondition::code)
+			.isEqualTo(Code.HANDLER_ERROR);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> reply.get(20, TimeUnit.SECONDS));
 		Awaitility.await().atMost(TIMEOUT).until(() -> !this.runtime.isRunning());
 		assertThat(wornOut).as("a restart is the cure").isTrue();

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
@@ -86,7 +88,7 @@ class ClientRightsTests {
 		ClientTransport client = client(MEMBERS, MEMBERS);
 		patiently().until(() -> isUnauthorized(client.condition()));
 		assertThat(client.condition()).isNotNull()
-			.extracting(Condition::message)
+			.extracting(ConditionMessages::of)
 			.asString()
 			.contains("vr.client.secret");
 	}
@@ -115,7 +117,7 @@ class ClientRightsTests {
 	}
 
 	private static boolean isUnauthorized(@Nullable Condition condition) {
-		return condition != null && condition.code().equals(Condition.UNAUTHORIZED);
+		return condition != null && condition.code() == Code.UNAUTHORIZED;
 	}
 
 	private ClientTransport client(@Nullable String secret, String clientSecret) {

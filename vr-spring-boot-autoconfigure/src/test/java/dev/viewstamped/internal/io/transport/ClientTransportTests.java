@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.transport;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ class ClientTransportTests {
 		Ports ports = new Ports(1);
 		node(0, ports);
 		ClientTransport client = client("test", 1, "another", ports);
-		awaitCondition(client, Condition.UNAUTHORIZED);
+		awaitCondition(client, Code.UNAUTHORIZED);
 		assertThat(client.isConnected(0)).isFalse();
 	}
 
@@ -98,7 +99,7 @@ class ClientTransportTests {
 	void clientOfAnotherGroupIsRefused() {
 		Ports ports = new Ports(1);
 		node(0, ports);
-		awaitCondition(client("other", 1, "a secret", ports), Condition.GROUP_MISMATCH);
+		awaitCondition(client("other", 1, "a secret", ports), Code.GROUP_MISMATCH);
 	}
 
 	@Test
@@ -193,7 +194,7 @@ class ClientTransportTests {
 		return client;
 	}
 
-	private static void awaitCondition(ClientTransport client, String code) {
+	private static void awaitCondition(ClientTransport client, Code code) {
 		patiently().untilAsserted(
 				() -> assertThat(client.condition()).isNotNull().extracting(Condition::code).isEqualTo(code));
 	}

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.transport;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.net.URI;
 import java.security.Principal;
 import java.security.SecureRandom;
@@ -115,7 +116,7 @@ class LinkVersionTests {
 								+ NEWEST + ". Run the same release as the other members, or a later one")));
 		}
 		assertThat(first.transport.condition()).isNull();
-		Condition outdated = new Condition(Condition.OUTDATED,
+		Condition outdated = new Condition.ConnectionRefused(Code.OUTDATED,
 				"Protocol version 9 is not compatible with this group, which uses version " + NEWEST
 						+ ". Run the same release as the other members, or a later one");
 		patiently().until(() -> outdated.equals(second.transport.condition()));

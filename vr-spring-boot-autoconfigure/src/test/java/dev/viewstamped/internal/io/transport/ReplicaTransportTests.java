@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
@@ -121,9 +123,9 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("test", 0, 2, "a secret"), ports, ports);
 		TransportNode second = start(TransportNode.settings("test", 1, 2, "another"), ports, ports);
-		awaitCondition(first, Condition.UNAUTHORIZED, "localhost:" + second.port,
+		awaitCondition(first, Code.UNAUTHORIZED, "localhost:" + second.port,
 				"Set the same vr.transport.secret on all members");
-		awaitCondition(second, Condition.UNAUTHORIZED, "localhost:" + first.port, "vr.transport.secret");
+		awaitCondition(second, Code.UNAUTHORIZED, "localhost:" + first.port, "vr.transport.secret");
 		assertThat(first.transport.links().get(0).connected()).isFalse();
 		assertThat(first.transport.links().get(0).problem()).startsWith("handshake refused: ");
 		assertThat(first.transport.counters().malformed()).isPositive();
@@ -134,8 +136,8 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("test", 0, 2, "a secret"), ports, ports);
 		TransportNode second = start(TransportNode.settings("test", 1, 2, null), ports, ports);
-		awaitCondition(first, Condition.UNAUTHORIZED, "vr.transport.secret");
-		awaitCondition(second, Condition.UNAUTHORIZED, "vr.transport.secret");
+		awaitCondition(first, Code.UNAUTHORIZED, "vr.transport.secret");
+		awaitCondition(second, Code.UNAUTHORIZED, "vr.transport.secret");
 	}
 
 	@Test
@@ -152,8 +154,8 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("a", 0, 2, "s"), ports, ports);
 		TransportNode second = start(TransportNode.settings("b", 1, 2, "s"), ports, ports);
-		awaitCondition(first, Condition.GROUP_MISMATCH, "'a'", "'b'", "Set vr.group");
-		awaitCondition(second, Condition.GROUP_MISMATCH, "'a'", "'b'", "Set vr.group");
+		awaitCondition(first, Code.GROUP_MISMATCH, "'a'", "'b'", "Set vr.group");
+		awaitCondition(second, Code.GROUP_MISMATCH, "'a'", "'b'", "Set vr.group");
 	}
 
 	@Test
@@ -171,7 +173,7 @@ class ReplicaTransportTests {
 		first.transport.start();
 		second.transport.start();
 		for (TransportNode node : List.of(first, second)) {
-			awaitCondition(node, Condition.MEMBER_MISMATCH, "vr.members=" + ports.describe(),
+			awaitCondition(node, Code.MEMBER_MISMATCH, "vr.members=" + ports.describe(),
 					"vr.members=" + others.describe(), "Set vr.members to the same list on all replicas");
 		}
 		others.set(2, 2);
@@ -184,9 +186,9 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(3);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(TransportNode.settings(2, 3), ports, 1);
-		awaitCondition(first, Condition.MEMBER_MISMATCH, "Expected member 1 at localhost:" + second.port,
+		awaitCondition(first, Code.MEMBER_MISMATCH, "Expected member 1 at localhost:" + second.port,
 				"but found member 2", "vr.member-id");
-		awaitCondition(second, Condition.MEMBER_MISMATCH, "Expected member 1 at localhost:" + second.port,
+		awaitCondition(second, Code.MEMBER_MISMATCH, "Expected member 1 at localhost:" + second.port,
 				"but found member 2");
 	}
 
@@ -199,7 +201,7 @@ class ReplicaTransportTests {
 		awaitUp(second, 0);
 		TransportNode double1 = node(TransportNode.settings(1, 3), ports);
 		double1.transport.start();
-		awaitCondition(double1, Condition.MEMBER_MISMATCH,
+		awaitCondition(double1, Code.MEMBER_MISMATCH,
 				"Member ID 1 is in use by the process at localhost:" + second.port,
 				"Give this process a different vr.member-id, or stop the other process");
 		assertThat(double1.superseded).isEmpty();
@@ -373,12 +375,13 @@ class ReplicaTransportTests {
 					.allMatch((report) -> report.connected() && report.problem() == null));
 	}
 
-	private static void awaitCondition(TransportNode node, String code, String... texts) {
+	private static void awaitCondition(TransportNode node, Code code, String... texts) {
 		patiently().untilAsserted(() -> {
 			Condition condition = node.transport.condition();
 			assertThat(condition).isNotNull();
 			assertThat(condition).extracting(Condition::code).isEqualTo(code);
-			assertThat(condition).extracting(Condition::message, as(InstanceOfAssertFactories.STRING)).contains(texts);
+			assertThat(condition).extracting(ConditionMessages::of, as(InstanceOfAssertFactories.STRING))
+				.contains(texts);
 		});
 	}
 

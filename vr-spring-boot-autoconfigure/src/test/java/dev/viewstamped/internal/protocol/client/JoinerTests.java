@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
 import dev.viewstamped.internal.protocol.client.ScriptedNetwork.Sent;
 import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -37,7 +38,7 @@ class JoinerTests {
 
 	@Test
 	void everybodyReachedIsAskedWhereTheGroupIs() {
-		assertThat(this.joiner.waitingFor()).contains("to hear where the group is from 3");
+		assertThat(ConditionMessages.of(this.joiner.waitingFor())).contains("Looking for the group: 3 of");
 		this.network.connect(1, false);
 		advance(1);
 		assertThat(this.network.groupLocated()).containsExactly(0, 2);
@@ -52,7 +53,7 @@ class JoinerTests {
 			this.network.connect(target, false);
 		}
 		advance(1000);
-		assertThat(this.joiner.waitingFor())
+		assertThat(ConditionMessages.of(this.joiner.waitingFor()))
 			.isEqualTo("Waiting for a member of the group to be reached at one of 3 addresses");
 	}
 
@@ -64,7 +65,8 @@ class JoinerTests {
 		Sent sent = this.network.next();
 		assertThat(sent.target()).isEqualTo(1);
 		assertThat(sent.message()).isEqualTo(new Join(identity(), ADDRESS, BOOT, Join.NOBODY));
-		assertThat(this.joiner.waitingFor()).contains("epoch 0", "host0:9000", "take in new:9000", "asked 1 time(s)");
+		assertThat(ConditionMessages.of(this.joiner.waitingFor())).contains("epoch 0", "host0:9000", "accept new:9000",
+				"Attempts so far: 1");
 		assertThat(this.joiner.joined()).isNull();
 		GroupLocation location = Groups.location(GROUP, 0, 4, List.of(new Standby(3, ADDRESS, BOOT, 0)), 0, 1, 2);
 		found(1, location);

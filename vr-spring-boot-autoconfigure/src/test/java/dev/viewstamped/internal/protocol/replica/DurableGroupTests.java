@@ -2,9 +2,10 @@ package dev.viewstamped.internal.protocol.replica;
 
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -107,8 +108,8 @@ class DurableGroupTests {
 		startDamaged(2);
 		this.group.run(DirectGroup.TIMEOUT_NANOS);
 		assertThat(this.group.at(2).report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.RECOVERING);
-			assertThat(condition.message()).contains("/data/2").contains("journal-1 is damaged");
+			assertThat(condition.code()).isEqualTo(Code.RECOVERING);
+			assertThat(ConditionMessages.of(condition)).contains("/data/2").contains("journal-1 is damaged");
 		});
 		restart(0);
 		restart(1);
@@ -130,10 +131,10 @@ class DurableGroupTests {
 			String directory = "/data/" + memberId;
 			assertThat(report.status()).isEqualTo(Status.RECOVERING);
 			assertThat(report.condition()).isNotNull().satisfies((condition) -> {
-				assertThat(condition.code()).isEqualTo(Condition.STATE_LOST);
-				assertThat(condition.message()).contains(directory)
+				assertThat(condition.code()).isEqualTo(Code.STATE_LOST);
+				assertThat(ConditionMessages.of(condition)).contains(directory)
 					.contains("journal-1 is damaged")
-					.contains("DISCARD_DISK");
+					.contains("remove vr.storage.directory");
 			});
 		}
 	}
@@ -149,10 +150,10 @@ class DurableGroupTests {
 		settle();
 		for (int memberId = 0; memberId < 3; memberId++) {
 			assertThat(this.group.at(memberId).report().condition()).isNotNull()
-				.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Condition.STATE_LOST));
+				.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.STATE_LOST));
 		}
 		assertThat(this.group.at(0).report().condition()).isNotNull()
-			.satisfies((condition) -> assertThat(condition.message()).contains("members [1]"));
+			.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("members [1]"));
 	}
 
 	@Test
@@ -162,8 +163,9 @@ class DurableGroupTests {
 		assertThat(alone.report().status()).isEqualTo(Status.RECOVERING);
 		assertThat(alone.storage.calls).isEmpty();
 		assertThat(alone.report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.STATE_LOST);
-			assertThat(condition.message()).contains("/data/0: journal-1 is damaged").contains("DISCARD_DISK");
+			assertThat(condition.code()).isEqualTo(Code.STATE_LOST);
+			assertThat(ConditionMessages.of(condition)).contains("/data/0: journal-1 is damaged")
+				.contains("remove vr.storage.directory");
 		});
 	}
 
@@ -175,8 +177,8 @@ class DurableGroupTests {
 		Replica superseded = this.group.start(2, old);
 		settle();
 		assertThat(superseded.report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.SUPERSEDED);
-			assertThat(condition.message()).contains("START_OVER");
+			assertThat(condition.code()).isEqualTo(Code.SUPERSEDED);
+			assertThat(ConditionMessages.of(condition)).contains("Restart this replica");
 		});
 	}
 

@@ -2,6 +2,8 @@ package dev.viewstamped.internal.protocol.replica;
 
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.QueryRefused;
@@ -10,7 +12,6 @@ import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Test;
 
@@ -45,8 +46,8 @@ class RecoveredStateTests {
 		assertThat(recovering.report().executedNumber()).isLessThan(COMMANDS);
 		assertThat(recovering.report().available()).isFalse();
 		assertThat(recovering.report().condition()).satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.RECOVERING);
-			assertThat(condition.message()).contains(" of " + (COMMANDS + 1));
+			assertThat(condition.code()).isEqualTo(Code.RECOVERING);
+			assertThat(ConditionMessages.of(condition)).contains(" of " + (COMMANDS + 1));
 		});
 		assertThat(staleQuery(recovering)).isInstanceOf(QueryRefused.class);
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -41,9 +42,8 @@ class StandbyTests {
 		assertThat(report.status()).isEqualTo(Status.RECOVERING);
 		assertThat(report.available()).isFalse();
 		Condition condition = Objects.requireNonNull(report.condition());
-		assertThat(condition.code()).isEqualTo(Condition.STATE_TRANSFER);
-		assertThat(condition.message()).isEqualTo(
-				"Standby with id 3 of epoch 0, 0 ops behind. It follows the " + "group without a vote. [PROMOTE]");
+		assertThat(condition.code()).isEqualTo(Code.STATE_TRANSFER);
+		assertThat(condition).isEqualTo(new Condition.Standby(3, 0, 0, null));
 	}
 
 	@Test

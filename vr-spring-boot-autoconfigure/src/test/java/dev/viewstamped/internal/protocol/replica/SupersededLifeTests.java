@@ -2,12 +2,11 @@ package dev.viewstamped.internal.protocol.replica;
 
 import java.util.UUID;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.naive.NaiveRule;
-
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANOS;
@@ -42,7 +41,7 @@ class SupersededLifeTests {
 
 		assertThat(earlier.report().condition()).as("what stopped it").satisfies((condition) -> {
 			assertThat(condition).isNotNull();
-			assertThat(condition.code()).isEqualTo(Condition.SUPERSEDED);
+			assertThat(condition.code()).isEqualTo(Code.SUPERSEDED);
 		});
 		assertThat(this.group.at(0).report().available()).isTrue();
 	}

@@ -16,7 +16,7 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.replica.port.ReadableState;
 import dev.viewstamped.internal.protocol.state.StateShares;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.handler.HandlerCost;
 import dev.viewstamped.internal.service.handler.HandlerKind;

@@ -24,7 +24,7 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.service.common.ReadToken;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.execution.LocalService;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.spring.actuate;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.internal.io.runtime.Diagnosis;
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
@@ -60,7 +61,7 @@ public final class Reports {
 	 * A replica that is in contact with nobody.
 	 */
 	public static NodeReport noQuorum() {
-		return replica(Role.BACKUP, Status.NORMAL, 1, new Condition(Condition.NO_QUORUM, "Waiting for 1 more"));
+		return replica(Role.BACKUP, Status.NORMAL, 1, new Condition.NoQuorum(1, 3));
 	}
 
 	static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition) {
@@ -71,7 +72,7 @@ public final class Reports {
 		return new NodeReport("config", new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125,
 				CONFIGURATION, new QuorumReport(2, reachable), condition, peers,
 				new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE), false),
-				primary, condition, LINKS, COUNTERS, null);
+				primary, (condition != null) ? new Diagnosis(condition) : null, LINKS, COUNTERS, null);
 	}
 
 	/**
@@ -131,11 +132,12 @@ public final class Reports {
 	 */
 	public static NodeReport joining() {
 		Configuration itself = new Configuration(0, List.of(new Member(-1, "localhost:8086")));
-		Condition condition = new Condition(Condition.RECOVERING, "Asking localhost:8080 for the group");
+		Condition condition = new Condition.Recovering(Condition.Recovering.Phase.CONNECTING, 0, 1);
 		return new NodeReport("config",
 				new ReplicaReport(Header.NO_GROUP, -1, Role.NONE, Status.RECOVERING, 0, -1, 0, 0, 0, itself,
 						new QuorumReport(1, 0), condition, List.of(), ReplicaStatistics.NONE, false),
-				-1, condition, List.of(new ConnectionReport(-1, "localhost:8080", true, null)), COUNTERS, null);
+				-1, new Diagnosis(condition), List.of(new ConnectionReport(-1, "localhost:8080", true, null)), COUNTERS,
+				null);
 	}
 
 	static NodeReport client(int primary) {

@@ -89,8 +89,9 @@ class VrEndpointTests {
 
 	@Test
 	void memberWithoutAQuorum() {
-		assertJson(endpoint(Reports::noQuorum).part("status", null).getBody(), """
-				{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more"}}""");
+		assertJson(endpoint(Reports::noQuorum).part("status", null).getBody(),
+				"""
+						{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more of 3 members"}}""");
 	}
 
 	@Test
@@ -98,7 +99,7 @@ class VrEndpointTests {
 		VrEndpoint endpoint = endpoint(Reports::joining);
 		assertJson(endpoint.node(), """
 				{"group":"config","role":"none","status":"recovering","storage":"memory",
-				"condition":{"code":"recovering","message":"Asking localhost:8080 for the group"},
+				"condition":{"code":"recovering","message":"Connecting to the group at one of 1 addresses"},
 				"peers":[{"address":"localhost:8080","connected":true}]}""");
 		assertJson(endpoint.part("view", null).getBody(), "{}");
 		assertJson(endpoint.part("epoch", null).getBody(), "{}");

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
@@ -35,9 +36,8 @@ class VrHealthIndicatorTests {
 
 	@Test
 	void healthWhenNormalWithoutQuorumIsOutOfServiceAndSaysWhy() {
-		Health health = health(
-				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 1,
-						new Condition(Condition.NO_QUORUM, "Waiting for 1 more of 3 members")));
+		Health health = health(Reports.replica(Role.PRIMARY,
+				dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 1, new Condition.NoQuorum(1, 3)));
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("condition", "no-quorum")
 			.containsEntry("message", "Waiting for 1 more of 3 members");

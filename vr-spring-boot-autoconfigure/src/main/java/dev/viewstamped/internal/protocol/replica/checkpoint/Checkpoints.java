@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -150,8 +151,7 @@ public final class Checkpoints {
 			this.clock.restart(checkpoint.opNumber(), section.timestampNanos(), section.payloadBytes());
 		}
 		catch (Throwable ex) {
-			stop("The checkpoint of op " + checkpoint.opNumber() + " that came from another member or the disk "
-					+ "could not be taken over", ex, "Run the same version of vr-spring-boot as the other members");
+			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, checkpoint.opNumber(), ex));
 			return;
 		}
 		this.generation++;
@@ -246,8 +246,7 @@ public final class Checkpoints {
 	}
 
 	private void failed(Entry entry, Throwable ex) {
-		stop("The checkpoint of op " + entry.opNumber() + " could not be made", ex,
-				"The application has no part in that: if memory was scarce, give the process more");
+		this.state.stop(new Condition.Failed(Activity.TAKE_CHECKPOINT, entry.opNumber(), ex));
 	}
 
 	private void pausedSince(long nanos) {
@@ -290,14 +289,6 @@ public final class Checkpoints {
 
 	public static CheckpointId idOf(Checkpoint checkpoint) {
 		return new CheckpointId(checkpoint.viewstamp(), checkpoint.digest());
-	}
-
-	private void stop(String what, Throwable ex, String cure) {
-		this.state
-			.stop(new Condition(Condition.HANDLER_ERROR,
-					what + ": " + ex + ". This replica has stopped so that "
-							+ "its state does not differ from the others'. " + cure + ", and restart this replica.",
-					ex));
 	}
 
 }

@@ -13,7 +13,6 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,11 +92,7 @@ final class DivergenceDetector {
 	}
 
 	private void stop(CheckpointId own, Digest digest, List<Integer> members) {
-		this.state.stop(new Condition(Condition.DIVERGED, "After op " + own.opNumber()
-				+ " the state of this replica has digest " + own.digest() + ", and that of members " + members
-				+ ", a quorum, has " + digest + ". This replica serves nothing any more. No application can cause "
-				+ "that: the same entries give the same bytes everywhere, unless memory or disk of this machine or "
-				+ "vr-spring-boot itself is at fault. " + this.state.advice(Remedy.REPAIR)));
+		this.state.stop(new Condition.DigestMismatch(own, digest, members));
 	}
 
 	private void remember(int memberId, CheckpointId id) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -155,7 +156,7 @@ public final class LogApplier {
 			return this.stateMachine.answer(query);
 		}
 		catch (Throwable ex) {
-			stop("A query could not be answered", ex);
+			this.state.stop(new Condition.Failed(Activity.RUN_QUERY, 0, ex));
 			return null;
 		}
 	}
@@ -170,7 +171,7 @@ public final class LogApplier {
 			return this.stateMachine.reader();
 		}
 		catch (Throwable ex) {
-			stop("The state could not be opened", ex);
+			this.state.stop(new Condition.Failed(Activity.RUN_QUERY, 0, ex));
 			return null;
 		}
 	}
@@ -269,7 +270,7 @@ public final class LogApplier {
 			executed(membershipAfter(this.state.participants().executedMembership(), entry));
 		}
 		catch (IllegalArgumentException ex) {
-			stop("Committed op " + entry.opNumber() + " could not be read", ex);
+			this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex));
 		}
 	}
 
@@ -277,7 +278,7 @@ public final class LogApplier {
 		this.state.participants().executed(membership);
 		Versions able = this.state.options().upgrades().build().newest();
 		if (!able.cover(membership.versions())) {
-			this.state.stop(Condition.outdated(membership.versions(), able));
+			this.state.stop(new Condition.Outdated(membership.versions(), able));
 		}
 	}
 
@@ -311,7 +312,7 @@ public final class LogApplier {
 			return this.stateMachine.apply(entry.viewstamp(), entry.timestampNanos(), entry.payload());
 		}
 		catch (Throwable ex) {
-			stop("Committed op " + entry.opNumber() + " could not be applied", ex);
+			this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex));
 			return null;
 		}
 	}
@@ -322,7 +323,7 @@ public final class LogApplier {
 			session = this.clientTable.register(entry);
 		}
 		catch (IllegalArgumentException ex) {
-			stop("Committed op " + entry.opNumber() + " could not be read", ex);
+			this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex));
 			return;
 		}
 		if (this.state.isPrimary()) {
@@ -354,12 +355,6 @@ public final class LogApplier {
 		if (this.state.isPrimary()) {
 			this.routes.reply(evicted);
 		}
-	}
-
-	private void stop(String what, Throwable ex) {
-		this.state.stop(new Condition(Condition.HANDLER_ERROR, what + ": " + ex
-				+ ". This replica has stopped so that its state does not differ from the others'. "
-				+ "Restart it: it takes the state from the others. If it stops again, report what its log shows.", ex));
 	}
 
 }

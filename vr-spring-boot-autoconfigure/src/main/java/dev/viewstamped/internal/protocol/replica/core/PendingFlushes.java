@@ -11,7 +11,6 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 
 /**
  * Queue of unfinished disk flushes and the outgoing messages that wait for them, with a
@@ -170,18 +169,9 @@ final class PendingFlushes {
 	void tick() {
 		long stalledNanos = stalledNanos();
 		long waitingBytes = this.flushes.stream().mapToLong((flush) -> flush.bytes).sum();
-		if (stalledNanos > this.limitNanos) {
-			stop("has done nothing for " + stalledNanos / 1_000_000_000 + " s of what this replica waits for");
+		if (stalledNanos > this.limitNanos || waitingBytes > MAX_WAITING_BYTES) {
+			this.state.stop(new Condition.DiskTooSlow(stalledNanos, waitingBytes));
 		}
-		else if (waitingBytes > MAX_WAITING_BYTES) {
-			stop("is slower than the group: " + (waitingBytes >> 20) + " MB of the log wait for it");
-		}
-	}
-
-	private void stop(String what) {
-		this.state.stop(new Condition(Condition.STORAGE_ERROR,
-				"The disk of this member " + what + ". The replica has stopped and acknowledges nothing any more. "
-						+ this.state.advice(Remedy.MEND_DISK)));
 	}
 
 	/**

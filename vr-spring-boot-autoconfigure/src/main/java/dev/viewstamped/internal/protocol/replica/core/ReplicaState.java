@@ -14,7 +14,6 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Readers;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
@@ -114,11 +113,6 @@ public final class ReplicaState extends ReplicaContext {
 	 */
 	public Configuration configuration() {
 		return this.configuration;
-	}
-
-	/** How an operator applies a remedy. */
-	public String advice(Remedy remedy) {
-		return options().advice().on(remedy, this.configuration);
 	}
 
 	/**

@@ -18,7 +18,6 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.transfer.LogTarget;
@@ -189,9 +188,7 @@ public final class Epochs {
 		long listed = membership.incarnation(this.state.self());
 		boolean later = listed > this.state.incarnation();
 		if (later && !this.state.isStandby()) {
-			this.state.stop(Condition.superseded(
-					"Epoch " + membership.epoch() + " began with a newer process of member " + this.state.self(),
-					this.state.advice(Remedy.START_OVER)));
+			this.state.stop(new Condition.Superseded(this.state.self()));
 			return;
 		}
 		if (later || (listed < 0 && !isReplacedIn(membership) && membership.nextMemberId() > this.state.self())) {

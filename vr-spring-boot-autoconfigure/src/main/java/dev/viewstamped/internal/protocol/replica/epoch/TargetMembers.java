@@ -16,7 +16,6 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +102,15 @@ public final class TargetMembers {
 		List<String> standbys = membership.standbys().stream().map(Standby::address).toList();
 		return "No process of the group is known at " + list(unknown) + "; "
 				+ (standbys.isEmpty() ? "there are no standbys" : "the standbys are at " + list(standbys)) + ". "
-				+ this.state.advice(Remedy.JOIN);
+				+ this.state.options()
+					.advice()
+					.join()
+					.formatted(this.state.configuration()
+						.members()
+						.stream()
+						.map(Member::address)
+						.collect(Collectors.joining(",")))
+				+ " and retry once it is a standby.";
 	}
 
 	/**

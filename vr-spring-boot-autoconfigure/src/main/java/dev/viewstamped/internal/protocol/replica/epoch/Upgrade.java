@@ -14,7 +14,6 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import org.jspecify.annotations.Nullable;
@@ -267,7 +266,8 @@ public final class Upgrade {
 		}
 		long leftNanos = leftNanos();
 		if (leftNanos == UpgradeOptions.NEVER) {
-			return "an operator to have the group go on to " + next + " " + this.state.advice(Remedy.UPGRADE);
+			return "an operator to have the group go on to " + next + " (" + this.state.options().advice().upgrade()
+					+ ")";
 		}
 		long seconds = leftNanos / 1_000_000_000;
 		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass until the group goes on to "

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -380,11 +381,7 @@ public final class CommandSequencer {
 
 	private void failed(Throwable ex) {
 		this.running = null;
-		this.state.stop(
-				new Condition(Condition.HANDLER_ERROR,
-						"The service could not execute a command: " + ex
-								+ ". This replica has stopped. Restart it, and report the error that its log shows.",
-						ex));
+		this.state.stop(new Condition.Failed(Activity.EXECUTE_COMMAND, 0, ex));
 	}
 
 	/**

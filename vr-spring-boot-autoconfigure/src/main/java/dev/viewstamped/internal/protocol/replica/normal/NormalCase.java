@@ -16,7 +16,6 @@ import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 
 /**
@@ -291,9 +290,7 @@ public final class NormalCase {
 		// view
 		boolean known = parent.opNumber() >= log.base().opNumber();
 		if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {
-			this.state.stop(new Condition(Condition.DIVERGED,
-					"The log of this replica has " + log.viewstamp(parent.opNumber()) + " where the primary of view "
-							+ this.state.view() + " has " + parent + ". " + this.state.advice(Remedy.START_OVER)));
+			this.state.stop(new Condition.LogMismatch(this.state.view(), parent.opNumber()));
 			return false;
 		}
 		long opNumberBefore = log.opNumber();

@@ -1,23 +1,15 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
-import dev.viewstamped.internal.protocol.model.Configuration;
-
 /**
- * Port that supplies the instructions in messages to operators. The protocol knows what
- * has to be done, but not by which settings and URLs.
+ * Instructions that the primary includes in its replies to operators. They are passed in
+ * because the protocol knows no properties or URLs.
+ *
+ * @param join how to start a standby, with {@code %s} for the addresses of the members
+ * @param upgrade how to finalize a rolling upgrade
  */
-@FunctionalInterface
-public interface Advice {
+public record Advice(String join, String upgrade) {
 
-	/** Only names the remedy, where there are no settings and no URLs. */
-	Advice NAMES = (remedy, members) -> "[" + remedy + "]";
-
-	/**
-	 * Say how a remedy is applied.
-	 * @param remedy what has to be done
-	 * @param members the configuration that the replica is in
-	 * @return text that goes on with what the replica has found
-	 */
-	String on(Remedy remedy, Configuration members);
+	/** Instructions that name no property or URL. */
+	public static final Advice GENERIC = new Advice("Start a replica there that joins %s", "finalize the upgrade");
 
 }

@@ -1,83 +1,365 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import dev.viewstamped.internal.protocol.model.Configuration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition that keeps a replica from serving: a code, and a message for operators.
- *
- * @param code one of the codes below
- * @param message what was found, and what to do about it
- * @param cause what was thrown, for the log; {@code null} if nothing was
+ * The reason why a replica or client cannot serve, or is not up to date. Conditions hold
+ * facts only. The runtime turns them into messages for operators.
  */
-public record Condition(String code, String message, @Nullable Throwable cause) {
+public sealed interface Condition {
 
-	/** Too few members are in contact. */
-	public static final String NO_QUORUM = "no-quorum";
-
-	/** The replica waits for the others to give it the state. */
-	public static final String RECOVERING = "recovering";
-
-	/** The replica fetches state that it lacks. */
-	public static final String STATE_TRANSFER = "state-transfer";
-
-	/** Too many members have lost their state for the rest to be trusted. */
-	public static final String STATE_LOST = "state-lost";
-
-	/** A peer belongs to another group. */
-	public static final String GROUP_MISMATCH = "group-mismatch";
-
-	/** A peer has another idea of the members. */
-	public static final String MEMBER_MISMATCH = "member-mismatch";
-
-	/** A peer has another secret. */
-	public static final String UNAUTHORIZED = "unauthorized";
-
-	/** A newer process has taken this member's place. */
-	public static final String SUPERSEDED = "superseded";
-
-	/** The state differs from that of the quorum. */
-	public static final String DIVERGED = "diverged";
-
-	/** A committed command could not be executed here. */
-	public static final String HANDLER_ERROR = "handler-error";
-
-	/** The disk failed. */
-	public static final String STORAGE_ERROR = "storage-error";
-
-	/** The group has agreed on versions that this process cannot do. */
-	public static final String OUTDATED = "outdated";
-
-	/** The replica is no longer a member. */
-	public static final String RETIRED = "retired";
+	Code code();
 
 	/**
-	 * A condition that no exception has caused.
-	 * @param code one of the codes above
-	 * @param message what was found, and what to do about it
+	 * Return the exception that caused this condition, if any.
 	 */
-	public Condition(String code, String message) {
-		this(code, message, null);
+	default @Nullable Throwable cause() {
+		return null;
 	}
 
 	/**
-	 * The group has gone on to versions that this process cannot do.
-	 * @param agreed what the group has agreed on
-	 * @param able the newest that this process can do
+	 * Fewer than a quorum of members are reachable.
+	 *
+	 * @param missing the number of additional members that a quorum needs
+	 * @param size the number of members
 	 */
-	public static Condition outdated(Versions agreed, Versions able) {
-		return new Condition(OUTDATED, "The group has agreed on " + agreed + ", and this process can do no more than "
-				+ able + ". It has stopped. Start a release here that is as new as that of the other members.");
+	record NoQuorum(int missing, int size) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.NO_QUORUM;
+		}
+
 	}
 
 	/**
-	 * A later process is this member.
-	 * @param found how that was found out
-	 * @param howToStartOver what makes a replica of this process that is to go on
+	 * Commands cannot be sent to a primary.
+	 *
+	 * @param primary the primary that has not connected to this replica yet, or -1 if
+	 * this is a client that knows no primary
 	 */
-	public static Condition superseded(String found, String howToStartOver) {
-		return new Condition(SUPERSEDED, found + ": this one serves nothing any more. Stop it, or, if it is the one "
-				+ "that should go on, stop the other one. " + howToStartOver);
+	record NoPrimary(int primary) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.NO_QUORUM;
+		}
+
+	}
+
+	/**
+	 * The replica is on its way to its first normal view.
+	 *
+	 * @param phase the step that it is waiting for
+	 * @param done the progress, in the unit of the phase
+	 * @param total the goal, in the same unit
+	 * @param diskProblem the reason why the state on disk was unusable, if it was
+	 */
+	record Recovering(Phase phase, long done, long total, @Nullable String diskProblem) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.RECOVERING;
+		}
+
+		public Recovering(Phase phase, long done, long total) {
+			this(phase, done, total, null);
+		}
+
+		public Recovering(Phase phase) {
+			this(phase, 0, 0);
+		}
+
+		public enum Phase {
+
+			/** The replica has not been started. */
+			NOT_STARTED,
+
+			/** It is loading its state from disk. */
+			READING_DISK,
+
+			/** It is starting a new incarnation after a reconfiguration. */
+			NEW_INCARNATION,
+
+			/** A group of one is checking whether it has grown since it last ran. */
+			DISCOVERING_MEMBERS,
+
+			/** It is asking whether the group exists. Counts members. */
+			PROBING,
+
+			/** It is running the recovery protocol. Counts members. */
+			AWAITING_RESPONSES,
+
+			/** It is applying the recovered log. Counts op-numbers. */
+			APPLYING_LOG,
+
+			/**
+			 * It retains its state until others have started the epoch. Counts members.
+			 */
+			AWAITING_EPOCH,
+
+			/** A joining replica is connecting to the group. Counts addresses. */
+			CONNECTING,
+
+			/** A joining replica is asking for the members. Counts addresses. */
+			LOCATING
+
+		}
+
+	}
+
+	/**
+	 * A joining replica is waiting to be accepted as a standby.
+	 */
+	record Joining(String address, Configuration configuration, int attempts) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.RECOVERING;
+		}
+
+	}
+
+	/**
+	 * The replica is fetching state from another member.
+	 *
+	 * @param code {@code RECOVERING} if the replica has no state yet, otherwise
+	 * {@code STATE_TRANSFER}
+	 * @param checkpoint the progress of the checkpoint, or {@code null} while it fetches
+	 * log entries
+	 * @param opNumber the last op-number that it has fetched
+	 * @param targetOpNumber the op-number that it must reach
+	 */
+	record Fetching(Code code, @Nullable TransferReport checkpoint, long opNumber,
+			long targetOpNumber) implements Condition {
+
+	}
+
+	/**
+	 * The replica is fetching the state that it needs to enter a new epoch.
+	 */
+	record EnteringEpoch(long epoch, Fetching progress) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STATE_TRANSFER;
+		}
+
+	}
+
+	/**
+	 * The replica follows the group without a vote.
+	 *
+	 * @param memberId its member ID
+	 * @param epoch the current epoch
+	 * @param lag the number of operations that it is behind
+	 * @param progress its progress, or {@code null} once it has the state
+	 */
+	record Standby(int memberId, long epoch, long lag, @Nullable Fetching progress) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STATE_TRANSFER;
+		}
+
+	}
+
+	/**
+	 * Too few members have the state for the group to continue.
+	 *
+	 * @param withoutState the other members that restarted without state
+	 * @param needed the number of members with state that the group needs
+	 * @param ownCommitNumber the commit-number of this replica, or -1 if it has no state
+	 */
+	record StateLost(List<Integer> withoutState, int needed, long ownCommitNumber) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STATE_LOST;
+		}
+
+	}
+
+	/**
+	 * No member has the state, and some refuse to bootstrap a new group.
+	 */
+	record BootstrapRefused(List<Integer> refusing, @Nullable String diskProblem) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STATE_LOST;
+		}
+
+	}
+
+	/**
+	 * A reconfiguration removed this replica.
+	 *
+	 * @param configuration the new members
+	 * @param started the number of new members that reported that they have the state
+	 * @param needed the number of such reports that this replica is waiting for
+	 * @param safeToStop whether the group no longer needs the state of this replica
+	 */
+	record Retired(Configuration configuration, int started, int needed, boolean safeToStop) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.RETIRED;
+		}
+
+	}
+
+	/**
+	 * The replica started at an address that is no longer in the group.
+	 */
+	record NotAMember(String address, Configuration configuration) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.RETIRED;
+		}
+
+	}
+
+	/**
+	 * A newer process has replaced this one as the member.
+	 */
+	record Superseded(int memberId) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.SUPERSEDED;
+		}
+
+	}
+
+	/**
+	 * A handshake was refused.
+	 *
+	 * @param code the kind of mismatch
+	 * @param reason the explanation that was transmitted in the handshake
+	 */
+	record ConnectionRefused(Code code, String reason) implements Condition {
+
+	}
+
+	/**
+	 * Another member belongs to a group that was bootstrapped after the group of this
+	 * replica.
+	 */
+	record OtherGroup(UUID ownGroupId, int memberId, UUID otherGroupId) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.GROUP_MISMATCH;
+		}
+
+	}
+
+	/**
+	 * The members on disk differ from the configured members.
+	 */
+	record OtherMembers(List<Integer> stored, List<Integer> configured) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.MEMBER_MISMATCH;
+		}
+
+	}
+
+	/**
+	 * The digest of a checkpoint differs from the digest that a quorum reported.
+	 */
+	record DigestMismatch(CheckpointId own, Digest quorumDigest, List<Integer> quorum) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.DIVERGED;
+		}
+
+	}
+
+	/**
+	 * The log of this replica conflicts with the log of a view at an entry on which they
+	 * must agree.
+	 */
+	record LogMismatch(long view, long opNumber) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.DIVERGED;
+		}
+
+	}
+
+	/**
+	 * The group uses versions that this process does not support.
+	 */
+	record Outdated(Versions agreed, Versions supported) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.OUTDATED;
+		}
+
+	}
+
+	/**
+	 * The disk made no progress for too long, or too much of the log is waiting for it.
+	 */
+	record DiskTooSlow(long stalledNanos, long waitingBytes) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STORAGE_ERROR;
+		}
+
+	}
+
+	/**
+	 * A disk operation failed.
+	 *
+	 * @param problem the description and remedy that the storage reported
+	 * @param cause the exception, if there is one
+	 */
+	record DiskFailed(String problem, @Nullable Throwable cause) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STORAGE_ERROR;
+		}
+
+	}
+
+	/**
+	 * An unexpected exception stopped the replica or client.
+	 *
+	 * @param activity the work that failed
+	 * @param opNumber the op-number concerned, or 0 if there is none
+	 * @param cause the exception
+	 */
+	record Failed(Activity activity, long opNumber, Throwable cause) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.HANDLER_ERROR;
+		}
+
+		public enum Activity {
+
+			EXECUTE_COMMAND, RUN_QUERY, APPLY_ENTRY, TAKE_CHECKPOINT, INSTALL_CHECKPOINT, EVENT_LOOP
+
+		}
+
 	}
 
 }

@@ -46,7 +46,7 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	public ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm, ReplicaTiming timing,
 			ReplicaLimits limits, CheckpointOptions checkpoints) {
 		this(memberId, boot, configuration, mayForm, 0, null, timing, limits, checkpoints, UpgradeOptions.OLDEST,
-				Advice.NAMES);
+				Advice.GENERIC);
 	}
 
 	/**

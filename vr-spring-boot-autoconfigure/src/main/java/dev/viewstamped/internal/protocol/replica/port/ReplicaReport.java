@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import dev.viewstamped.GroupCondition.Code;
 import java.util.List;
 import java.util.UUID;
 
@@ -88,7 +89,7 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 * @return {@code true} if it can serve
 	 */
 	public boolean available() {
-		boolean recovering = this.condition != null && this.condition.code().equals(Condition.RECOVERING);
+		boolean recovering = this.condition != null && this.condition.code() == Code.RECOVERING;
 		return this.status == Status.NORMAL && this.quorum.reachable() >= this.quorum.needed() && !recovering;
 	}
 

@@ -5,7 +5,6 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 
 /**
  * Fences off a stale replica: stops it when it has no quorum and hears that other members
@@ -38,11 +37,7 @@ public final class GroupFence {
 			this.foreignSinceNanos = this.state.nowNanos();
 		}
 		else if (this.state.nowNanos() - this.foreignSinceNanos >= this.state.timing().viewChangeTimeoutNanos()) {
-			this.state.stop(new Condition(Condition.GROUP_MISMATCH,
-					"This replica belongs to group " + this.state.groupId() + ", and member " + memberId
-							+ " belongs to group " + group
-							+ ", which was formed since. This replica serves nothing any more. "
-							+ this.state.advice(Remedy.START_OVER)));
+			this.state.stop(new Condition.OtherGroup(this.state.groupId(), memberId, group));
 		}
 	}
 

@@ -57,10 +57,8 @@ public final class Restart {
 		// Of other epochs the disk knows better than the settings
 		if (promises.configuration().epoch() == this.state.epoch()
 				&& !memberIds(promises.configuration()).equals(memberIds(this.state.configuration()))) {
-			this.state.stop(new Condition(Condition.MEMBER_MISMATCH,
-					"The disk holds the state of a group with members " + memberIds(promises.configuration())
-							+ ", and the configuration names members " + memberIds(this.state.configuration())
-							+ ". Configure the same members, or another directory."));
+			this.state.stop(new Condition.OtherMembers(memberIds(promises.configuration()),
+					memberIds(this.state.configuration())));
 			return;
 		}
 		this.state.resume(promises);

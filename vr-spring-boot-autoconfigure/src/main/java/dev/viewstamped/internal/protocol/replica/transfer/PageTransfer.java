@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.transfer;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -312,11 +313,7 @@ final class PageTransfer {
 
 	private void failed(CheckpointId on, Throwable ex) {
 		if (on == this.id) {
-			this.state.stop(
-					new Condition(Condition.HANDLER_ERROR,
-							"The state of op " + on.opNumber() + " that the other members have cannot be taken: " + ex
-									+ ". Run the version of vr-spring-boot that they run, and restart this replica.",
-							ex));
+			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, on.opNumber(), ex));
 		}
 	}
 

@@ -12,7 +12,6 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Remedy;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
@@ -275,10 +274,7 @@ public final class StateTransfer {
 			return;
 		}
 		if (this.common < this.state.commitNumber()) {
-			this.state.stop(new Condition(Condition.DIVERGED,
-					"The log of view " + current.view() + " is the same as this replica's up to op " + this.common
-							+ " only, and op " + this.state.commitNumber() + " is committed here. "
-							+ this.state.advice(Remedy.START_OVER)));
+			this.state.stop(new Condition.LogMismatch(current.view(), this.common + 1));
 			return;
 		}
 		Checkpoint held = this.checkpoint.aside();

@@ -3,6 +3,8 @@ package dev.viewstamped.internal.protocol.replica.checkpoint;
 import java.util.List;
 import java.util.Objects;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
@@ -14,7 +16,6 @@ import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.CheckpointedReplica.options;
@@ -241,7 +242,7 @@ class CheckpointsTests {
 	@Test
 	void checkpointUnderWayIsDroppedWhenTheReplicaStops() {
 		this.replica.executeTo(10);
-		this.replica.state.stop(new Condition(Condition.SUPERSEDED, "x"));
+		this.replica.state.stop(new Condition.Superseded(0));
 		this.replica.work();
 		assertThat(this.replica.checkpoints.latest()).isNull();
 		assertThat(this.replica.sent).isEmpty();
@@ -253,8 +254,9 @@ class CheckpointsTests {
 		this.replica.executeTo(10);
 		this.replica.work();
 		Condition condition = Objects.requireNonNull(this.replica.state.stopCondition());
-		assertThat(condition.code()).isEqualTo(Condition.HANDLER_ERROR);
-		assertThat(condition.message()).contains("The checkpoint of op 10 could not be made").contains("broken");
+		assertThat(condition.code()).isEqualTo(Code.HANDLER_ERROR);
+		assertThat(ConditionMessages.of(condition)).contains("could not take the checkpoint of op 10")
+			.contains("broken");
 	}
 
 	@Test
@@ -263,8 +265,8 @@ class CheckpointsTests {
 		Snapshot snapshot = other.snapshot().with(ProtocolSection.NAME, new byte[] { 0, 0, 0, 9 });
 		this.replica.checkpoints.install(Checkpoint.take(new Viewstamp(0, 0, 10), snapshot));
 		Condition condition = Objects.requireNonNull(this.replica.state.stopCondition());
-		assertThat(condition.code()).isEqualTo(Condition.HANDLER_ERROR);
-		assertThat(condition.message()).contains("op 10").contains("format 9");
+		assertThat(condition.code()).isEqualTo(Code.HANDLER_ERROR);
+		assertThat(ConditionMessages.of(condition)).contains("op 10").contains("format 9");
 		assertThat(this.replica.execution.executedNumber()).isZero();
 	}
 

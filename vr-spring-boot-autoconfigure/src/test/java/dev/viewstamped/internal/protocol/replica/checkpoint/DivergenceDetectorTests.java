@@ -2,6 +2,8 @@ package dev.viewstamped.internal.protocol.replica.checkpoint;
 
 import java.util.Objects;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Digest;
@@ -10,7 +12,6 @@ import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,12 +37,12 @@ class DivergenceDetectorTests {
 		group.other(2, 10, THEIRS);
 		group.own(!ownFirst, 10, MINE);
 		Condition condition = Objects.requireNonNull(group.state.stopCondition());
-		assertThat(condition.code()).isEqualTo(Condition.DIVERGED);
-		assertThat(condition.message()).contains("After op 10")
+		assertThat(condition.code()).isEqualTo(Code.DIVERGED);
+		assertThat(ConditionMessages.of(condition)).contains("after op 10")
 			.contains(digest(MINE).toString())
 			.contains(digest(THEIRS).toString())
 			.contains("members [1, 2]")
-			.contains("REPAIR");
+			.contains("POST /actuator/vr/repair");
 		assertThat(group.divergence.count()).isEqualTo(2);
 	}
 

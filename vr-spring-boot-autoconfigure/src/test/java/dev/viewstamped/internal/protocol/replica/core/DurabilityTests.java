@@ -3,6 +3,8 @@ package dev.viewstamped.internal.protocol.replica.core;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.ConfirmView;
@@ -247,7 +249,7 @@ class DurabilityTests {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.sent.clear();
-		backup.replica.stop(new Condition(Condition.STORAGE_ERROR, "The disk is full"));
+		backup.replica.stop(new Condition.DiskFailed("The disk is full", null));
 		backup.stored();
 		backup.pass(DurableReplica.TIMEOUT_NANOS);
 		assertThat(backup.sent).isEmpty();
@@ -261,8 +263,8 @@ class DurabilityTests {
 		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
 		backup.pass(1);
 		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.STORAGE_ERROR);
-			assertThat(condition.message()).contains("30 s").contains("MEND_DISK");
+			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
+			assertThat(ConditionMessages.of(condition)).contains("30 s").contains("Fix the disk");
 		});
 		backup.sent.clear();
 		backup.stored();
@@ -305,8 +307,8 @@ class DurabilityTests {
 		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
 		backup.pass(1);
 		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.STORAGE_ERROR);
-			assertThat(condition.message()).contains("256 MB");
+			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
+			assertThat(ConditionMessages.of(condition)).contains("256 MB");
 		});
 	}
 

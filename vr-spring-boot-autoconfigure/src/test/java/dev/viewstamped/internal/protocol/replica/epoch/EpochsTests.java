@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.DoViewChange;
@@ -26,7 +27,6 @@ import dev.viewstamped.internal.protocol.replica.ChangingGroup;
 import dev.viewstamped.internal.protocol.replica.Inside;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Test;
 
@@ -231,7 +231,7 @@ class EpochsTests {
 		group.heal();
 		group.runUntil(() -> retired(group, 2));
 		assertThat(group.report(2).condition()).isNotNull()
-			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Condition.RETIRED));
+			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.RETIRED));
 	}
 
 	@Test

@@ -1,18 +1,19 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import java.util.Objects;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.ChangingGroup;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,8 +48,9 @@ class UpgradeTests {
 		replace(UpgradeOptions.NEVER, 1, 2, 0);
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
 		int primary = this.group.primary();
-		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER,
-				"an operator to have the group go on to " + "protocol 12 and application level 1 [UPGRADE]"));
+		assertThat(upgrade(primary))
+			.isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER, "an operator to have the group go on to "
+					+ "protocol 12 and application level 1 (finalize the upgrade)"));
 		OperatorReply reply = ask(0);
 		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 12 and application level 1.");
@@ -105,10 +107,9 @@ class UpgradeTests {
 		this.group.begin(2, new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""), 0));
 		this.group.runUntil(() -> this.group.report(2).status() == Status.STOPPED);
 		Condition condition = Objects.requireNonNull(this.group.report(2).condition());
-		assertThat(condition.code()).isEqualTo(Condition.OUTDATED);
-		assertThat(condition.message()).isEqualTo("The group has agreed on protocol 12 and application level 1, and "
-				+ "this process can do no more than protocol 12. It has stopped. Start a release here that is as new "
-				+ "as that of the other members.");
+		assertThat(condition.code()).isEqualTo(Code.OUTDATED);
+		assertThat(ConditionMessages.of(condition)).contains("the group uses protocol 12 and application level 1",
+				"supports only protocol 12.");
 	}
 
 	private void replace(long soakNanos, int... members) {

@@ -102,7 +102,7 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	@Test
 	void commandOfAStoppedReplicaIsGivenUp() {
 		request(1, "slow");
-		this.replica.stop(new Condition(Condition.DIVERGED, "for example"));
+		this.replica.stop(new Condition.LogMismatch(0, 1));
 		tick(1000, 5 * MILLI);
 		assertThat(this.givenUp).isEqualTo(1);
 	}

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.startup;
 
 import java.util.List;
 
+import dev.viewstamped.ConditionMessages;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
@@ -13,7 +14,6 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.DurableReplica;
 import dev.viewstamped.internal.protocol.replica.ScriptedStorage;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +34,8 @@ class BootstrapTests {
 	@Test
 	void loneFounderFormsAGroupWhenItHasListened() {
 		assertThat(this.founder.report().condition()).isNotNull()
-			.satisfies((condition) -> assertThat(condition.message()).startsWith("Listening"));
+			.satisfies((condition) -> assertThat(ConditionMessages.of(condition))
+				.startsWith("Checking whether other members joined"));
 		run(HEARTBEATS - 1);
 		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
 		run(1);

@@ -2,16 +2,16 @@ package dev.viewstamped.internal.protocol.replica.startup;
 
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Hello;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.replica.DirectGroup;
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
-
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANOS;
@@ -40,8 +40,9 @@ class GroupFenceTests {
 
 		assertThat(old.report().status()).isEqualTo(Status.STOPPED);
 		assertThat(old.report().condition()).satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Condition.GROUP_MISMATCH);
-			assertThat(condition.message()).contains(first.toString(), second.toString(), "START_OVER");
+			assertThat(condition.code()).isEqualTo(Code.GROUP_MISMATCH);
+			assertThat(ConditionMessages.of(condition)).contains(first.toString(), second.toString(),
+					"Restart this replica");
 		});
 		for (int id = 0; id < 3; id++) {
 			Replica replica = this.group.at(id);
@@ -85,11 +86,11 @@ class GroupFenceTests {
 
 		hearForeign(replica, TIMEOUT_NANOS / 2);
 		assertThat(replica.report().condition())
-			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Condition.NO_QUORUM));
+			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.NO_QUORUM));
 
 		hearForeign(replica, TIMEOUT_NANOS);
 		assertThat(replica.report().condition())
-			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Condition.GROUP_MISMATCH));
+			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.GROUP_MISMATCH));
 	}
 
 	@Test
@@ -108,7 +109,7 @@ class GroupFenceTests {
 		hearForeign(replica, TIMEOUT_NANOS / 2);
 
 		assertThat(replica.report().condition())
-			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Condition.NO_QUORUM));
+			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.NO_QUORUM));
 	}
 
 	@Test
@@ -127,8 +128,7 @@ class GroupFenceTests {
 		NaiveRule
 			.replace("this.state.nowNanos() - this.foreignSinceNanos >= this.state.timing().viewChangeTimeoutNanos()",
 					"true")
-			.isCaughtBy(getClass(), "memberWithoutAQuorumGoesOnUntilItHasHeardAnotherGroupForTheTimeout",
-					Condition.GROUP_MISMATCH);
+			.isCaughtBy(getClass(), "memberWithoutAQuorumGoesOnUntilItHasHeardAnotherGroupForTheTimeout", "OtherGroup");
 	}
 
 	@Test
@@ -144,7 +144,7 @@ class GroupFenceTests {
 	@Test
 	void countingTheTimeBeforeAQuorumWasReachedIsCaught() {
 		NaiveRule.replace("if (this.foreignSinceNanos != NEVER && this.liveness", "if (false && this.liveness")
-			.isCaughtBy(getClass(), "timeBeforeAQuorumWasReachedDoesNotCount", Condition.GROUP_MISMATCH);
+			.isCaughtBy(getClass(), "timeBeforeAQuorumWasReachedDoesNotCount", "OtherGroup");
 	}
 
 	@Test

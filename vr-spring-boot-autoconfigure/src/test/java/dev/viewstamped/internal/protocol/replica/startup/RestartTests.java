@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica.startup;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.ConditionMessages;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -205,7 +206,8 @@ class RestartTests {
 				new ScriptedStorage(new StoredState(promises, null, List.of())));
 		assertThat(member.report().status()).isEqualTo(Status.STOPPED);
 		assertThat(member.report().condition()).isNotNull()
-			.satisfies((condition) -> assertThat(condition.message()).contains("[0, 1, 2, 3, 4]", "[0, 1, 2]"));
+			.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("[0, 1, 2, 3, 4]",
+					"[0, 1, 2]"));
 	}
 
 	@Test

@@ -3,13 +3,13 @@ package dev.viewstamped.internal.protocol.replica.transfer;
 import java.nio.ByteBuffer;
 import java.util.List;
 
+import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.replica.CheckpointedGroup;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.CheckpointedGroup.TIMEOUT_NANOS;
@@ -203,8 +203,9 @@ class CheckpointTransferTests {
 		this.group.runUntil(() -> this.group.pageBytesTo(2) > KEYS * 30);
 		assertThat(this.group.report(2).condition()).satisfies((condition) -> {
 			assertThat(condition).isNotNull();
-			assertThat(condition.code()).isEqualTo(Condition.STATE_TRANSFER);
-			assertThat(condition.message()).matches("Fetching the state of op \\d+ from member 1: \\d+ %, 0\\.\\d MB");
+			assertThat(condition.code()).isEqualTo(Code.STATE_TRANSFER);
+			assertThat(ConditionMessages.of(condition))
+				.matches("Fetching the state of op \\d+ from member 1: \\d+ %, 0\\.\\d MB");
 		});
 
 		this.group.crash(1);

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.service.common;
+package dev.viewstamped;
 
 import java.util.UUID;
 
@@ -13,6 +13,17 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * Tests for {@link ReadToken}.
  */
 class ReadTokenTests {
+
+	@Test
+	void tokensOfOneGroupAreOrderedByPosition() {
+		ReadToken early = new ReadToken(new UUID(1, 1), 0, 9);
+		ReadToken late = new ReadToken(new UUID(1, 1), 1, 10);
+		assertThat(late).isGreaterThan(early);
+		assertThat(late.isAfter(early)).isTrue();
+		assertThat(early.isAfter(late)).isFalse();
+		assertThat(late.isAfter(late)).isFalse();
+		assertThat(late.isAfter(new ReadToken(new UUID(2, 2), 0, 1))).isFalse();
+	}
 
 	@Test
 	void parseReadsWhatEncodeWrote() {

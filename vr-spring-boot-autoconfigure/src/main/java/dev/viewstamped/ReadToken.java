@@ -1,27 +1,37 @@
-package dev.viewstamped.internal.service.common;
+package dev.viewstamped;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.message.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Token of a causal read (VR Revisited §6.3.2): the position of the state that its caller
- * has seen. A later causal read sees at least that.
+ * A position in the history of a group, which a causal read is guaranteed to reach (VR
+ * Revisited §6.3.2). {@link CommandResult#token()} and {@link QueryResult#token()} return
+ * it in {@linkplain #encode() encoded} form. {@linkplain #parse Parse} two tokens to find
+ * out which is later.
+ * <p>
+ * The natural order sorts the tokens of one group from earliest to latest. Tokens of
+ * different groups are sorted by group ID, which says nothing about time.
  *
- * @param groupId the group whose state it is
- * @param epoch the epoch in which it was seen
- * @param opNumber op-number of the last command in it
+ * @param groupId the ID of the group
+ * @param epoch the epoch in which the state was observed
+ * @param opNumber the op-number of the last command in that state
+ * @since 0.2.0
  */
-public record ReadToken(UUID groupId, long epoch, long opNumber) {
+public record ReadToken(UUID groupId, long epoch, long opNumber) implements Comparable<ReadToken> {
 
 	/**
 	 * Token of a caller who has seen nothing, of whatever group: any state is late enough
 	 * for it.
 	 */
-	public static final ReadToken NOTHING_SEEN = new ReadToken(Header.NO_GROUP, 0, 0);
+	public static final ReadToken NOTHING_SEEN = new ReadToken(new UUID(0, 0), 0, 0);
+
+	private static final Comparator<ReadToken> ORDER = Comparator.comparing(ReadToken::groupId)
+		.thenComparingLong(ReadToken::opNumber)
+		.thenComparingLong(ReadToken::epoch);
 
 	private static final byte VERSION = 1;
 
@@ -67,6 +77,20 @@ public record ReadToken(UUID groupId, long epoch, long opNumber) {
 		catch (IllegalArgumentException ex) {
 			throw malformed(token, ex);
 		}
+	}
+
+	/**
+	 * Return whether this token is later than another token of the same group.
+	 * @param other the token to compare with
+	 * @return {@code false} if this token is not later, or if the groups differ
+	 */
+	public boolean isAfter(ReadToken other) {
+		return this.groupId.equals(other.groupId) && this.opNumber > other.opNumber;
+	}
+
+	@Override
+	public int compareTo(ReadToken other) {
+		return ORDER.compare(this, other);
 	}
 
 	private static byte[] decode(String token) {

@@ -1,0 +1,75 @@
+package dev.viewstamped;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The reason why an instance cannot serve requests, or is not up to date.
+ *
+ * @param code the kind of problem. Base decisions on this, never on the message
+ * @param unreachable the addresses of the members that this instance is waiting for and
+ * cannot reach
+ * @param message an explanation for operators, with the remedy if there is one
+ * @since 0.2.0
+ */
+public record GroupCondition(Code code, List<String> unreachable, String message) {
+
+	public GroupCondition {
+		unreachable = List.copyOf(unreachable);
+	}
+
+	/**
+	 * The kinds of problem.
+	 */
+	public enum Code {
+
+		/** Fewer than a quorum of members are reachable, or no primary is reachable. */
+		NO_QUORUM,
+
+		/** The replica is starting, joining the group, or recovering its state. */
+		RECOVERING,
+
+		/** The replica is fetching state that it lacks, or is a standby. */
+		STATE_TRANSFER,
+
+		/** Too many members lost their state. Acknowledged commands may be lost. */
+		STATE_LOST,
+
+		/** A peer belongs to a different group. */
+		GROUP_MISMATCH,
+
+		/** A peer or the local disk has a different member list. */
+		MEMBER_MISMATCH,
+
+		/** A peer has a different secret. */
+		UNAUTHORIZED,
+
+		/** A newer process has replaced this one as the member. */
+		SUPERSEDED,
+
+		/** The state or log of this replica differs from that of the quorum. */
+		DIVERGED,
+
+		/** An unexpected error stopped the replica or client. */
+		HANDLER_ERROR,
+
+		/** The disk failed or cannot keep up. */
+		STORAGE_ERROR,
+
+		/** The group uses versions that this process does not support. */
+		OUTDATED,
+
+		/** The replica is no longer a member. */
+		RETIRED;
+
+		/**
+		 * Return the code as it appears in logs and in the Actuator endpoint.
+		 * @return the name in lower case with hyphens, such as {@code no-quorum}
+		 */
+		public String label() {
+			return name().toLowerCase(Locale.ROOT).replace('_', '-');
+		}
+
+	}
+
+}

@@ -1,0 +1,36 @@
+package dev.viewstamped;
+
+import java.util.function.Consumer;
+
+/**
+ * Provides the status of the replica group and notifies listeners of its changes. A bean
+ * of this type is available in replica mode and in client mode. It is thread-safe.
+ *
+ * @since 0.2.0
+ */
+public interface GroupMonitor {
+
+	/**
+	 * Return the latest status. This method does not block and sends no message.
+	 * @return the status, which is normally at most 50 ms old
+	 */
+	GroupStatus status();
+
+	/**
+	 * Register a listener for all later changes of the status.
+	 * <p>
+	 * Each listener is called in order on a thread of its own, so it may block and may
+	 * execute commands. Exceptions that it throws are logged. If it falls more than 256
+	 * changes behind, further changes are merged, so it always ends up with the latest
+	 * status.
+	 * @param listener the listener
+	 */
+	void addListener(Consumer<GroupEvent> listener);
+
+	/**
+	 * Unregister a listener. A call that is in progress is not interrupted.
+	 * @param listener the instance that was passed to {@link #addListener}
+	 */
+	void removeListener(Consumer<GroupEvent> listener);
+
+}

@@ -1,0 +1,200 @@
+package dev.viewstamped.internal.io.runtime;
+
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.TransferReport;
+
+/**
+ * Turns a {@link Condition} into a message for operators. The message describes the
+ * problem and names the properties and endpoints that fix it.
+ */
+final class ConditionText {
+
+	private final boolean durable;
+
+	ConditionText(boolean durable) {
+		this.durable = durable;
+	}
+
+	String of(Condition condition) {
+		return switch (condition.code()) {
+			case NO_QUORUM, RECOVERING, STATE_TRANSFER -> waiting(condition);
+			case STATE_LOST, RETIRED -> outOfService(condition);
+			default -> fault(condition);
+		};
+	}
+
+	private String waiting(Condition condition) {
+		if (condition instanceof Condition.NoQuorum it) {
+			return "Waiting for %s more of %s members".formatted(it.missing(), it.size());
+		}
+		if (condition instanceof Condition.NoPrimary it) {
+			return (it.primary() < 0) ? "Waiting for a primary" : "Waiting for the primary, member " + it.primary()
+					+ ", to connect to this member. Until then, commands cannot be forwarded to it";
+		}
+		if (condition instanceof Condition.Recovering it) {
+			return ((it.diskProblem() != null) ? it.diskProblem() + ". " : "") + phase(it);
+		}
+		if (condition instanceof Condition.Joining it) {
+			return ("Waiting for the group (epoch %s, members %s) to accept %s as a standby. Attempts so far: %s. "
+					+ "This requires a primary and a quorum")
+				.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address(),
+						it.attempts());
+		}
+		if (condition instanceof Condition.EnteringEpoch it) {
+			return "The group advanced to epoch " + it.epoch() + ". " + progress(it.progress());
+		}
+		if (condition instanceof Condition.Standby it) {
+			return ("This replica is standby %s in epoch %s and does not vote. %s. To make it a member, include its "
+					+ "address in POST /actuator/vr/reconfiguration")
+				.formatted(it.memberId(), it.epoch(),
+						(it.progress() != null) ? progress(it.progress()) : "It is " + it.lag() + " operations behind");
+		}
+		return progress((Condition.Fetching) condition);
+	}
+
+	private static String phase(Condition.Recovering condition) {
+		String count = condition.done() + " of " + condition.total();
+		return switch (condition.phase()) {
+			case NOT_STARTED -> "The replica has not been started yet";
+			case READING_DISK -> "Reading the state from disk";
+			case NEW_INCARNATION -> "Starting a new incarnation of this replica because the membership changed";
+			case DISCOVERING_MEMBERS -> "Checking whether other members joined since this replica last ran alone";
+			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state";
+			case AWAITING_RESPONSES -> "Recovering the state: " + count + " required members responded";
+			case APPLYING_LOG -> "Applying the recovered log: op " + count;
+			case AWAITING_EPOCH ->
+				"The current epoch started with an earlier process of this member. This replica will "
+						+ "recover from the other members once they have the state (" + count + " confirmed)";
+			case CONNECTING -> "Connecting to the group at one of " + condition.total() + " addresses";
+			case LOCATING ->
+				"Looking for the group: " + count + " addresses are connected, but no replica there has the state";
+		};
+	}
+
+	private static String progress(Condition.Fetching fetching) {
+		TransferReport checkpoint = fetching.checkpoint();
+		if (checkpoint == null) {
+			return "Fetching the log: op " + fetching.opNumber() + " of " + fetching.targetOpNumber();
+		}
+		return String.format(Locale.ROOT, "Fetching the state of op %d from member %d: %d %%, %.1f MB",
+				checkpoint.opNumber(), checkpoint.source(), (long) (100 * checkpoint.progress()),
+				checkpoint.bytes() / 1e6);
+	}
+
+	private String outOfService(Condition condition) {
+		if (condition instanceof Condition.StateLost it) {
+			return ("Members %s restarted without state, and the group needs %s members with state. Acknowledged "
+					+ "commands may be lost. %s. To discard the state and bootstrap an empty group, stop all replicas and "
+					+ "standbys, %sand start the members with vr.bootstrap=auto")
+				.formatted(it.withoutState(), it.needed(),
+						(it.ownCommitNumber() < 0)
+								? "This replica has no state either. If possible, bring back a member that has it"
+								: "This replica has the state up to op " + it.ownCommitNumber()
+										+ " and serves only stale reads",
+						this.durable ? "delete their data directories, " : "");
+		}
+		if (condition instanceof Condition.BootstrapRefused it) {
+			return bootstrapRefused(it);
+		}
+		if (condition instanceof Condition.Retired it) {
+			return "This replica is not a member in epoch %s. The members are %s. %s".formatted(
+					it.configuration().epoch(), addresses(it.configuration(), ", "),
+					it.safeToStop() ? "They have the state, so this process can be stopped"
+							: "Do not stop it until they have the state (" + it.started() + " of " + it.needed()
+									+ " confirmed) and have committed an entry in the new epoch");
+		}
+		Condition.NotAMember it = (Condition.NotAMember) condition;
+		return ("%s is no longer a member of the group. The members in epoch %s are %s. Stop this process. To rejoin, "
+				+ "start it with vr.join=%s instead of vr.members")
+			.formatted(it.address(), it.configuration().epoch(), addresses(it.configuration(), ", "),
+					addresses(it.configuration(), ","));
+	}
+
+	private static String bootstrapRefused(Condition.BootstrapRefused condition) {
+		if (condition.diskProblem() != null) {
+			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
+					+ " refuse to bootstrap an empty group. If you accept the loss of the data, stop them, remove "
+					+ "vr.storage.directory and start them with vr.bootstrap=auto";
+		}
+		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap an empty group. "
+				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
+				+ "if its disk is damaged or was discarded, or if it knows of a group with other members. If the group has "
+				+ "moved to other members, restart these members with vr.join set to one of them. If you accept the loss "
+				+ "of the data, restart them with vr.bootstrap=auto and an empty vr.storage.directory";
+	}
+
+	private String fault(Condition condition) {
+		if (condition instanceof Condition.ConnectionRefused it) {
+			return it.reason();
+		}
+		if (condition instanceof Condition.Superseded it) {
+			return "This replica stopped because a newer process is running as member " + it.memberId()
+					+ ". Stop one of " + "the two processes. To keep this one, stop the other first. " + discardState();
+		}
+		if (condition instanceof Condition.OtherGroup it) {
+			return "This replica stopped because it belongs to group %s, but member %s belongs to the newer group %s. %s"
+				.formatted(it.ownGroupId(), it.memberId(), it.otherGroupId(), discardState());
+		}
+		if (condition instanceof Condition.OtherMembers it) {
+			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
+					+ "vr.members or vr.storage.directory")
+				.formatted(it.stored(), it.configured());
+		}
+		if (condition instanceof Condition.DigestMismatch it) {
+			return ("This replica stopped because its state after op %s has digest %s, but a quorum (members %s) has "
+					+ "digest %s. Application code cannot cause this. Call POST /actuator/vr/repair on this replica to "
+					+ "recover the state from the other members. If it happens again, test the memory and disk of this "
+					+ "machine, and report a bug if they are healthy")
+				.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest());
+		}
+		if (condition instanceof Condition.LogMismatch it) {
+			return "This replica stopped because its log conflicts with the log of view %s at op %s. %s"
+				.formatted(it.view(), it.opNumber(), discardState());
+		}
+		if (condition instanceof Condition.Outdated it) {
+			return ("This replica stopped because the group uses %s, but this process supports only %s. Deploy the "
+					+ "release that the other members run")
+				.formatted(it.agreed(), it.supported());
+		}
+		if (condition instanceof Condition.DiskTooSlow it) {
+			return ("This replica stopped because its disk is too slow: %s MB of the log are waiting, and the last "
+					+ "progress was %s s ago. Fix the disk of vr.storage.directory and restart the application")
+				.formatted(it.waitingBytes() >> 20, TimeUnit.NANOSECONDS.toSeconds(it.stalledNanos()));
+		}
+		return (condition instanceof Condition.DiskFailed it) ? it.problem() : failure((Condition.Failed) condition);
+	}
+
+	private static String failure(Condition.Failed failure) {
+		String restart = "Restart the application. If it stops again, report a bug with the stack trace from the log";
+		String stopped = "This replica stopped because %s: %s. %s";
+		String op = "op " + failure.opNumber();
+		Throwable cause = failure.cause();
+		return switch (failure.activity()) {
+			case EXECUTE_COMMAND -> stopped.formatted("it could not execute a command", cause, restart);
+			case RUN_QUERY -> stopped.formatted("it could not read the state for a query", cause, restart);
+			case APPLY_ENTRY -> stopped.formatted("it could not apply committed " + op, cause, restart);
+			case TAKE_CHECKPOINT -> stopped.formatted("it could not take the checkpoint of " + op, cause,
+					"If it ran out of memory, increase the heap. Then restart the application");
+			case INSTALL_CHECKPOINT -> stopped.formatted("it could not install the checkpoint of " + op, cause,
+					"Restart it with the version of vr-spring-boot that the other members run");
+			case EVENT_LOOP -> "The event loop failed: " + cause + ". " + restart;
+		};
+	}
+
+	private String discardState() {
+		return this.durable
+				? "Call POST /actuator/vr/repair on this replica to discard its state and recover from the other members"
+				: "Restart this replica so that it recovers the state from the other members";
+	}
+
+	private static String addresses(Configuration configuration, String separator) {
+		return configuration.members().stream().map(Member::address).collect(Collectors.joining(separator));
+	}
+
+}
