@@ -213,6 +213,7 @@
 						<version>3.12.0</version>
 						<configuration>
 							<doclint>all,-missing</doclint>
+							<excludePackageNames>dev.viewstamped.internal:dev.viewstamped.internal.*</excludePackageNames>
 							<failOnWarnings>true</failOnWarnings>
 						</configuration>
 						<executions>

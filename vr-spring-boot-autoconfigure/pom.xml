@@ -167,6 +167,47 @@
 
 	<profiles>
 		<profile>
+			<!-- Fails the build if the API is not compatible with an earlier jar. See CONTRIBUTING.md. -->
+			<id>compare-api</id>
+			<activation>
+				<property>
+					<name>release.previous</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>com.github.siom79.japicmp</groupId>
+						<artifactId>japicmp-maven-plugin</artifactId>
+						<version>0.27.0</version>
+						<configuration>
+							<oldVersion>
+								<file>
+									<path>${release.previous}</path>
+								</file>
+							</oldVersion>
+							<parameter>
+								<excludes>
+									<exclude>dev.viewstamped.internal</exclude>
+								</excludes>
+								<onlyModified>true</onlyModified>
+								<breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+								<breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+								<ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+							</parameter>
+						</configuration>
+						<executions>
+							<execution>
+								<goals>
+									<goal>cmp</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- Only the simulator: -Dseeds=N -DfirstSeed=S makes N runs, -Dseed=S makes one and prints its events. -->
 			<id>simulate</id>
 			<properties>

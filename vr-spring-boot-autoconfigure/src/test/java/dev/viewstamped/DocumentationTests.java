@@ -28,7 +28,9 @@ class DocumentationTests {
 			sources = files.map((file) -> file.getFileName().toString()).toList();
 		}
 		Stream<MatchResult> names = CLASS_NAME.matcher(Files.readString(Path.of("..", document))).results();
-		assertThat(sources).containsAll(names.map((name) -> name.group(1) + ".java").toList());
+		assertThat(names.map((name) -> name.group(1)).filter((name) -> !sources.contains(name + ".java")))
+			.as("unknown classes in %s", document)
+			.isEmpty();
 	}
 
 }

@@ -179,7 +179,7 @@ class VrReplicaAutoConfigurationTests {
 			VrNode node = context.getBean(VrNode.class);
 			Awaitility.await()
 				.atMost(Duration.ofMinutes(1))
-				.until(() -> message(node).contains("Waiting for a member of the group"));
+				.until(() -> message(node).contains("Connecting to the group"));
 			ReplicaReport replica = Objects.requireNonNull(node.report().replica());
 			assertThat(replica.memberId()).isNegative();
 			assertThat(replica.role()).isEqualTo(Role.NONE);

@@ -1,10 +1,12 @@
 package dev.viewstamped.benchmark.ours;
 
 import dev.viewstamped.benchmark.Settings;
-import dev.viewstamped.internal.io.runtime.VrNode;
+
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.util.ClassUtils;
 
 /**
  * A replica of the benchmark's group, as a Spring Boot application.
@@ -12,6 +14,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 public final class GroupMember {
 
 	static final String GROUP = "benchmark";
+
+	private static final String MONITOR = "dev.viewstamped.GroupMonitor";
+
+	private static final String EARLIER_MONITOR = "dev.viewstamped.runtime.VrNode";
 
 	private GroupMember() {
 	}
@@ -43,9 +49,11 @@ public final class GroupMember {
 	 * @return the role in upper case
 	 */
 	public static String role(ConfigurableApplicationContext application) {
-		// Without its type, which earlier builds have in another package
-		var replica = application.getBean(VrNode.class).report().replica();
-		return (replica != null) ? replica.role().name() : "NONE";
+		// This class also runs with earlier builds, which have no GroupMonitor
+		boolean hasMonitor = ClassUtils.isPresent(MONITOR, null);
+		Object bean = application.getBean(ClassUtils.resolveClassName(hasMonitor ? MONITOR : EARLIER_MONITOR, null));
+		return new SpelExpressionParser().parseExpression(hasMonitor ? "status().role()" : "report().replica().role()")
+			.getValue(bean, String.class);
 	}
 
 }

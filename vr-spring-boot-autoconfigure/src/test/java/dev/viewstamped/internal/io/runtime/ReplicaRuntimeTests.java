@@ -281,7 +281,7 @@ class ReplicaRuntimeTests {
 		RepairResult answer = this.runtime.repair();
 		assertThat(answer.begun()).isFalse();
 		assertThat(answer.message()).startsWith("Member 0 stopped with condition 'handler-error'")
-			.containsIgnoringCase("restart it");
+			.containsIgnoringCase("restart the application");
 	}
 
 	@Test

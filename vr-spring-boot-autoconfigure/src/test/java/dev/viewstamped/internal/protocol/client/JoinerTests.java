@@ -54,7 +54,7 @@ class JoinerTests {
 		}
 		advance(1000);
 		assertThat(ConditionMessages.of(this.joiner.waitingFor()))
-			.isEqualTo("Waiting for a member of the group to be reached at one of 3 addresses");
+			.isEqualTo("Connecting to the group at one of 3 addresses");
 	}
 
 	@Test

@@ -79,8 +79,7 @@ class SupersededLifeTests {
 	@Test
 	void goingOnAsAnEarlierLifeIsCaught() {
 		NaiveRule
-			.replace("this.state.stop(Condition.superseded(\"A newer",
-					"java.util.Objects.requireNonNull(Condition.superseded(\"A newer")
+			.replace("this.state.stop(new Condition.Superseded(this.state.self())); return false;", "return false;")
 			.isCaughtBy(getClass(), "earlierLifeThatComesBackStops", "what stopped it");
 	}
 

@@ -144,7 +144,7 @@ class VrTemplateTests {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "x".repeat(1000))))
 			.withMessage("The command 'Put' has 1027 bytes, but at most 1000 are accepted."
-					+ " Send less at once, or raise vr.limits.command-size")
+					+ " Send less data at a time, or raise vr.limits.command-size on every instance")
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse())
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE));
 		assertThat(this.client.commands).isEmpty();
@@ -158,7 +158,7 @@ class VrTemplateTests {
 			.failedFuture(new CommandRejectedException("Too much", CommandRejectedException.Reason.TOO_LARGE)));
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "1")))
-			.withMessage("Too much. What is sent is limited by vr.limits.command-size, at each copy");
+			.withMessage("Too much. Send less data at a time, or raise vr.limits.command-size on every instance");
 	}
 
 	@Test
