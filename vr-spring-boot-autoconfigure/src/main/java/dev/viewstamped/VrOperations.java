@@ -108,12 +108,11 @@ public interface VrOperations {
 	<R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options);
 
 	/**
-	 * Answer a query without waiting for others. Where this application has a replica,
-	 * the calling thread may run the query's handler, if those before it were quick.
+	 * Send a query without blocking.
 	 * @param query the query
-	 * @param options how fresh the answer must be
+	 * @param options how fresh the result must be
 	 * @param <R> the type of the result
-	 * @return the result to come
+	 * @return the future result
 	 */
 	<R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query, ReadOptions options);
 

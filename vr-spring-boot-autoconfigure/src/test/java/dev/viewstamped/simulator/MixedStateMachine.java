@@ -11,7 +11,6 @@ import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SnapshotParts;
 import dev.viewstamped.internal.protocol.state.StateMachine;
-import dev.viewstamped.internal.protocol.state.StateReader;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
 
@@ -119,11 +118,6 @@ final class MixedStateMachine implements StateMachine {
 	@Override
 	public HandlerResult answer(byte[] query) {
 		return of(query).answer(query);
-	}
-
-	@Override
-	public StateReader reader() {
-		return this.recorder.reader();
 	}
 
 	@Override

@@ -25,7 +25,6 @@ import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateReader;
 import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.WriteSet;
@@ -332,12 +331,6 @@ public final class RecordingStateMachine implements StateMachine {
 		Snapshot state = snapshot();
 		return (!this.detachesQueries || this.detachable++ % 2 == 0) ? HandlerResult.of(query(query, state))
 				: HandlerResult.by(() -> query(query, state));
-	}
-
-	@Override
-	public StateReader reader() {
-		Snapshot state = snapshot();
-		return (query) -> query(query, state);
 	}
 
 	private static byte[] query(byte[] query, Snapshot state) {

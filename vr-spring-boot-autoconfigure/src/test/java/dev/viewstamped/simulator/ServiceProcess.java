@@ -18,7 +18,6 @@ import dev.viewstamped.internal.feature.lock.LockTable;
 import dev.viewstamped.internal.feature.lock.LockUser;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
 import dev.viewstamped.internal.protocol.client.Completion;
-import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
@@ -182,13 +181,13 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	}
 
 	@Override
-	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
 		Outcome<QueryReply> outcome = new Outcome<>();
 		Objects.requireNonNull(this.process.localClient())
 			.session()
-			.query(question.payload(), consistency, afterOpNumber, timeout.toNanos(), outcome);
-		return outcome.thenApply(question::answered);
+			.query(query, consistency, afterOpNumber, timeout.toNanos(), outcome);
+		return outcome;
 	}
 
 	private static final class Outcome<T> extends CompletableFuture<T> implements Completion<T> {

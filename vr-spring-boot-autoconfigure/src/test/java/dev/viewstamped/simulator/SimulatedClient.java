@@ -2,10 +2,8 @@ package dev.viewstamped.simulator;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -22,12 +20,10 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.ReadableState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.simulator.ClientLinks.LinkEnd;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Seen.Source;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +53,6 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	private @Nullable Invocation proof;
 
 	private boolean dead;
-
-	/** Whether the last fresh query here waited with those of other callers. */
-	private boolean sharing = true;
 
 	private long evictions;
 
@@ -188,16 +181,8 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	Invocation query(String query, Consistency consistency) {
 		long after = (consistency == Consistency.CAUSAL) ? this.lastOpNumber : 0;
 		Invocation invocation = invoke(query, consistency, after);
-		byte[] bytes = RecordingStateMachine.bytes(query);
-		QueryCompletion completion = new QueryCompletion(invocation);
-		Runnable ask = () -> this.session.query(bytes, consistency, after, this.cluster.options().requestTimeoutNanos(),
-				completion);
-		if (this.home == null) {
-			ask.run();
-		}
-		else {
-			queryHere(this.home, consistency, after, bytes, completion, ask);
-		}
+		this.session.query(RecordingStateMachine.bytes(query), consistency, after,
+				this.cluster.options().requestTimeoutNanos(), new QueryCompletion(invocation));
 		return invocation;
 	}
 
@@ -206,42 +191,6 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	 */
 	ClientSession session() {
 		return this.session;
-	}
-
-	/**
-	 * Query as a caller in the process who waits for a state together with others.
-	 */
-	Invocation queryWithOthers(String query, Consistency consistency) {
-		this.sharing = false;
-		return query(query, consistency);
-	}
-
-	/**
-	 * As callers in the process do, or every other time as if only the replica could
-	 * answer the query.
-	 */
-	private void queryHere(SimulatedReplica process, Consistency consistency, long after, byte[] query,
-			QueryCompletion completion, Runnable ask) {
-		Consumer<@Nullable QueryReply> answered = (reply) -> {
-			this.answering = new Source(process.memberId(), process.life());
-			completion.succeeded(Objects.requireNonNull(reply));
-		};
-		ReadableState open = process.readers().find(consistency, after);
-		QueryReply direct = (open != null) ? open.answer(query) : null;
-		if (direct != null) {
-			answered.accept(direct);
-			return;
-		}
-		boolean fresh = consistency == Consistency.LINEARIZABLE || consistency == Consistency.LEASE;
-		this.sharing = fresh && !this.sharing;
-		if (!this.sharing) {
-			ask.run();
-		}
-		else {
-			WaitingCaller caller = new WaitingCaller(process, this.homeLife, this.cluster,
-					consistency == Consistency.LEASE, query, answered, ask);
-			process.loop().result(() -> process.replica().read(caller));
-		}
 	}
 
 	/**

@@ -46,8 +46,6 @@ public final class SimulatedReplica {
 
 	private @Nullable Replica replica;
 
-	private SimulatedReaders readers;
-
 	private RecordingStateMachine stateMachine = new RecordingStateMachine();
 
 	private @Nullable SimulatedClient localClient;
@@ -66,7 +64,7 @@ public final class SimulatedReplica {
 		this.cluster = cluster;
 		this.random = random;
 		this.clock = clock;
-		this.readers = new SimulatedReaders(clock);
+
 		this.place = new Place(this, address, cluster);
 		this.observation = new Observation(this, this.place, cluster);
 		this.loop = new SimulatedLoop(this, cluster, random, clock, this.observation::stepped);
@@ -128,12 +126,11 @@ public final class SimulatedReplica {
 				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId * 1000L + this.life));
 		this.network = new SimulatedNetwork(this.memberId, this.cluster);
 		this.network.exchangeWith(options.configuration().members(), Set.of());
-		this.readers = new SimulatedReaders(this.clock);
+
 		ProcessThreads threads = new ProcessThreads(this, this.cluster, this.backgroundRandom);
 		this.replica = new Replica(this.cluster.releases().start(options, this.machine), this.network, this.clock,
 				this.cluster.splitRandom(), MixedStateMachine.of(this, this.stateMachine, this.cluster),
-				threads.background(), this.readers,
-				threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
+				threads.background(), threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
 						(message) -> replica().stop(new Condition.DiskFailed(message, null))));
 		Inside inside = Inside.of(this.replica);
 		this.stateMachine.checkHeadWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
@@ -176,10 +173,6 @@ public final class SimulatedReplica {
 
 	String address() {
 		return this.place.address();
-	}
-
-	SimulatedReaders readers() {
-		return this.readers;
 	}
 
 	/**

@@ -157,7 +157,7 @@ final class StateChecker {
 	 */
 	void sent(PeerMessage message) {
 		Life life = this.lives.get(message.header().from());
-		this.views.sent(life, message);
+		this.views.sent(message);
 		this.epochs.sent(life, message);
 		this.logs.sent(life, message);
 		this.disks.sent((life != null) ? life.inside() : null, message);

@@ -258,15 +258,6 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * A caller in the process of a member reads, who waits for a state with others.
-	 * @param member the member
-	 * @param consistency how fresh the state has to be
-	 */
-	public Story readWithOthersAt(int member, Consistency consistency) {
-		return tell(() -> this.last = local(member).queryWithOthers("get k0", consistency));
-	}
-
-	/**
 	 * The last call is answered.
 	 */
 	public Story answered() {

@@ -17,8 +17,6 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.ViewLog.View;
 
-import org.jspecify.annotations.Nullable;
-
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
@@ -53,13 +51,9 @@ final class ViewChecker {
 
 	/**
 	 * A replica sent a message.
-	 * @param life the sender, {@code null} if nothing is known of it
 	 * @param message the message
 	 */
-	void sent(@Nullable Life life, PeerMessage message) {
-		Inside inside = (life != null) ? life.inside() : null;
-		check(inside == null || inside.showsTheLatest(), "S13-OPEN-STATE",
-				"member %d sent %s while others read an earlier state as its latest", message.header().from(), message);
+	void sent(PeerMessage message) {
 		if (message instanceof PrepareOk) {
 			Header header = message.header();
 			this.acknowledgedViews.merge(new MemberKey(header.groupId(), header.from()), View.of(header),

@@ -154,4 +154,10 @@ class D26ReadTests {
 			.isCaughtBy(getClass(), "causalReadSeesWhatItsClientHasSeen", "CAUSAL-READ");
 	}
 
+	@Test
+	void neverForwardingACausalReadIsCaught() {
+		NaiveRule.replace("!each.read.isPatient() && each.sinceNanos < beforeNanos", "false")
+			.isCaughtBy(getClass(), "causalReadSeesWhatItsClientHasSeen", "should be [OK]");
+	}
+
 }

@@ -18,9 +18,8 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 
 /**
- * Callers in the process of a replica who wait for a state together (§6.3): they see what
- * was acknowledged before, and whatever becomes of the replica, none of them is left
- * waiting.
+ * Linearizable reads by callers in a replica's own process (§6.3). They see every
+ * acknowledged write, and they complete whatever happens to the replica.
  */
 class SharedReadTests {
 
@@ -35,7 +34,7 @@ class SharedReadTests {
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.write()
 			.answered()
-			.readWithOthersAt(B, Consistency.LINEARIZABLE)
+			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.02)
 			.pending()
 			.pass()
@@ -59,9 +58,9 @@ class SharedReadTests {
 			.write()
 			.answered()
 			.hold(A, B, ReadIndex.class)
-			.readWithOthersAt(B, Consistency.LINEARIZABLE)
+			.readAt(B, Consistency.LINEARIZABLE)
 			.eventuallyHeld(A, B, ReadIndex.class)
-			.readWithOthersAt(B, Consistency.LINEARIZABLE)
+			.readAt(B, Consistency.LINEARIZABLE)
 			.release(ReadIndex.class)
 			.pass()
 			.later(0.01)
@@ -78,7 +77,7 @@ class SharedReadTests {
 			.write()
 			.answered()
 			.drop(B, A, GetReadIndex.class)
-			.readWithOthersAt(B, Consistency.LINEARIZABLE)
+			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.01)
 			.pending()
 			.crash(A)
@@ -87,12 +86,6 @@ class SharedReadTests {
 			.answered()
 			.restart(A)
 			.converges();
-	}
-
-	@Test
-	void leavingCallersBehindInTheirViewIsCaught() {
-		NaiveRule.replace("refuse(Reason reason) { this.read.turnedAway(); }", "refuse(Reason reason) { }")
-			.isCaughtBy(getClass(), "callersAskTheNextPrimary", "LIVENESS");
 	}
 
 	/**
@@ -104,15 +97,9 @@ class SharedReadTests {
 			.write()
 			.answered()
 			.drop(B, A, GetReadIndex.class)
-			.readWithOthersAt(B, Consistency.LINEARIZABLE)
+			.readAt(B, Consistency.LINEARIZABLE)
 			.ends(Outcome.DID_NOT_HAPPEN)
 			.converges();
-	}
-
-	@Test
-	void waitingForEverIsCaught() {
-		NaiveRule.replace("!each.read.isPatient() && each.sinceNanos < beforeNanos", "false")
-			.isCaughtBy(getClass(), "callersDoNotWaitForEver", "LIVENESS");
 	}
 
 	/**
@@ -125,12 +112,12 @@ class SharedReadTests {
 			.answered()
 			.later(1)
 			.drop(A, -1, ConfirmView.class)
-			.readWithOthersAt(A, Consistency.LINEARIZABLE)
+			.readAt(A, Consistency.LINEARIZABLE)
 			.separate(A, B, C)
 			.eventuallyNormalIn(1, B, C)
 			.writeAt(B)
 			.answered()
-			.readWithOthersAt(A, Consistency.LINEARIZABLE)
+			.readAt(A, Consistency.LINEARIZABLE)
 			.ends(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
@@ -150,20 +137,14 @@ class SharedReadTests {
 			.write()
 			.answered()
 			.drop(C, A, GetReadIndex.class)
-			.readWithOthersAt(C, Consistency.LINEARIZABLE)
+			.readAt(C, Consistency.LINEARIZABLE)
 			.happens((cluster) -> cluster.replica(C).breakService())
 			.write()
-			.readWithOthersAt(C, Consistency.LINEARIZABLE)
+			.readAt(C, Consistency.LINEARIZABLE)
 			.ends(Outcome.DID_NOT_HAPPEN)
 			.crash(C)
 			.restart(C)
 			.converges();
-	}
-
-	@Test
-	void waitingForAReplicaThatHasStoppedIsCaught() {
-		NaiveRule.replace("this.protocols.reads.leftView(); return false;", "return false;")
-			.isCaughtBy(getClass(), "callersDoNotWaitForAReplicaThatHasStopped", "LIVENESS");
 	}
 
 }

@@ -58,9 +58,9 @@ final class Fingerprint {
 	/**
 	 * What is about changes of the group or of releases, and callers in its processes.
 	 */
-	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("DirectReads", "Participants", "PeerUpdates",
-			"Epochs", "EpochAnnouncements", "EpochGate", "Following", "LeadershipTransfer", "Operators",
-			"Reconfiguration", "Joining", "ReconfigurationProgress", "Upgrade", "Succession");
+	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "PeerUpdates", "Epochs",
+			"EpochAnnouncements", "EpochGate", "Following", "LeadershipTransfer", "Operators", "Reconfiguration",
+			"Joining", "ReconfigurationProgress", "Upgrade", "Succession");
 
 	/** What a replica that has state never looks at again. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Genesis", "CrashRecovery");

@@ -18,7 +18,6 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.EchoService;
-import dev.viewstamped.internal.protocol.replica.NoReaders;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
@@ -88,7 +87,7 @@ final class ReplicaRun {
 				new Configuration(0, members), true, new ReplicaTiming(HEARTBEAT_NANOS, TIMEOUT_NANOS, false),
 				new ReplicaLimits(8, 4, 4096, 4, 4, 4096, TIMEOUT_NANOS, 100, 2_000_000_000), Checkpointing.never());
 		this.replica = new Replica(options, new Recorder(), new Clock(), this.random, this.history,
-				Checkpointing.atOnce(), new NoReaders(), Storage.NONE);
+				Checkpointing.atOnce(), Storage.NONE);
 	}
 
 	void start() {

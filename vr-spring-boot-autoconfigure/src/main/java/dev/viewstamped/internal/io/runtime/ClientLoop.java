@@ -61,7 +61,7 @@ final class ClientLoop implements EventLoop.Handler<LoopEvent> {
 			this.session.onMessage(member.target(), member.message());
 		}
 		else if (event instanceof LoopEvent.Call call) {
-			call.begin(this.session, null);
+			call.begin(this.session);
 		}
 	}
 

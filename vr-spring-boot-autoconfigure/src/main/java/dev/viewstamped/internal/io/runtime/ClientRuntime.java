@@ -69,7 +69,7 @@ public final class ClientRuntime implements VrNode {
 		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, completions,
 				time::monotonicNanos, gapNanos, this.status::publish);
 		this.loop = new EventLoop<>("client-loop", mailbox, handler, loopTime, gapNanos, threads);
-		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall, new LatestState(time));
+		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall);
 	}
 
 	/**

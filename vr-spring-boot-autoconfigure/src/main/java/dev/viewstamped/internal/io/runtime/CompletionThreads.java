@@ -2,7 +2,6 @@ package dev.viewstamped.internal.io.runtime;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +16,7 @@ import dev.viewstamped.internal.thread.GroupThreads;
  * continuation that blocks therefore delays other callers only briefly, and may wait for
  * the result of a later call.
  */
-final class CompletionThreads implements Executor {
+final class CompletionThreads {
 
 	private static final int MOST_THREADS = 64;
 
@@ -28,8 +27,6 @@ final class CompletionThreads implements Executor {
 	private final AtomicLong completed = new AtomicLong();
 
 	private final ExecutorService executor;
-
-	private volatile boolean closed;
 
 	private long completedAtLastTick;
 
@@ -43,19 +40,6 @@ final class CompletionThreads implements Executor {
 	 */
 	void add(Runnable completion) {
 		this.pending.add(completion);
-	}
-
-	/**
-	 * Have a completion run after those that wait. May be called on any thread.
-	 * @param completion what completes a future
-	 */
-	@Override
-	public void execute(Runnable completion) {
-		this.pending.add(completion);
-		// Once closed, nobody looks whether the runners get on
-		if (this.runners.get() == 0 || this.closed) {
-			addRunner();
-		}
 	}
 
 	/**
@@ -83,7 +67,7 @@ final class CompletionThreads implements Executor {
 	 * Let the threads end once all completions have run.
 	 */
 	void close() {
-		this.closed = true;
+
 		if (!this.pending.isEmpty()) {
 			addRunner();
 		}

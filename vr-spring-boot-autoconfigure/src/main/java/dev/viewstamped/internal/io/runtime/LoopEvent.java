@@ -7,8 +7,6 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.Replica;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * An input to the event loop of a replica or client, such as a received message, an
  * application call or a completed disk write.
@@ -194,12 +192,10 @@ sealed interface LoopEvent {
 	non-sealed interface Call extends LoopEvent {
 
 		/**
-		 * Give the call to the session, or to the replica in this process if there is one
-		 * that has something for it.
+		 * Pass the call to the session.
 		 * @param session the session
-		 * @param replica the replica
 		 */
-		void begin(ClientSession session, @Nullable Replica replica);
+		void begin(ClientSession session);
 
 		/**
 		 * Fail the call, which never reached the session.

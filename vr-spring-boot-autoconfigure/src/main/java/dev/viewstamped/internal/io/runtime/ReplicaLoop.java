@@ -9,7 +9,6 @@ import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.replica.port.Readers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -31,8 +30,6 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	private final ClientOptions clientOptions;
 
 	private final StateMachine stateMachine;
-
-	private final Readers readers;
 
 	private final CompletionThreads threads;
 
@@ -58,21 +55,20 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	 * @param options settings of the replica
 	 * @param clientOptions settings of the client in the same process
 	 * @param stateMachine the service
-	 * @param readers threads beside the loop that read the state
 	 * @param threads complete the calls of this application
 	 * @param address where this process is reached
 	 * @param joinLinks makes links to find the group; {@code null} if this process never
 	 * asks for a place by itself
 	 */
 	ReplicaLoop(IncarnationContext context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
-			StateMachine stateMachine, Readers readers, CompletionThreads threads, Supplier<String> address,
+			StateMachine stateMachine, CompletionThreads threads, Supplier<String> address,
 			@Nullable Supplier<ClientTransport> joinLinks) {
 		this.context = context;
 		this.memberId = memberId;
 		this.options = options;
 		this.clientOptions = clientOptions;
 		this.stateMachine = stateMachine;
-		this.readers = readers;
+
 		this.threads = threads;
 		this.address = address;
 		this.joinLinks = joinLinks;
@@ -265,7 +261,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		}
 		this.used = true;
 		this.options = newOptions;
-		return new RunningReplica(this.context, this, newOptions, this.clientOptions, this.stateMachine, this.readers,
+		return new RunningReplica(this.context, this, newOptions, this.clientOptions, this.stateMachine,
 				this.address.get());
 	}
 

@@ -107,15 +107,15 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
 				options.timing().viewChangeTimeoutNanos(), first, this::publish);
 		LoopTime loopTime = new LoopTime(time);
-		LatestState present = new LatestState(time);
+
 		IncarnationContext context = new IncarnationContext(this.transport, events, this.storage, publisher, loopTime,
 				random, this::requestStop, threads);
-		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, present,
-				completions, address, (join != null)
+		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
+				address, (join != null)
 						? () -> joinLinks(transportSettings, join.seeds(), listener, random, time, threads) : null);
 		this.loop = new EventLoop<>("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
-		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall, present);
+		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall);
 	}
 
 	/**

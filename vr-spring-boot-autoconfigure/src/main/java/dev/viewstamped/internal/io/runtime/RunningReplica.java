@@ -11,7 +11,6 @@ import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Readers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -55,11 +54,10 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	 * @param options settings of the replica
 	 * @param clientOptions settings of the client
 	 * @param stateMachine the service
-	 * @param readers threads beside the loop that read the state
 	 * @param ownAddress where it is reached
 	 */
 	RunningReplica(IncarnationContext context, ReplicaLoop loop, ReplicaOptions options, ClientOptions clientOptions,
-			StateMachine stateMachine, Readers readers, String ownAddress) {
+			StateMachine stateMachine, String ownAddress) {
 		this.context = context;
 		this.loop = loop;
 		this.ownAddress = ownAddress;
@@ -67,7 +65,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 		this.exchange = new ReplicaNetwork(context.transport());
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());
 		this.replica = new Replica(options, this.exchange, context.time(), context.random(), stateMachine,
-				this.background, readers, context.storage().storage());
+				this.background, context.storage().storage());
 		this.session = new ClientSession(clientOptions, this.exchange, context.time(), context.random(),
 				new SplittableRandom(context.random().nextLong()));
 	}
@@ -109,7 +107,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 			call.refuse("This instance has stopped");
 		}
 		else {
-			call.begin(this.session, this.replica);
+			call.begin(this.session);
 		}
 	}
 
@@ -219,7 +217,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	 * the background any more.
 	 */
 	private void close() {
-		this.replica.leave();
+
 		this.background.close();
 		this.session.close();
 	}

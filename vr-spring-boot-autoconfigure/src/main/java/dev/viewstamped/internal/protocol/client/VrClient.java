@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 
 /**
@@ -22,16 +23,14 @@ public interface VrClient {
 	CompletableFuture<Reply> submit(byte[] command, Duration timeout);
 
 	/**
-	 * Answer a query.
-	 * @param <A> the type of the answer
-	 * @param question the query
-	 * @param consistency how fresh the answer must be
-	 * @param afterOpNumber op-number that must have been executed, 0 for none
+	 * Send a query.
+	 * @param query the encoded query, which must not be modified afterwards
+	 * @param consistency how fresh the result must be
+	 * @param afterOpNumber the op-number that must have been applied, or 0 for none
 	 * @param timeout how long to wait
-	 * @return the answer to come
+	 * @return the future reply
 	 */
-	<A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
-			Duration timeout);
+	CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber, Duration timeout);
 
 	/**
 	 * The same client for callers that do nothing with a future but wait for it, which is

@@ -43,7 +43,7 @@ final class EndOfBatch {
 		this.protocols.normalCase.announceCommit();
 		this.protocols.peers.notice();
 		this.protocols.reads.flush();
-		this.protocols.directReads.flush();
+
 		// A new epoch has begun with things to say
 		return more || this.protocols.admission.canResume() || epoch != this.state.epoch();
 	}

@@ -10,10 +10,8 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
-import dev.viewstamped.internal.protocol.replica.port.Readers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.StateRead;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -52,13 +50,12 @@ public final class Replica {
 	 * @param random its random source, for identities and jitter
 	 * @param stateMachine the service
 	 * @param background does what takes long
-	 * @param readers told which state they may read
 	 * @param storage where promises are kept
 	 */
 	public Replica(ReplicaOptions options, Network network, Time time, RandomGenerator random,
-			StateMachine stateMachine, BackgroundExecutor background, Readers readers, Storage storage) {
+			StateMachine stateMachine, BackgroundExecutor background, Storage storage) {
 		this.storage = storage;
-		this.state = new ReplicaState(options, network, time, random, readers, storage);
+		this.state = new ReplicaState(options, network, time, random, storage);
 		this.protocols = new SubProtocols(this.state, stateMachine, background);
 		this.clients = new ClientMessages(this.state, this.protocols);
 		this.dispatch = new Dispatch(this.state, this.protocols, this.clients);
@@ -107,20 +104,6 @@ public final class Replica {
 		if (this.state.status() != Status.STOPPED) {
 			this.state.messageCame();
 			this.clients.on(origin, message);
-		}
-	}
-
-	/**
-	 * Find a state for a caller in this process who answers its query itself.
-	 * @param read told of the state, perhaps before this method returns
-	 */
-	public void read(StateRead read) {
-		if (this.state.status() == Status.STOPPED) {
-			read.turnedAway();
-		}
-		else {
-			this.state.messageCame();
-			this.protocols.directReads.on(read);
 		}
 	}
 
@@ -269,15 +252,6 @@ public final class Replica {
 	 */
 	public void stop(Condition condition) {
 		this.state.stop(condition);
-	}
-
-	/**
-	 * The loop makes no further calls but to {@link #stop}: no thread beside it may take
-	 * a state for the present one any more, nor wait for one.
-	 */
-	public void leave() {
-		this.state.published().close();
-		this.protocols.reads.leftView();
 	}
 
 	/**

@@ -24,7 +24,6 @@ import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
-import dev.viewstamped.internal.protocol.replica.read.DirectReads;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.replica.read.ReadLease;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
@@ -78,8 +77,6 @@ final class SubProtocols {
 
 	final ClientRequests requests;
 
-	final DirectReads directReads;
-
 	final ClientReads clientReads;
 
 	final ReconfigurationProgress changeReport;
@@ -132,7 +129,7 @@ final class SubProtocols {
 				handOver::isUnderWay, this.checkpoints, this.releases);
 		this.clientReads = new ClientReads(state, this.execution, this.routes, this.requests, this.reads, this.releases,
 				background.forQueries());
-		this.directReads = new DirectReads(state, this.execution, this.normalCase.announcements(), lease, this.reads);
+
 		this.changeReport = new ReconfigurationProgress(state, this);
 		OperatorReplies replies = new OperatorReplies(this.routes, this.changeReport::current);
 		this.reconfiguration = new Reconfiguration(state, this.liveness, this.execution, this.normalCase,

@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.protocol.state;
 
 import dev.viewstamped.Viewstamp;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated service as the protocol sees it, with the two up-calls of VR Revisited.
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * here do. A service that executes at the primary makes the entry carry the outcome, so
  * that nothing needs to be deterministic but how an outcome is applied.
  * <p>
- * One call at a time, by the replica's loop, but not always on the same thread.
+ * All methods are called on the replica's event loop.
  */
 public interface StateMachine {
 
@@ -112,14 +111,6 @@ public interface StateMachine {
 	 */
 	default HandlerResult answer(byte[] query) {
 		return HandlerResult.of(query(query));
-	}
-
-	/**
-	 * The state as it is now, for queries that whoever asks can answer itself.
-	 * @return the reader; {@code null} if there are no such queries
-	 */
-	default @Nullable StateReader reader() {
-		return null;
 	}
 
 	/**

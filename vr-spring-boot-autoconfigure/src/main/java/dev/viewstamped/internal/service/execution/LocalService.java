@@ -1,8 +1,7 @@
 package dev.viewstamped.internal.service.execution;
 
 /**
- * The client's view of the state machine in its own process: whether the calling thread
- * is inside a handler, and which queries it may run inline.
+ * The client's view of the state machine in its own process.
  */
 public interface LocalService {
 
@@ -18,16 +17,6 @@ public interface LocalService {
 	 * @return {@code true} inside a handler
 	 */
 	default boolean isHandling() {
-		return false;
-	}
-
-	/**
-	 * Whether callers may answer queries themselves where the state is open to them,
-	 * since it takes less than to hand them over. May be called on any thread.
-	 * @param queryType the class of the query
-	 * @return {@code false} if only the replica can answer it, or if it takes long
-	 */
-	default boolean isLeftToCallers(Class<?> queryType) {
 		return false;
 	}
 

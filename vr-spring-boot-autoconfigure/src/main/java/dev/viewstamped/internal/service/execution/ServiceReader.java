@@ -4,14 +4,10 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.protocol.message.QueryReply;
-import dev.viewstamped.internal.protocol.replica.port.ReadableState;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.protocol.state.StateReader;
 import dev.viewstamped.internal.service.common.LongPoll;
-import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;
@@ -22,10 +18,10 @@ import dev.viewstamped.internal.service.map.StateView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs query handlers against a snapshot of the local replica's state, on any thread.
- * Calling threads may run the quick ones whose beans have no proxy.
+ * Runs query handlers against a snapshot of the local replica's state, on the event loop
+ * or on a query thread.
  */
-public final class ServiceReader implements StateReader {
+final class ServiceReader {
 
 	private final HandlerRegistry registry;
 
@@ -39,8 +35,6 @@ public final class ServiceReader implements StateReader {
 
 	private final LongSupplier nanoTime;
 
-	private volatile @Nullable String token;
-
 	ServiceReader(HandlerRegistry registry, PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers,
 			Snapshot state, LongSupplier nanoTime) {
 		this.registry = registry;
@@ -51,14 +45,8 @@ public final class ServiceReader implements StateReader {
 		this.nanoTime = nanoTime;
 	}
 
-	@Override
-	public byte @Nullable [] read(byte[] query) {
-		Handler handler = this.registry.query(this.mapper.nameIn(query));
-		return (handler != null && handler.isLeftToCallers()) ? answer(handler, query) : null;
-	}
-
 	/**
-	 * Answer a query for whom it was written, be it quick or not.
+	 * Run a query and return its encoded result or failure.
 	 */
 	byte[] answer(Handler handler, byte[] query) {
 		try {
@@ -88,37 +76,6 @@ public final class ServiceReader implements StateReader {
 		}
 	}
 
-	/**
-	 * Answer a query that never changes, without writing it, nor the result if that never
-	 * changes either.
-	 * @return the result, still to be read, or what the handler has thrown; {@code null}
-	 * if only the replica can answer it
-	 */
-	public @Nullable Supplier<@Nullable Object> read(Object query) {
-		Handler handler = this.registry.queryOf(query.getClass());
-		if (handler == null || !handler.isLeftToCallers()) {
-			return null;
-		}
-		Result result;
-		try {
-			result = call(handler, () -> result(handler, handler.invoke(query, null)));
-		}
-		catch (Throwable ex) {
-			result = new Result(null, this.failures.of(HandlerKind.QUERY, handler, ex));
-		}
-		byte[] written = result.written();
-		if (written == null) {
-			return result::value;
-		}
-		return (written.length > QueryReply.MAX_RESULT_BYTES) ? null
-				: () -> this.mapper.decodeResult(written, handler.type());
-	}
-
-	private Result result(Handler handler, @Nullable Object value) {
-		return (value == null || handler.type().result().isSmallValue(value)) ? new Result(value, null)
-				: new Result(null, this.mapper.encodeResult(handler.type(), value));
-	}
-
 	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
 		long beginNanos = this.nanoTime.getAsLong();
 		try {
@@ -127,26 +84,6 @@ public final class ServiceReader implements StateReader {
 		finally {
 			handler.cost().took(this.nanoTime.getAsLong() - beginNanos);
 		}
-	}
-
-	/**
-	 * The token of whoever has seen this state, the same for all.
-	 * @param open the state that this is the reader of
-	 */
-	public String token(ReadableState open) {
-		String known = this.token;
-		if (known == null) {
-			known = new ReadToken(open.groupId(), open.epoch(), open.opNumber()).encode();
-			this.token = known;
-		}
-		return known;
-	}
-
-	/**
-	 * What a handler has returned: a value that never changes, or another one, written.
-	 */
-	private record Result(@Nullable Object value, byte @Nullable [] written) {
-
 	}
 
 }

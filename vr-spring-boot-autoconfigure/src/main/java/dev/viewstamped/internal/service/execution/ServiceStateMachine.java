@@ -391,17 +391,10 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
 	}
 
-	@Override
-	public ServiceReader reader() {
+	private ServiceReader reader() {
 		this.maps.seal();
 		return new ServiceReader(this.registry, this.mapper, this.failures, this.maps.handlers(), snapshot(),
 				this.nanoTime);
-	}
-
-	@Override
-	public boolean isLeftToCallers(Class<?> queryType) {
-		Handler handler = this.registry.queryOf(queryType);
-		return handler != null && handler.isLeftToCallers();
 	}
 
 	private byte[] unknown(@Nullable String name) {

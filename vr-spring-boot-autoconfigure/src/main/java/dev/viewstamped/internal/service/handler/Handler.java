@@ -11,8 +11,6 @@ import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.json.SingletonDeserializer;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.support.AopUtils;
-
 /**
  * A method of a bean that handles one kind of command or query.
  */
@@ -29,8 +27,6 @@ public final class Handler {
 
 	private final MethodHandle invocation;
 
-	private final boolean advised;
-
 	private final boolean longPoll;
 
 	private final HandlerCost cost;
@@ -40,7 +36,7 @@ public final class Handler {
 		this.method = method;
 		this.type = type;
 		this.invocation = invocation(method.bind(), SingletonDeserializer.of(type.result().type().getRawClass()));
-		this.advised = AopUtils.isAopProxy(method.bean());
+
 		this.longPoll = LongPoll.class.isAssignableFrom(type.messageClass());
 		this.cost = new HandlerCost(Command.class.isAssignableFrom(type.messageClass())
 				? HandlerCost.SMALL_COMMAND_NANOS : HandlerCost.SMALL_QUERY_NANOS);
@@ -71,22 +67,6 @@ public final class Handler {
 	 */
 	public byte[] invoke(PayloadMapper mapper, byte[] payload, @Nullable CommandContext context) throws Throwable {
 		return mapper.encodeResult(this.type, invoke(mapper.decode(payload, this.type), context));
-	}
-
-	/**
-	 * Whether the threads of callers may call it: around it is no advice that could
-	 * depend on what they carry.
-	 */
-	boolean isForCallers() {
-		return !this.advised;
-	}
-
-	/**
-	 * Whether callers had better answer its queries themselves: they may, it takes less
-	 * than to hand them over, and only the replica can have them wait.
-	 */
-	public boolean isLeftToCallers() {
-		return isForCallers() && !this.longPoll && this.cost.isSmall();
 	}
 
 	/**

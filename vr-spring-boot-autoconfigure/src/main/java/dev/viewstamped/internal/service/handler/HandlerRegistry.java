@@ -147,10 +147,6 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 		return this.queries.handlerNamed(name);
 	}
 
-	public @Nullable Handler queryOf(Class<?> messageType) {
-		return this.queries.handlerOf(messageType);
-	}
-
 	private List<Handler> find(HandlerKind kind) {
 		return BeanMethod.find(this.beanFactory, kind.annotation(), "a handler")
 			.stream()

@@ -32,8 +32,6 @@ public final class JsonType {
 
 	private static final int MOST_EXPECTED_BYTES = 512;
 
-	private static final int MOST_CHARACTERS = 1 << 10;
-
 	private final JavaType type;
 
 	private final ObjectWriter writer;
@@ -158,15 +156,6 @@ public final class JsonType {
 			this.expectedBytes = Math.min(MOST_EXPECTED_BYTES, out.position() + SPARE_BYTES);
 		}
 		return out.toByteArray();
-	}
-
-	/**
-	 * Whether a value never changes, can be written, and has no long text in it.
-	 * @return {@code false} if it has to be written to know
-	 */
-	public boolean isSmallValue(Object value) {
-		PlainType plainType = plainTypeOf(value);
-		return plainType != null && plainType.isSmall(value, MOST_CHARACTERS);
 	}
 
 	private @Nullable PlainType plainTypeOf(Object value) {

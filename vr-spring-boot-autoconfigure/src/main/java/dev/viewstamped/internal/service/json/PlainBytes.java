@@ -20,10 +20,6 @@ final class PlainBytes implements PlainType {
 	/**
 	 * {@inheritDoc} An array can be changed, so it is never given out as it is.
 	 */
-	@Override
-	public boolean isSmall(Object value, int longestText) {
-		return false;
-	}
 
 	@Override
 	public Object read(PlainInput in) {

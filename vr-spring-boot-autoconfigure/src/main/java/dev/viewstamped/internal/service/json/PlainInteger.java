@@ -18,11 +18,6 @@ enum PlainInteger implements PlainType {
 	}
 
 	@Override
-	public boolean isSmall(Object value, int longestText) {
-		return true;
-	}
-
-	@Override
 	public Object read(PlainInput in) {
 		boolean negative = in.take('-');
 		long magnitude = in.takeDigits();

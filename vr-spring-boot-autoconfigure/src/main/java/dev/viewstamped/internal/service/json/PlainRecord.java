@@ -42,17 +42,6 @@ record PlainRecord(RecordAccess access, List<Property> properties) implements Pl
 	}
 
 	@Override
-	public boolean isSmall(Object value, int longestText) {
-		for (Property property : this.properties) {
-			Object component = this.access.get(value, property.index);
-			if (component != null && !property.type.isSmall(component, longestText)) {
-				return false;
-			}
-		}
-		return true;
-	}
-
-	@Override
 	public Object read(PlainInput in) {
 		if (!in.take('{')) {
 			return OTHER;

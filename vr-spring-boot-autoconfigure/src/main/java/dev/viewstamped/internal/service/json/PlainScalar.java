@@ -65,11 +65,6 @@ record PlainScalar(boolean quoted, Function<String, Object> parser) implements P
 	}
 
 	@Override
-	public boolean isSmall(Object value, int longestText) {
-		return !(value instanceof String text) || text.length() <= longestText;
-	}
-
-	@Override
 	public Object read(PlainInput in) {
 		String text = this.quoted ? in.takeText() : in.takeWord();
 		try {

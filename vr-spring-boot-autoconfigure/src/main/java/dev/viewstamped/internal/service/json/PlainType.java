@@ -19,14 +19,6 @@ interface PlainType {
 	 */
 	boolean write(Object value, ByteWriter out);
 
-	/**
-	 * Whether a value has no long text in it.
-	 * @param longestText how many characters a text may have
-	 */
-	default boolean isSmall(Object value, int longestText) {
-		return true;
-	}
-
 	Object read(PlainInput in);
 
 }

@@ -5,8 +5,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.ReadToken;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ final class CausalReads {
 		this.timeout = timeout;
 	}
 
-	CompletableFuture<QueryResponse> read(TypedQuery query, ReadToken token) {
+	CompletableFuture<QueryReply> read(byte[] query, ReadToken token) {
 		if (token.groupId().equals(this.knownGroup)) {
 			return ask(query, token, token.opNumber());
 		}
@@ -36,13 +37,13 @@ final class CausalReads {
 				? CompletableFuture.completedFuture(answer) : ask(query, token, token.opNumber()));
 	}
 
-	private CompletableFuture<QueryResponse> ask(TypedQuery query, ReadToken token, long afterOpNumber) {
+	private CompletableFuture<QueryReply> ask(byte[] query, ReadToken token, long afterOpNumber) {
 		return this.client.query(query, Consistency.CAUSAL, afterOpNumber, this.timeout)
 			.whenComplete((answer, failure) -> this.knownGroup = (answer != null) ? answer.groupId() : null)
 			.thenApply((answer) -> checked(answer, token));
 	}
 
-	private static QueryResponse checked(QueryResponse answer, ReadToken token) {
+	private static QueryReply checked(QueryReply answer, ReadToken token) {
 		if (!token.equals(ReadToken.NOTHING_SEEN) && !answer.groupId().equals(token.groupId())) {
 			throw new IllegalArgumentException(
 					("The read token belongs to group %s, but group %s answered: the group was formed anew since."

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.Query;
@@ -13,6 +14,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.execution.LocalService;
@@ -119,19 +121,20 @@ public class VrTemplate implements VrOperations {
 		}, (executed) -> result(name, type, executed));
 	}
 
-	private <R extends @Nullable Object> PendingCall<QueryResponse, QueryResult<R>> send(VrClient client,
-			Query<R> query, ReadOptions options) {
+	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(VrClient client, Query<R> query,
+			ReadOptions options) {
 		checkNotHandling();
 		Assert.notNull(query, "'query' must not be null");
 		ReadToken token = tokenOf(options);
 		String name = this.registry.nameOf(query.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
-		TypedQuery typed = new TypedQuery(name, type, query, this.mapper, this.maxCommandBytes, this.service);
+		byte[] payload = this.mapper.encode(name, type, query);
 		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, () -> {
 			this.registry.checkName(HandlerKind.QUERY, query.getClass(), name);
-			return (token != null) ? this.causalReads.read(typed, token)
-					: client.query(typed, options.consistency(), 0, this.requestTimeout);
-		}, QueryResponse::result);
+			PayloadMapper.checkSize(HandlerKind.QUERY, name, payload, this.maxCommandBytes);
+			return (token != null) ? this.causalReads.read(payload, token)
+					: client.query(payload, options.consistency(), 0, this.requestTimeout);
+		}, (reply) -> result(name, type, reply));
 	}
 
 	private <R extends @Nullable Object> CommandResult<R> result(String name, MessageType type, Reply reply) {
@@ -145,6 +148,18 @@ public class VrTemplate implements VrOperations {
 			throw new CommandOutcomeUnknownException(
 					"The command '%s' was executed at %s, but its result cannot be read: %s".formatted(name, viewstamp,
 							ex.getMessage()));
+		}
+	}
+
+	private <R extends @Nullable Object> QueryResult<R> result(String name, MessageType type, QueryReply reply) {
+		try {
+			R value = value(type, reply.result());
+			ReadToken token = new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
+			return new QueryResult<>(value, reply.opNumber(), token.encode());
+		}
+		catch (UnreadableJsonException ex) {
+			throw new CommandFailedException("unreadable-result",
+					"The result of query '%s' cannot be read: %s".formatted(name, ex.getMessage()));
 		}
 	}
 

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntToLongFunction;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import org.junit.jupiter.api.Test;
 
@@ -125,7 +125,7 @@ class TimerDispatcherTests {
 		}
 
 		@Override
-		public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+		public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 				Duration timeout) {
 			throw new UnsupportedOperationException("The dispatcher asks nothing");
 		}

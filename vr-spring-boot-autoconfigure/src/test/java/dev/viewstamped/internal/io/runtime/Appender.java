@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.replica.EchoService;
-import dev.viewstamped.internal.protocol.state.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +20,6 @@ class Appender implements EchoService {
 
 	/** Who has executed the last command. */
 	volatile @Nullable Thread executor;
-
-	/** The last caller that answered a query itself. */
-	volatile @Nullable Thread reader;
 
 	static byte[] bytes(String text) {
 		return text.getBytes(StandardCharsets.UTF_8);
@@ -60,15 +56,6 @@ class Appender implements EchoService {
 	@Override
 	public byte[] query(byte[] query) {
 		return bytes(this.text.toString());
-	}
-
-	@Override
-	public StateReader reader() {
-		byte[] now = bytes(this.text.toString());
-		return (query) -> {
-			this.reader = Thread.currentThread();
-			return now;
-		};
 	}
 
 }

@@ -55,17 +55,6 @@ class CompletionThreadsTests {
 	}
 
 	@Test
-	void anyThreadMayHaveACompletionRun() {
-		CompletableFuture<String> thread = new CompletableFuture<>();
-		this.threads.execute(() -> thread.complete(Thread.currentThread().getName()));
-		assertThat(thread).succeedsWithin(Duration.ofSeconds(20)).asString().startsWith("vr-client-");
-		this.threads.close();
-		CompletableFuture<String> late = new CompletableFuture<>();
-		this.threads.execute(() -> late.complete("done"));
-		assertThat(late).succeedsWithin(Duration.ofSeconds(20)).isEqualTo("done");
-	}
-
-	@Test
 	void closeRunsWhatWasAdded() {
 		CompletableFuture<String> future = new CompletableFuture<>();
 		this.threads.add(() -> future.complete("done"));

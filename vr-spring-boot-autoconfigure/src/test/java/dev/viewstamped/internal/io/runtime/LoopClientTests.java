@@ -8,18 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
-import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
-import dev.viewstamped.internal.protocol.replica.port.ReadableState;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -41,7 +37,7 @@ class LoopClientTests {
 	@Test
 	void callThatTheSessionHasIsLeftToItWhenTheLoopStops() {
 		CompletableFuture<Reply> reply = client((call) -> {
-			call.begin(this.session, null);
+			call.begin(this.session);
 			this.loop.requestStop();
 			return true;
 		}).submit(new byte[1], TIMEOUT);
@@ -58,7 +54,7 @@ class LoopClientTests {
 			.withThrowableThat()
 			.withCauseInstanceOf(ReplicaUnavailableException.class)
 			.withMessageContaining("was not executed");
-		taken.get(0).begin(this.session, null);
+		taken.get(0).begin(this.session);
 		assertThat(this.session.pending()).isZero();
 	}
 
@@ -82,23 +78,11 @@ class LoopClientTests {
 	@Test
 	void whoOnlyWaitsIsToldByTheLoopItself() {
 		VrClient client = client((call) -> {
-			call.begin(this.session, null);
+			call.begin(this.session);
 			return true;
 		});
 		assertThat(ended(client.waiting())).isCompletedExceptionally();
 		assertThat(ended(client)).isNotDone();
-	}
-
-	@Test
-	void queryThatIsTurnedAwayAndCannotBeWrittenFailsAlone() {
-		LoopClient client = client((call) -> {
-			call.begin(this.session, null);
-			return true;
-		});
-		assertThat(client.waiting().query(new UnwritableQuestion(), Consistency.LINEARIZABLE, 0, TIMEOUT))
-			.failsWithin(Duration.ZERO)
-			.withThrowableThat()
-			.withMessageContaining("too large");
 	}
 
 	/**
@@ -118,7 +102,7 @@ class LoopClientTests {
 	private Duration ends(Duration timeout) {
 		this.time.nanos = 1;
 		client((call) -> {
-			call.begin(this.session, null);
+			call.begin(this.session);
 			return true;
 		}).submit(new byte[1], timeout);
 		long step = Duration.ofMillis(1).toNanos();
@@ -130,8 +114,7 @@ class LoopClientTests {
 	}
 
 	private LoopClient client(Predicate<LoopEvent.Call> mailbox) {
-		return new LoopClient(this.loop, new CompletionThreads(new GroupThreads()), this.time, mailbox,
-				new LatestState(this.time));
+		return new LoopClient(this.loop, new CompletionThreads(new GroupThreads()), this.time, mailbox);
 	}
 
 	private static final class NoNetwork implements ClientNetwork {
@@ -183,33 +166,6 @@ class LoopClientTests {
 
 		@Override
 		public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
-		}
-
-	}
-
-	/**
-	 * A query that no replica can be asked.
-	 */
-	private record UnwritableQuestion() implements QueryCall<QueryReply> {
-
-		@Override
-		public byte[] payload() {
-			throw new IllegalStateException("too large");
-		}
-
-		@Override
-		public boolean isLeftToCallers() {
-			return true;
-		}
-
-		@Override
-		public QueryReply ask(ReadableState open) {
-			throw new IllegalStateException("asked");
-		}
-
-		@Override
-		public QueryReply answered(QueryReply reply) {
-			return reply;
 		}
 
 	}

@@ -21,9 +21,7 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.Replica;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -72,7 +70,7 @@ class MailboxListenerTests {
 			}
 
 			@Override
-			public void begin(ClientSession session, @Nullable Replica replica) {
+			public void begin(ClientSession session) {
 				throw new AssertionError("Nothing takes events from this mailbox");
 			}
 

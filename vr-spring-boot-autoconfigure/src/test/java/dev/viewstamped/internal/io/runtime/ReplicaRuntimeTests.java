@@ -27,7 +27,6 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
-import dev.viewstamped.internal.protocol.replica.NoReaders;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.logging.LogLevel;
@@ -64,7 +62,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @ExtendWith(OutputCaptureExtension.class)
 class ReplicaRuntimeTests {
 
-	private static final WrittenQuestion QUESTION = new WrittenQuestion(new byte[0]);
+	private static final byte[] QUESTION = new byte[0];
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -135,12 +133,10 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void callerAnswersQuickQueriesItselfWhileTheReplicaRuns() {
+	void queriesAreAnsweredUntilTheReplicaStops() {
 		this.runtime.start();
 		write("a");
-		Awaitility.await()
-			.atMost(TIMEOUT)
-			.until(() -> read(Consistency.STALE).equals("a") && this.service.reader == Thread.currentThread());
+		assertThat(read(Consistency.STALE)).isEqualTo("a");
 		this.runtime.stop(TIMEOUT);
 		assertThat(this.runtime.client().query(QUESTION, Consistency.STALE, 0, TIMEOUT)).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
@@ -148,12 +144,10 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void commandsAreNeverExecutedByTheirCallers() {
+	void commandsAreAppliedOnTheLoop() {
 		this.runtime.start();
-		for (int i = 0; i < 2000; i++) {
-			this.runtime.client().waiting().submit(bytes(""), TIMEOUT).join();
-			assertThat(this.service.executor).isNotNull().isNotEqualTo(Thread.currentThread());
-		}
+		this.runtime.client().waiting().submit(bytes(""), TIMEOUT).join();
+		assertThat(this.service.executor).returns("vr-loop", Thread::getName);
 	}
 
 	@ParameterizedTest
@@ -169,11 +163,8 @@ class ReplicaRuntimeTests {
 	private boolean readsItsWrites(String letter, Consistency consistency) {
 		for (int i = 1; i <= 500; i++) {
 			write(letter);
-			// The loop answers the first one, and opens the state for the next ones
-			for (int reads = 0; reads < 3; reads++) {
-				if (read(consistency).chars().filter((character) -> character == letter.charAt(0)).count() != i) {
-					return false;
-				}
+			if (read(consistency).chars().filter((character) -> character == letter.charAt(0)).count() != i) {
+				return false;
 			}
 		}
 		return true;
@@ -185,33 +176,6 @@ class ReplicaRuntimeTests {
 
 	private String read(Consistency consistency) {
 		return text(this.runtime.client().waiting().query(QUESTION, consistency, 0, TIMEOUT).join().result());
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "STALE, 100000, 1", "STALE, 100000, 2", "STALE, 100000, 32", "LINEARIZABLE, 10000, 1",
-			"LINEARIZABLE, 10000, 32" })
-	void continuationsThatAskTheNextQueriesComeToAnEnd(Consistency consistency, int times, int queriesAtOnce) {
-		this.runtime.start();
-		CompletableFuture<Integer> end = new CompletableFuture<>();
-		readAgain(consistency, times, queriesAtOnce, end);
-		assertThat(end).succeedsWithin(TIMEOUT).isEqualTo(0);
-	}
-
-	private void readAgain(Consistency consistency, int times, int queriesAtOnce, CompletableFuture<Integer> end) {
-		for (int i = 1; i < queriesAtOnce; i++) {
-			this.runtime.client().query(QUESTION, consistency, 0, TIMEOUT);
-		}
-		this.runtime.client().query(QUESTION, consistency, 0, TIMEOUT).whenComplete((reply, failure) -> {
-			if (failure != null) {
-				end.completeExceptionally(failure);
-			}
-			else if (times == 0) {
-				end.complete(0);
-			}
-			else {
-				readAgain(consistency, times - 1, queriesAtOnce, end);
-			}
-		});
 	}
 
 	@Test
@@ -308,7 +272,7 @@ class ReplicaRuntimeTests {
 		try {
 			Replica replica = new Replica(options(), new ReplicaNetwork(this.runtime.transport()),
 					new SystemTime(Clock.systemUTC()), new SecureRandom(), this.service, Checkpointing.atOnce(),
-					new NoReaders(), Storage.NONE);
+					Storage.NONE);
 			replica.start();
 			replica.onMessage(new PrepareOk(new Header(new UUID(1, 2), 3, 4, 0, 0), 1));
 		}

@@ -364,7 +364,7 @@ public final class CheckpointedGroup {
 							new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 							new ReplicaLimits(64, 10, 1 << 16, 16, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
 							CheckpointedGroup.this.checkpoints),
-					this, this, new Random(boot), this.service, this, new NoReaders(), Storage.NONE);
+					this, this, new Random(boot), this.service, this, Storage.NONE);
 		}
 
 		private boolean isUp() {

@@ -71,7 +71,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 						IntStream.range(0, members).mapToObj((id) -> new Member(id, memberId + "sees" + id)).toList()),
 				true, new ReplicaTiming(10, 100, false),
 				new ReplicaLimits(100, 100, 1 << 16, 100, 10, 1 << 20, 10, 100, 2_000_000_000), checkpointOptions);
-		this.state = new ReplicaState(options, this, this, new Random(1), new NoReaders(), Storage.NONE);
+		this.state = new ReplicaState(options, this, this, new Random(1), Storage.NONE);
 		Consumer<Entry> whenExecuted = this::executed;
 		this.execution = new LogApplier(this.state, this, new ReplyRoutes(this.state), whenExecuted);
 		this.checkpoints = new Checkpoints(this.state, this, this, this.execution, new FetchingMembers(this.state));

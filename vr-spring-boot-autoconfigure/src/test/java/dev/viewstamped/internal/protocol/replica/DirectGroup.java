@@ -77,7 +77,7 @@ public final class DirectGroup {
 				Checkpointing.never());
 		Replica replica = new Replica(options, new Wire(memberId, this.boots), new VirtualTime(),
 				new Random(this.boots), new EchoService() {
-				}, Checkpointing.atOnce(), new NoReaders(), storage);
+				}, Checkpointing.atOnce(), storage);
 		this.addresses[memberId] = replica;
 		this.bootAt[memberId] = this.boots;
 		this.running.add(replica);

@@ -67,8 +67,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 				new ReplicaLimits(100, 100, 1 << 16, 10, 10, 1 << 16, 0, 1 << 16, 2_000_000_000), Checkpointing.never())
 			.withFormationDelay(formationDelayNanos);
-		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.atOnce(), new NoReaders(),
-				storage);
+		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.atOnce(), storage);
 		this.replica.start();
 	}
 

@@ -196,7 +196,7 @@ class DurableRunsTests {
 				}
 			};
 			Replica replica = new Replica(options, network, this, new Random(this.random.nextLong()), this,
-					Checkpointing.atOnce(), new NoReaders(), this.disks[memberId]);
+					Checkpointing.atOnce(), this.disks[memberId]);
 			this.replicas[memberId] = replica;
 			replica.start();
 			replica.flush();

@@ -18,7 +18,6 @@ import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.ReadableState;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
@@ -187,15 +186,6 @@ public interface Inside {
 	}
 
 	/**
-	 * Whether threads beside the loop that read the state now read the latest that this
-	 * replica can have told of.
-	 * @return {@code true} if they do, or read nothing
-	 */
-	default boolean showsTheLatest() {
-		return true;
-	}
-
-	/**
 	 * All that a message may change, apart from when somebody was heard.
 	 * @return values to compare
 	 */
@@ -253,13 +243,6 @@ public interface Inside {
 		@Override
 		public boolean hasLease() {
 			return this.reads.hasLease();
-		}
-
-		@Override
-		public boolean showsTheLatest() {
-			ReadableState open = this.state.published().get();
-			return open == null || (open.opNumber() == this.state.commitNumber() && open.view() == this.state.view()
-					&& open.epoch() == this.state.epoch());
 		}
 
 		@Override

@@ -86,7 +86,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	}
 
 	public LoneReplica(ReplicaOptions options) {
-		this.state = new ReplicaState(options, this, this, new Random(1), new NoReaders(), Storage.NONE);
+		this.state = new ReplicaState(options, this, this, new Random(1), Storage.NONE);
 		this.routes = new ReplyRoutes(this.state);
 		this.execution = new LogApplier(this.state, this, this.routes, this.whenExecuted::add);
 		BackgroundExecutor background = Checkpointing.atOnce();

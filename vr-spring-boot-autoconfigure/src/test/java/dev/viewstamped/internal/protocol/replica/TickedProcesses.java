@@ -223,7 +223,7 @@ public class TickedProcesses {
 			this.id = id;
 			this.service = new TextService(options.upgrades().build().release());
 			this.replica = new Replica(options, this, this, new Random(TickedProcesses.this.boots), this.service,
-					Checkpointing.atOnce(), new NoReaders(), Storage.NONE);
+					Checkpointing.atOnce(), Storage.NONE);
 		}
 
 		@Override

@@ -12,7 +12,6 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
-import dev.viewstamped.internal.protocol.state.StateReader;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,18 +63,6 @@ class ConcurrentQueryTests {
 	}
 
 	@Test
-	void readerAnswersQuickQueriesFromItsMoment() {
-		assertThat(read(reader(), new Find())).as("a query that may be slow").isNull();
-		while (answer(new Find()).work() != null) {
-			elsewhere(answer(new Find()));
-		}
-		StateReader before = reader();
-		put("2");
-		assertThat(value(Objects.requireNonNull(read(before, new Find())))).isEqualTo("1 1");
-		assertThat(value(Objects.requireNonNull(read(reader(), new Find())))).isEqualTo("2 2");
-	}
-
-	@Test
 	void failureOfAQueryIsItsResult() {
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> value(elsewhere(answer(new Fail(false)))))
@@ -104,14 +91,6 @@ class ConcurrentQueryTests {
 
 	private HandlerResult answer(Query<?> query) {
 		return this.copy.service().answer(this.copy.payload(query));
-	}
-
-	private StateReader reader() {
-		return this.copy.service().reader();
-	}
-
-	private byte @Nullable [] read(StateReader reader, Query<?> query) {
-		return reader.read(this.copy.payload(query));
 	}
 
 	private static byte[] elsewhere(HandlerResult answer) {

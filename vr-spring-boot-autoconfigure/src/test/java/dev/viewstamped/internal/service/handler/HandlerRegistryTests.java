@@ -98,26 +98,6 @@ class HandlerRegistryTests {
 	}
 
 	@Test
-	void callersDoNotRunAdvice() {
-		ProxyFactory proxyFactory = new ProxyFactory(new Store());
-		proxyFactory.setProxyTargetClass(true);
-		this.beanFactory.registerSingleton("store", proxyFactory.getProxy());
-		this.registry.afterSingletonsInstantiated();
-		assertThat(queryHandler().isForCallers()).isFalse();
-	}
-
-	@Test
-	void callersMayAnswerQueriesOfABeanWithoutFieldsOfItsOwn() {
-		this.beanFactory.registerSingleton("store", new Store());
-		this.registry.afterSingletonsInstantiated();
-		assertThat(queryHandler().isForCallers()).isTrue();
-	}
-
-	private Handler queryHandler() {
-		return Objects.requireNonNull(this.registry.query(this.registry.queryNames().iterator().next()));
-	}
-
-	@Test
 	void methodHiddenByInterfaceProxyIsRefused() {
 		ProxyFactory proxyFactory = new ProxyFactory(new HiddenHandler());
 		proxyFactory.setInterfaces(Runnable.class);

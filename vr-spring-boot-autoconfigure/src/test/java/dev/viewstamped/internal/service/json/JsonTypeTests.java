@@ -23,7 +23,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link JsonType}: whatever it does without Jackson is what Jackson does.
@@ -101,7 +100,7 @@ class JsonTypeTests {
 		byte[] written = type.write(NOTHING, value);
 		assertThat(written).isEqualTo(this.mapper.writeValueAsBytes(value));
 		assertThat(type.readPlain(written, 0)).isEqualTo(value);
-		assertThat(type.isSmallValue(value)).isFalse();
+
 	}
 
 	@Test

@@ -10,12 +10,9 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.client.QueryCall;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A client that answers what the test has laid down.
@@ -39,12 +36,11 @@ class FakeVrClient implements VrClient {
 	}
 
 	@Override
-	public <A> CompletableFuture<A> query(QueryCall<A> question, Consistency consistency, long afterOpNumber,
+	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
-		assertThat(question.isLeftToCallers()).isFalse();
-		question.payload();
+
 		this.queries.add(new Asked(consistency, afterOpNumber));
-		return this.queryReplies.remove().thenApply(question::answered);
+		return this.queryReplies.remove();
 	}
 
 	static Reply reply(byte[] result) {

@@ -67,11 +67,6 @@ class VrTemplateTests {
 			return VrTemplateTests.this.handling.get();
 		}
 
-		@Override
-		public boolean isLeftToCallers(Class<?> queryType) {
-			return false;
-		}
-
 	};
 
 	private final List<String> observed = new ArrayList<>();
@@ -137,6 +132,14 @@ class VrTemplateTests {
 		assertThat(reply).isNotDone();
 		reply.complete(FakeVrClient.reply(result("null")));
 		assertThat(this.observed).containsExactly("Put success true");
+	}
+
+	@Test
+	void queryThatIsTooLargeIsRejectedBeforeItIsSent() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.template.query(new Find("x".repeat(1000))))
+			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE));
+		assertThat(this.client.queries).isEmpty();
 	}
 
 	@Test

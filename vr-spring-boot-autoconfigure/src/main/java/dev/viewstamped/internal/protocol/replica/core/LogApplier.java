@@ -22,7 +22,6 @@ import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,21 +153,6 @@ public final class LogApplier {
 	public @Nullable HandlerResult query(byte[] query) {
 		try {
 			return this.stateMachine.answer(query);
-		}
-		catch (Throwable ex) {
-			this.state.stop(new Condition.Failed(Activity.RUN_QUERY, 0, ex));
-			return null;
-		}
-	}
-
-	/**
-	 * The state as it is now, for other threads to read.
-	 * @return {@code null} if the service has nothing for them, or that stopped the
-	 * replica
-	 */
-	public @Nullable StateReader reader() {
-		try {
-			return this.stateMachine.reader();
 		}
 		catch (Throwable ex) {
 			this.state.stop(new Condition.Failed(Activity.RUN_QUERY, 0, ex));

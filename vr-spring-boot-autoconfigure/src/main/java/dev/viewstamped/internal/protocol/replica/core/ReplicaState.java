@@ -13,7 +13,6 @@ import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.protocol.replica.port.Readers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
@@ -31,8 +30,6 @@ public final class ReplicaState extends ReplicaContext {
 	private final BootstrapConsent formation;
 
 	private final ClockBounds clocks;
-
-	private final PublishedState published;
 
 	private final int self;
 
@@ -64,10 +61,9 @@ public final class ReplicaState extends ReplicaContext {
 
 	private @Nullable Header header;
 
-	public ReplicaState(ReplicaOptions options, Network network, Time time, RandomGenerator random, Readers readers,
-			Storage storage) {
+	public ReplicaState(ReplicaOptions options, Network network, Time time, RandomGenerator random, Storage storage) {
 		super(options, network, time, random);
-		this.published = new PublishedState(readers);
+
 		this.configuration = options.configuration();
 		GroupLocation located = options.located();
 		this.participants = new Participants(this,
@@ -90,10 +86,6 @@ public final class ReplicaState extends ReplicaContext {
 
 	public ClockBounds clocks() {
 		return this.clocks;
-	}
-
-	public PublishedState published() {
-		return this.published;
 	}
 
 	public int self() {
@@ -350,7 +342,7 @@ public final class ReplicaState extends ReplicaContext {
 	public void commit(long knownCommitNumber) {
 		long reached = Math.min(knownCommitNumber, this.log.opNumber());
 		if (reached > this.commitNumber) {
-			this.published.close();
+
 			this.commitNumber = reached;
 		}
 	}
@@ -365,7 +357,7 @@ public final class ReplicaState extends ReplicaContext {
 
 	private void changed() {
 		this.header = null;
-		this.published.close();
+
 	}
 
 	public Header header() {

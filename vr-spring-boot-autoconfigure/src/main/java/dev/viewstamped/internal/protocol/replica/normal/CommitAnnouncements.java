@@ -53,13 +53,6 @@ public final class CommitAnnouncements {
 		this.ruleMembership = null;
 	}
 
-	/**
-	 * The last op that the view began with.
-	 */
-	public long inheritedNumber() {
-		return this.inheritedNumber;
-	}
-
 	long preparedNumber() {
 		return this.preparedNumber;
 	}

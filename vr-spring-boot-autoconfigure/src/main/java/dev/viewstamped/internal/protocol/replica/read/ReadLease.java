@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.LeaseTerm;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ public final class ReadLease {
 
 	private long askedWallNanos;
 
-	private @Nullable LeaseTerm term;
+	private @Nullable Term term;
 
 	public ReadLease(ReplicaState state) {
 		this.state = state;
@@ -80,8 +80,8 @@ public final class ReadLease {
 		if (this.asking && this.grantedBy.size() + 1 >= this.state.quorums().needed()) {
 			this.asking = false;
 			long usable = usableNanos(this.lengthNanos);
-			this.term = new LeaseTerm(this.state.epoch(), this.state.view(), this.askedNanos, this.askedWallNanos,
-					usable, usable / DRIFT_PART);
+			this.term = new Term(this.state.epoch(), this.state.view(), this.askedNanos, this.askedWallNanos, usable,
+					usable / DRIFT_PART);
 		}
 	}
 
@@ -89,16 +89,8 @@ public final class ReadLease {
 	 * Give the lease up, and count no grant of an earlier question.
 	 */
 	void drop() {
-		end();
+		this.term = null;
 		this.asking = false;
-	}
-
-	private void end() {
-		if (this.term != null) {
-			this.term = null;
-			// Threads beside the loop may rely on it
-			this.state.published().close();
-		}
 	}
 
 	/**
@@ -113,18 +105,9 @@ public final class ReadLease {
 	 * Whether no later view can have begun until now, by clocks that are read now.
 	 */
 	boolean isHeld() {
-		LeaseTerm current = term();
-		return current != null && current.lasts(this.state.time());
-	}
-
-	/**
-	 * The lease on the present view, which may have ended.
-	 * @return {@code null} if there is none
-	 */
-	@Nullable LeaseTerm term() {
-		LeaseTerm current = this.term;
-		return (current != null && this.state.isPrimary() && current.epoch() == this.state.epoch()
-				&& current.view() == this.state.view()) ? current : null;
+		Term current = this.term;
+		return current != null && this.state.isPrimary() && current.epoch() == this.state.epoch()
+				&& current.view() == this.state.view() && current.lasts(this.state.time());
 	}
 
 	/**
@@ -133,8 +116,29 @@ public final class ReadLease {
 	 */
 	void tick() {
 		if (!isHeld()) {
-			end();
+			this.term = null;
 		}
+	}
+
+	/**
+	 * The period for which a lease is valid.
+	 *
+	 * @param epoch the epoch in which the lease was requested
+	 * @param view the view in which the lease was requested
+	 * @param sinceNanos the time of the request, on the monotonic clock
+	 * @param sinceWallNanos the time of the request, on the wall clock
+	 * @param usableNanos how long the holder may use the lease
+	 * @param toleranceNanos how much the two clocks may disagree on the elapsed time
+	 */
+	private record Term(long epoch, long view, long sinceNanos, long sinceWallNanos, long usableNanos,
+			long toleranceNanos) {
+
+		boolean lasts(Time time) {
+			long elapsed = time.monotonicNanos() - this.sinceNanos;
+			long wallElapsed = time.wallClockNanos() - this.sinceWallNanos;
+			return elapsed < this.usableNanos && Math.abs(wallElapsed - elapsed) <= this.toleranceNanos;
+		}
+
 	}
 
 }

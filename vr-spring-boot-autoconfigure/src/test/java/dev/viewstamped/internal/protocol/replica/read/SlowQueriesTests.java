@@ -21,7 +21,6 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.EchoService;
-import dev.viewstamped.internal.protocol.replica.NoReaders;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
@@ -58,7 +57,7 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 			new Configuration(0, List.of(new Member(0, "a"))), true,
 			new ReplicaTiming(100 * MILLI, 1000 * MILLI, false),
 			new ReplicaLimits(8192, 512, 1 << 19, 8192, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
-			this, this, new Random(1), this, this, new NoReaders(), Storage.NONE);
+			this, this, new Random(1), this, this, Storage.NONE);
 
 	SlowQueriesTests() {
 		this.replica.start();

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.protocol.replica.read;
+package dev.viewstamped.internal.protocol.replica;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,10 +16,6 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.Checkpointing;
-import dev.viewstamped.internal.protocol.replica.EchoService;
-import dev.viewstamped.internal.protocol.replica.NoReaders;
-import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -28,13 +24,13 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ParkedQueries}, with a service that has nothing new until it is told
- * so.
+ * Tests for long polls that a {@link Replica} holds until the service signals a change.
  */
 class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 
@@ -52,12 +48,13 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 
 	private boolean isNew;
 
-	private final Replica replica = new Replica(
-			new ReplicaOptions(0, new UUID(0, 9), new Configuration(0, List.of(new Member(0, "a"))), true,
-					new ReplicaTiming(100 * MILLI, 1000 * MILLI, false),
-					new ReplicaLimits(MOST, 512, 1 << 19, MOST, 8, 1 << 26, 0, 1 << 16, 2_000_000_000),
-					Checkpointing.never()),
-			this, this, new Random(1), this, Checkpointing.atOnce(), new NoReaders(), Storage.NONE);
+	private boolean isBroken;
+
+	private final Replica replica = new Replica(new ReplicaOptions(0, new UUID(0, 9),
+			new Configuration(0, List.of(new Member(0, "a"))), true,
+			new ReplicaTiming(100 * MILLI, 1000 * MILLI, false),
+			new ReplicaLimits(MOST, 512, 1 << 19, MOST, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
+			this, this, new Random(1), this, Checkpointing.atOnce(), Storage.NONE);
 
 	ParkedQueriesTests() {
 		this.replica.start();
@@ -100,14 +97,21 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 	}
 
 	@Test
-	void clientsAskElsewhereWhenTheReplicaLeavesOrHasTooMany() {
+	void queriesAreRefusedWhenTheReplicaHasTooManyOrStops() {
 		for (int number = 1; number <= MOST + 1; number++) {
 			query(5, number);
 		}
 		assertThat(replies(QueryRefused.class)).extracting(QueryRefused::queryNumber).containsExactly(MOST + 1L);
-		this.replica.leave();
-		assertThat(replies(QueryRefused.class)).hasSize(MOST + 1);
+		this.isBroken = true;
+		query(5, MOST + 2);
+		assertThat(replies(QueryRefused.class)).as("refusals after the stop").hasSize(MOST + 2);
 		assertThat(this.listeners).isEmpty();
+	}
+
+	@Test
+	void leavingQueriesAtAStoppedReplicaIsCaught() {
+		NaiveRule.replace("this.protocols.reads.leftView(); return false;", "return false;")
+			.isCaughtBy(getClass(), "queriesAreRefusedWhenTheReplicaHasTooManyOrStops", "refusals after the stop");
 	}
 
 	private <T extends ClientMessage> List<T> replies(Class<T> type) {
@@ -135,6 +139,9 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 
 	@Override
 	public HandlerResult answer(byte[] query) {
+		if (this.isBroken) {
+			throw new IllegalStateException("broken");
+		}
 		return this.isNew ? HandlerResult.of(query) : HandlerResult.unless(query, this, 5000);
 	}
 
