@@ -7,9 +7,9 @@ spring:
 
 server:
   tomcat:
-    # Callers keep their connections; the default closes each of them after 100 requests.
+    # Keep client connections open. By default, Tomcat closes a connection after 100 requests.
     max-keep-alive-requests: -1
-    # A body that is too large is read to its end, so that its sender sees the 413.
+    # Read an oversized body to its end so that the client receives the 413 response.
     max-swallow-size: 64MB
 
 management:

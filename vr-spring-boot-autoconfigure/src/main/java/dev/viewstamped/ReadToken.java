@@ -104,9 +104,8 @@ public record ReadToken(UUID groupId, long epoch, long opNumber) implements Comp
 
 	private static IllegalArgumentException malformed(String token, @Nullable Exception cause) {
 		String shown = (token.length() <= 100) ? token : token.substring(0, 100) + "…";
-		return new IllegalArgumentException("'" + shown
-				+ "' is not a read token. Pass the token of a CommandResult or QueryResult of this group unchanged",
-				cause);
+		return new IllegalArgumentException("'" + shown + "' is not a valid read token. Pass the unmodified token "
+				+ "from a CommandResult or QueryResult of this group", cause);
 	}
 
 }

@@ -22,7 +22,8 @@ public abstract class ValueType<T> {
 		if (!(getClass().getGenericSuperclass() instanceof ParameterizedType parameterized)
 				|| parameterized.getRawType() != ValueType.class) {
 			throw new IllegalArgumentException(
-					"%s does not name its type. Write it as new ValueType<List<Item>>() { }".formatted(getClass()));
+					"%s does not specify a type argument. Create it like new ValueType<List<Item>>() { }"
+						.formatted(getClass()));
 		}
 		this.type = parameterized.getActualTypeArguments()[0];
 	}

@@ -37,8 +37,8 @@ class ReadTokenTests {
 			"Af________________________________________", "Af__________________________________________" })
 	void parseOfAnythingElseNamesTheValueAndTheCure(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> ReadToken.parse(text))
-			.withMessage("'" + text + "' is not a read token."
-					+ " Pass the token of a CommandResult or QueryResult of this group unchanged");
+			.withMessage("'" + text + "' is not a valid read token. Pass the unmodified token from a CommandResult or "
+					+ "QueryResult of this group");
 	}
 
 	@Test

@@ -58,7 +58,7 @@ class PeriodicTask implements SmartLifecycle {
 			}
 		}
 		catch (InterruptedException ex) {
-			logger.debug("Thread " + this.name + " ends with the application");
+			logger.debug("Thread " + this.name + " is stopping because the application is shutting down");
 		}
 	}
 
@@ -67,7 +67,8 @@ class PeriodicTask implements SmartLifecycle {
 			return this.task.getAsBoolean();
 		}
 		catch (RuntimeException ex) {
-			logger.error("A round of thread " + this.name + " failed; the next one begins anew", ex);
+			logger.error("The periodic task on thread " + this.name + " failed; it will run again at the next interval",
+					ex);
 			return true;
 		}
 	}

@@ -51,13 +51,14 @@ public final class VrClientAutoConfiguration {
 				sslBundles.getIfAvailable(), null, HeapBudget.sharedBy(1));
 		if (settings.fromProperties() && properties.members().isEmpty()) {
 			throw StartupException.ofProperty("vr.members", null,
-					"with 'vr.mode=client' there is no replica here, so the addresses of the group are needed",
+					"'vr.mode=client' requires the addresses of the "
+							+ "group, because this application has no replica",
 					"List the members of the group, for example 'vr.members=host1:8080,host2:8080,host3:8080'.");
 		}
 		if (properties.client().secret() == null && properties.transport().secret() != null) {
-			logger.info("'vr.client.secret' is not set, so this client has the members' secret, with which it could be "
-					+ "one of them. Give clients a secret of their own: set 'vr.client.secret' on members and clients, "
-					+ "and 'vr.transport.secret' on members only");
+			logger.info("'vr.client.secret' is not set, so this client uses the members' secret and could "
+					+ "impersonate a member. To give clients their own secret, set 'vr.client.secret' on members "
+					+ "and clients, and set 'vr.transport.secret' on members only");
 		}
 		SecureRandom random = new SecureRandom();
 		UUID boot = new UUID(random.nextLong(), random.nextLong());

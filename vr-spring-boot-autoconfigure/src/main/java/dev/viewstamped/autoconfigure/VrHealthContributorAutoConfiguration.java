@@ -73,7 +73,7 @@ public final class VrHealthContributorAutoConfiguration {
 					return ConditionOutcome.noMatch(message.found("property").items(property));
 				}
 			}
-			return ConditionOutcome.match(message.because("its members are not set"));
+			return ConditionOutcome.match(message.because("its members are not configured"));
 		}
 
 	}

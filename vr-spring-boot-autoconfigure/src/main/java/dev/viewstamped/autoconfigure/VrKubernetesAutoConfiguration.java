@@ -103,11 +103,11 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	private static StatefulSetPod pod(Environment environment) {
-		return Objects.requireNonNull(StatefulSetPod.find(environment), "Not in a pod of a StatefulSet");
+		return Objects.requireNonNull(StatefulSetPod.find(environment), "Not running in a pod of a StatefulSet");
 	}
 
 	private static PodAddresses addresses(Environment environment) {
-		return Objects.requireNonNull(pod(environment).addresses(), "Not in a pod of a StatefulSet");
+		return Objects.requireNonNull(pod(environment).addresses(), "Not running in a pod of a StatefulSet");
 	}
 
 	private static String namespace(KubernetesClient client, VrKubernetesProperties properties,

@@ -57,7 +57,7 @@ public final class VrMetricsAutoConfiguration {
 	@ConditionalOnBean({ ServiceStateMachine.class, ReplicaRuntime.class })
 	MeterBinder vrQuotaMeters(ServiceStateMachine service) {
 		return (registry) -> FunctionCounter.builder("vr.state.refusals", service, ServiceStateMachine::quotaRefusals)
-			.description("Commands that the state quota refused while this replica was the primary")
+			.description("Commands that the state quota rejected while this replica was the primary")
 			.register(registry);
 	}
 
@@ -73,7 +73,7 @@ public final class VrMetricsAutoConfiguration {
 	@ConditionalOnBean(EventListeners.class)
 	MeterBinder vrEventMeters(EventListeners listeners) {
 		return (registry) -> FunctionCounter.builder("vr.events.missed", listeners, EventListeners::missed)
-			.description("Changes that beans with event listeners were too slow for")
+			.description("Changes that event listener beans missed because they were too slow")
 			.register(registry);
 	}
 

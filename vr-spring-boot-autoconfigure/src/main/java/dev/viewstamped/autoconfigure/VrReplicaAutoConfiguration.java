@@ -234,21 +234,22 @@ public final class VrReplicaAutoConfiguration {
 		if (!(context instanceof WebApplicationContext)) {
 			throw StartupException.ofProperty("spring.main.web-application-type",
 					context.getEnvironment().getProperty("spring.main.web-application-type"),
-					what + " needs a servlet web server, on whose port the other members reach it",
-					"Set 'spring.main.web-application-type=servlet' if this is an application with Spring MVC. Any "
-							+ "other one, with WebFlux for example, can be a client of the group: set 'vr.mode=client', "
-							+ "and run the replicas in another application.");
+					what + " requires a servlet web server so that the other members can connect to it",
+					"If this is a Spring MVC application, set 'spring.main.web-application-type=servlet'. "
+							+ "Any other application, such as one that uses WebFlux, can only be a client of the group: set "
+							+ "'vr.mode=client' and run the replicas in a separate application.");
 		}
 	}
 
 	private static void warn(List<MemberEntry> members, VrProperties properties, NodeSettings settings) {
 		if (settings.fromProperties() && properties.members().isEmpty()) {
-			logger.warn("'vr.members' is not set: this replica is a group of one, which tolerates no failure. "
-					+ "List the addresses of all members, best three, on each of them");
+			logger.warn("'vr.members' is not set, so this replica forms a group of one, which cannot tolerate any "
+					+ "failure. List the addresses of all members (three are recommended) on every member");
 		}
 		else if (members.size() % 2 == 0) {
-			logger.warn("The group has " + members.size() + " members, an even number: it tolerates no more "
-					+ "failures than one of " + (members.size() - 1) + ". Add or remove a member in 'vr.members'");
+			logger.warn("The group has " + members.size()
+					+ " members, an even number, so it tolerates no more failures than a group of "
+					+ (members.size() - 1) + ". Add or remove a member in 'vr.members'");
 		}
 	}
 

@@ -72,7 +72,8 @@ public final class VrTemplateAutoConfiguration {
 				publisher.publishEvent(new GroupReadyEvent(report.group()));
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("A listener failed when the group was ready. It is called again after the next start", ex);
+				logger.error("A GroupReadyEvent listener failed. It will not be called again until "
+						+ "the application restarts", ex);
 			}
 		}
 		return report.isAvailable();

@@ -67,9 +67,9 @@ public final class VrWebSocketAutoConfiguration {
 		Transport transport = properties.transport();
 		if (transport.secret() == null) {
 			logger.warn("'vr.transport.secret' is not set: "
-					+ (transport.trustedNetwork() ? "whoever reaches the port of this application"
-							: "every process on this machine")
-					+ " can read and change everything that this group keeps, and take the place of its members");
+					+ (transport.trustedNetwork() ? "anyone who can reach this application's port"
+							: "any process on this machine")
+					+ " can read and change all data of this group and impersonate its members");
 		}
 		List<HandshakeInterceptor> interceptors = SecretCheck.isLocalOnly(transport) ? List.of(new LocalConnections())
 				: List.of();

@@ -67,11 +67,11 @@ final class EmbeddedContexts {
 		}
 		catch (ExecutionException ex) {
 			return (ex.getCause() instanceof RuntimeException cause) ? cause
-					: new IllegalStateException("A replica in this JVM failed to start", ex.getCause());
+					: new IllegalStateException("An embedded replica failed to start", ex.getCause());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return new IllegalStateException("Interrupted while the replicas in this JVM started", ex);
+			return new IllegalStateException("Interrupted while starting the embedded replicas", ex);
 		}
 	}
 

@@ -46,8 +46,8 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 		}
 		if (!WEB_SERVER_PRESENT || !(context instanceof WebServerApplicationContext)
 				|| !(context instanceof GenericApplicationContext first)) {
-			this.logger.warn("Ignoring 'vr.embedded.replicas=" + size
-					+ "': this application has no web server of its own, which the replicas need to reach each other");
+			this.logger.warn("Ignoring 'vr.embedded.replicas=" + size + "' because this application has no embedded "
+					+ "web server, which the replicas need to reach each other");
 			return;
 		}
 		becomeFirstMember(event, first, size);

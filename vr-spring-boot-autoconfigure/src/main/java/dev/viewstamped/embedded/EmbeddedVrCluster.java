@@ -179,7 +179,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the member is running
 	 */
 	public void restart(int memberId) {
-		Assert.state(this.contexts.get(memberId) == null, () -> "Member " + memberId + " is running: stop it first");
+		Assert.state(this.contexts.get(memberId) == null,
+				() -> "Member " + memberId + " is still running. Stop it first");
 		this.group.listening(memberId, 0);
 		this.contexts.start(memberId, () -> run(memberId));
 	}

@@ -40,7 +40,7 @@ final class TestSettings implements DisposableBean {
 			FileSystemUtils.deleteRecursively(this.directory);
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("The directory " + this.directory + " of a test cannot be deleted", ex);
+			throw new UncheckedIOException("Failed to delete the test directory " + this.directory, ex);
 		}
 	}
 

@@ -103,7 +103,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		Hold hold = this.holds.get(owner);
 		if (hold != null) {
 			if (!hold.lasts(ttl)) {
-				throw lost("Unlock it as often as it was locked before you take it again");
+				throw lost("Unlock it as many times as it was locked before you acquire it again");
 			}
 			this.holds.put(owner, hold.entered(1));
 			return true;
@@ -144,14 +144,14 @@ final class ReentrantReplicatedLock implements DistributedLock {
 			renewal.cancel(false);
 		}
 		if (!hold.lock().release()) {
-			throw lost("What it protects may have been changed by others meanwhile");
+			throw lost("Other processes may have changed the data that it protects");
 		}
 	}
 
 	private ConcurrentModificationException lost(String consequence) {
-		return new ConcurrentModificationException("The lock '" + this.name
-				+ "' was lost before it was unlocked, because its time was over, its process was cut off from the group, "
-				+ "or an operator took it away. " + consequence);
+		return new ConcurrentModificationException("The lock '" + this.name + "' was lost before it was unlocked: "
+				+ "its lease expired, this process lost contact with the group, or an operator revoked it. "
+				+ consequence);
 	}
 
 	/**
@@ -160,7 +160,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 */
 	void renew(@Nullable Duration ttl) {
 		if (!hold().renew(ttl)) {
-			throw new IllegalStateException("Could not renew the lock '" + this.name + "': it was lost");
+			throw new IllegalStateException("Could not renew the lock '" + this.name + "' because it was lost");
 		}
 	}
 
@@ -182,7 +182,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	@Override
 	public Condition newCondition() {
-		throw new UnsupportedOperationException("Conditions are not supported by a lock of several processes");
+		throw new UnsupportedOperationException("Distributed locks do not support conditions");
 	}
 
 	/**

@@ -59,7 +59,7 @@ public final class ReplicatedLockRegistry
 	private ReentrantReplicatedLock lock(Object lockKey) {
 		if (!(lockKey instanceof String key)) {
 			throw new IllegalArgumentException("The lock key " + lockKey + " is a " + lockKey.getClass().getName()
-					+ "; all processes have to know a lock by the same name, so keys are texts");
+					+ ", but keys must be strings so that all processes use the same name for a lock");
 		}
 		return new ReentrantReplicatedLock(nameOf(key), this.locks, this.holds, () -> this.renewalScheduler);
 	}
@@ -73,7 +73,7 @@ public final class ReplicatedLockRegistry
 			return DIGEST_PREFIX + HexFormat.of().formatHex(digest);
 		}
 		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform must support SHA-256", ex);
+			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
 		}
 	}
 

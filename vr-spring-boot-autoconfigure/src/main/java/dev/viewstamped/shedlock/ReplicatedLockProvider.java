@@ -77,8 +77,8 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 			}
 			catch (VrException ex) {
 				logger.warn("The lock of job '" + this.lockConfiguration.getName()
-						+ "' may last for all of lockAtMostFor, " + this.lockConfiguration.getLockAtMostFor()
-						+ ", if the group does not answer before this application stops", ex);
+						+ "' may remain held for the full lockAtMostFor (" + this.lockConfiguration.getLockAtMostFor()
+						+ ") unless the group responds before this application stops", ex);
 			}
 		}
 

@@ -7,8 +7,8 @@ import org.springframework.stereotype.Component;
 class Importer implements LeaderLifecycle {
 
 	@Override
-	public void start(long fencingNumber) {
-		System.out.println("This copy imports now, with fencing number " + fencingNumber);
+	public void start(long fencingToken) {
+		System.out.println("This instance is importing, with fencing token " + fencingToken);
 	}
 
 	@Override

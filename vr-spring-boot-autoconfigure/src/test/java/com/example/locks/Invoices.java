@@ -15,7 +15,7 @@ class Invoices {
 
 	void send(String customer) throws InterruptedException {
 		try (HeldLock lock = this.locks.lock("invoices/" + customer)) {
-			System.out.println("Only one copy is here, with fencing number " + lock.fencingToken());
+			System.out.println("This instance holds the lock, with fencing token " + lock.fencingToken());
 		}
 	}
 

@@ -63,8 +63,8 @@ class LocksTests {
 		orders.ship("42");
 		report.print();
 		report.print();
-		assertThat(output).contains("Only one copy is here, with fencing number ")
-			.contains("Only one copy ships 42")
+		assertThat(output).contains("This instance holds the lock, with fencing token ")
+			.contains("Only one instance ships 42")
 			.containsOnlyOnce("Once a night");
 	}
 
@@ -82,7 +82,7 @@ class LocksTests {
 
 	@Test
 	void leaderWorks(CapturedOutput output) {
-		Awaitility.await().until(() -> output.getAll().contains("This copy imports now, with fencing number "));
+		Awaitility.await().until(() -> output.getAll().contains("This instance is importing, with fencing token "));
 	}
 
 }

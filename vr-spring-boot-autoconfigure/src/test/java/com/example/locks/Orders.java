@@ -14,7 +14,7 @@ class Orders {
 	}
 
 	void ship(String order) throws InterruptedException {
-		this.locks.executeLocked("orders/" + order, () -> System.out.println("Only one copy ships " + order));
+		this.locks.executeLocked("orders/" + order, () -> System.out.println("Only one instance ships " + order));
 	}
 
 }

@@ -20,8 +20,8 @@ class FailedStartTests {
 	void failedStartNamesPropertyValueAndCure(CapturedOutput output) {
 		assertThatException().isThrownBy(() -> run("--vr.log.max-entries=-1"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
-			.contains("Property 'vr.log.max-entries' has the value '-1': this is not between 0 and")
-			.contains("Use 0 to keep no more than the checkpoints need");
+			.contains("Property 'vr.log.max-entries' has the value '-1': the value is not between 0 and")
+			.contains("Use 0 to retain only the entries that the checkpoints need");
 	}
 
 	@Test
@@ -29,7 +29,7 @@ class FailedStartTests {
 		assertThatException().isThrownBy(() -> run("--vr.members=a:1,b:1,c:1", "--vr.member-id=3"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("Property 'vr.member-id' has the value '3': there is no member 3 among [a:1, b:1, c:1]")
-			.contains("Use a member id from 0 to 2");
+			.contains("Use a member ID from 0 to 2");
 	}
 
 	private static void run(String... args) {

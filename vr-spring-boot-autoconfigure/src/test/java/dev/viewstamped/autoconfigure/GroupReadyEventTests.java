@@ -69,7 +69,7 @@ class GroupReadyEventTests {
 		assertThatExceptionOfType(ReplicaUnavailableException.class).isThrownBy(() -> application
 			.run("--vr.mode=client", "--vr.members=localhost:1", "--vr.timing.request-timeout=100ms"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
-			.contains("@EventListener for dev.viewstamped.GroupReadyEvent");
+			.contains("@EventListener method for dev.viewstamped.GroupReadyEvent");
 	}
 
 	record Double(int number) implements Command<Integer> {

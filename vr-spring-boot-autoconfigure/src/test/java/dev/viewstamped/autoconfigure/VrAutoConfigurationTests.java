@@ -184,42 +184,43 @@ class VrAutoConfigurationTests {
 		this.contextRunner.withPropertyValues("vr.mode=client", "vr.storage.mode=durable")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.hasMessageStartingWith(
-						"Property 'vr.storage.mode' has the value 'durable': with 'vr.mode=client' there is no "
-								+ "replica here that could keep anything"));
+						"Property 'vr.storage.mode' has the value 'durable': with 'vr.mode=client', this application has "
+								+ "no replica and stores no state"));
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			vr.join=a | Property 'vr.join' has the value 'a': this is not the address of a member
-			vr.join=a:0 | Property 'vr.join' has the value 'a:0': the port is not between 1 and 65535
-			vr.drain.timeout=-1s | has the value '-1s': this is not between 0s and 86400s
-			vr.timing.heartbeat-interval=0ms | this is not between 1ms and 86400s
-			vr.timing.heartbeat-interval=1s | is not shorter than 'vr.timing.view-change-timeout' (1s)
-			vr.timing.view-change-timeout=-1s | this is not between 1ms and 86400s
-			vr.timing.request-timeout=400d | this is not between 1ms and 86400s
-			vr.pipeline.max-requests=0 | has the value '0': this is not between 1 and 2147483647
-			vr.pipeline.max-batch=-1 | has the value '-1': this is not between 1 and
-			vr.client.window=0 | this is not between 1 and
-			vr.client.window=1048577 | this is not between 1 and 1048576
-			vr.client.max-sessions=0 | this is not between 1 and
-			vr.client.max-sessions=1048577 | this is not between 1 and 1048576
-			vr.checkpoint.interval=0 | this is not between 1 and
-			vr.log.max-entries=-1 | has the value '-1': this is not between 0 and
-			vr.log.max-size=-1B | this is not between 0B and 1099511627776B
-			vr.log.max-size=2TB | this is not between 0B and 1099511627776B
-			vr.upgrade.soak=soon | has the value 'soon': this is no duration
-			vr.upgrade.soak=-5m | this is not between 0s and
-			vr.application.level=-1 | this is not between 0 and
-			vr.limits.command-size=0B | this is not between 1B and 67108864B
-			vr.limits.command-size=1GB | a command must fit into one message
-			vr.embedded.replicas=-1 | this is not between 0 and
-			vr.group=   | the name is empty
-			vr.transport.path=vr | must begin with a slash and must not end with one
-			vr.transport.path=/vr/ | must begin with a slash and must not end with one
-			vr.transport.secret= | the secret is empty
-			vr.client.secret= | the secret is empty
-			vr.transport.ssl-bundle=none | has the value 'none': there is no SSL bundle of that name; known are []
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					vr.join=a | Property 'vr.join' has the value 'a': the value is not a valid member address
+					vr.join=a:0 | Property 'vr.join' has the value 'a:0': the port is not between 1 and 65535
+					vr.drain.timeout=-1s | has the value '-1s': the value is not between 0s and 86400s
+					vr.timing.heartbeat-interval=0ms | the value is not between 1ms and 86400s
+					vr.timing.heartbeat-interval=1s | is not shorter than 'vr.timing.view-change-timeout' (1s)
+					vr.timing.view-change-timeout=-1s | the value is not between 1ms and 86400s
+					vr.timing.request-timeout=400d | the value is not between 1ms and 86400s
+					vr.pipeline.max-requests=0 | has the value '0': the value is not between 1 and 2147483647
+					vr.pipeline.max-batch=-1 | has the value '-1': the value is not between 1 and
+					vr.client.window=0 | the value is not between 1 and
+					vr.client.window=1048577 | the value is not between 1 and 1048576
+					vr.client.max-sessions=0 | the value is not between 1 and
+					vr.client.max-sessions=1048577 | the value is not between 1 and 1048576
+					vr.checkpoint.interval=0 | the value is not between 1 and
+					vr.log.max-entries=-1 | has the value '-1': the value is not between 0 and
+					vr.log.max-size=-1B | the value is not between 0B and 1099511627776B
+					vr.log.max-size=2TB | the value is not between 0B and 1099511627776B
+					vr.upgrade.soak=soon | has the value 'soon': the value is not a duration
+					vr.upgrade.soak=-5m | the value is not between 0s and
+					vr.application.level=-1 | the value is not between 0 and
+					vr.limits.command-size=0B | the value is not between 1B and 67108864B
+					vr.limits.command-size=1GB | a command must fit into one message
+					vr.embedded.replicas=-1 | the value is not between 0 and
+					vr.group=   | the name is empty
+					vr.transport.path=vr | must start with a slash and must not end with one
+					vr.transport.path=/vr/ | must start with a slash and must not end with one
+					vr.transport.secret= | the secret is empty
+					vr.client.secret= | the secret is empty
+					vr.transport.ssl-bundle=none | has the value 'none': there is no SSL bundle with that name; the available bundles are []
+					""")
 	void valueThatCannotWorkEndsTheStart(String property, String reason) {
 		this.contextRunner.withPropertyValues(property).run((context) -> {
 			assertThat(context).hasFailed();

@@ -81,14 +81,15 @@ class VrClientAutoConfigurationTests {
 		assertThat(output).doesNotContain("vr.client.secret");
 		this.contextRunner.withPropertyValues("vr.members=localhost:1", "vr.transport.secret=hush")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("'vr.client.secret' is not set, so this client has the members' secret");
+		assertThat(output).contains("'vr.client.secret' is not set, so this client uses the members' secret");
 	}
 
 	@Test
 	void runWithoutMembersFails() {
 		this.contextRunner.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 			.isInstanceOf(StartupException.class)
-			.hasMessageStartingWith("Property 'vr.members' is not set: with 'vr.mode=client' there is no replica"));
+			.hasMessageStartingWith(
+					"Property 'vr.members' is not set: 'vr.mode=client' requires the addresses of the group"));
 	}
 
 	@Test

@@ -139,7 +139,7 @@ class VrReplicaAutoConfigurationTests {
 			assertThat(context).doesNotHaveBean(SimpleUrlHandlerMapping.class);
 			assertThat(context.getBean(ReplicaRuntime.class).isRunning()).isTrue();
 		});
-		assertThat(output).contains("'vr.members' is not set: this replica is a group of one");
+		assertThat(output).contains("'vr.members' is not set, so this replica forms a group of one");
 	}
 
 	@Test
@@ -197,8 +197,9 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void runThatJoinsWithoutWebServerFails() {
 		this.plainRunner.withPropertyValues("vr.join=localhost:1")
-			.run(failure("Property 'spring.main.web-application-type' is not set: a replica that joins a group "
-					+ "needs a servlet web server, on whose port the other members reach it"));
+			.run(failure(
+					"Property 'spring.main.web-application-type' is not set: a replica that joins a group requires a "
+							+ "servlet web server so that the other members can connect to it"));
 	}
 
 	@Test
@@ -207,8 +208,8 @@ class VrReplicaAutoConfigurationTests {
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(StartupException.class)
 				.hasMessageStartingWith(
-						"Property 'spring.main.web-application-type' is not set: a replica in a group of 3 needs "
-								+ "a servlet web server, on whose port the other members reach it"));
+						"Property 'spring.main.web-application-type' is not set: a replica in a group of 3 requires a "
+								+ "servlet web server so that the other members can connect to it"));
 	}
 
 	@Test
@@ -222,7 +223,7 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void runWithBadMemberFails() {
 		this.webRunner.withPropertyValues("vr.members=a:1,b:x,c:1", "vr.member-id=0")
-			.run(failure("Property 'vr.members' has the value 'b:x': this is not the address of a member"));
+			.run(failure("Property 'vr.members' has the value 'b:x': the value is not a valid member address"));
 	}
 
 	@Test
@@ -235,7 +236,7 @@ class VrReplicaAutoConfigurationTests {
 				.register((BeanDefinitionRegistry) context.getBeanFactory(), "com.example.shop"))
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("No bean has a method with @ReplicatedCommand or @ReplicatedQuery")
-			.contains("with @Component in the package com.example.shop or below it");
+			.contains("This application scans the package com.example.shop and its subpackages");
 	}
 
 	@Test
@@ -244,7 +245,7 @@ class VrReplicaAutoConfigurationTests {
 			.withBean("sums", Forgetful.class);
 		runner.run((context) -> assertThat(context).getFailure()
 			.isInstanceOf(StartupException.class)
-			.hasMessageContaining("Bean 'sums' handles commands, and its field 'sum' (int) of "));
+			.hasMessageContaining("Bean 'sums' handles commands, but its field 'sum' (int) of "));
 		runner.withPropertyValues("vr.mode=client", "vr.members=localhost:1")
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
@@ -259,9 +260,9 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void runWithBadAddressNamesThatProperty() {
 		this.webRunner.withPropertyValues("vr.address=nowhere")
-			.run(failure("Property 'vr.address' has the value 'nowhere': this is not the address of a member"));
+			.run(failure("Property 'vr.address' has the value 'nowhere': the value is not a valid member address"));
 		this.webRunner.withPropertyValues(THREE, "vr.address=localhost:x")
-			.run(failure("Property 'vr.address' has the value 'localhost:x': this is not the address of a member"));
+			.run(failure("Property 'vr.address' has the value 'localhost:x': the value is not a valid member address"));
 	}
 
 	@Test
@@ -291,7 +292,7 @@ class VrReplicaAutoConfigurationTests {
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(StartupException.class)
 				.hasMessageStartingWith("Property 'vr.group' has the value 'ggg")
-				.hasMessageContaining("the name of a replica group has at most 200 characters"));
+				.hasMessageContaining("the name of a replica group must not exceed 200 characters"));
 		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "spring.application.name=" + "a".repeat(201))
 			.run(failure("Property 'spring.application.name' has the value 'aaa"));
 	}

@@ -29,7 +29,7 @@ class EmbeddedVrClusterLifecycleTests {
 			cluster.restart(1);
 			cluster.awaitReady();
 			assertThatIllegalStateException().isThrownBy(() -> cluster.restart(1))
-				.withMessage("Member 1 is running: stop it first");
+				.withMessage("Member 1 is still running. Stop it first");
 			contexts = List.of(cluster.replica(0), cluster.replica(1), cluster.replica(2));
 		}
 		assertThat(contexts).noneMatch(ConfigurableApplicationContext::isActive);

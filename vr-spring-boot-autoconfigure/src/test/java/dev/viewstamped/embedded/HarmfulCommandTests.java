@@ -96,7 +96,7 @@ class HarmfulCommandTests {
 			operations(0).execute(new Wait(false));
 		}
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> operations(0).execute(new Wait(true)));
-		assertThat(output).contains("The command 'Wait' is interrupted in ").containsPattern("at .*Counter\\.await");
+		assertThat(output).contains("Interrupting the command 'Wait' in ").containsPattern("at .*Counter\\.await");
 		assertThat(operations(0).execute(new Count())).isPositive();
 	}
 

@@ -20,7 +20,9 @@ class EventLogTests {
 		until("there is another primary", 1);
 		primary.resume();
 		this.simulator.until("the others ignore what it says in its view",
-				() -> this.simulator.log().text().contains("ignored, this replica is no backup in that view"),
+				() -> this.simulator.log()
+					.text()
+					.contains("ignored, this replica is not a backup of the sender in that view"),
 				this.simulator.timeouts(2));
 		assertThat(this.simulator.log().text()).containsPattern("ignored, this replica .* 0 -> [12]  Commit\\[");
 	}

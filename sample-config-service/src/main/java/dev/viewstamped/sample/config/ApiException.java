@@ -40,8 +40,10 @@ class ApiException extends ErrorResponseException {
 	static ApiException preconditionFailed(@Nullable Long currentRevision) {
 		String current = (currentRevision != null) ? "has the ETag " + EntityTags.format(currentRevision)
 				: "does not exist";
-		ApiException exception = new ApiException(HttpStatus.PRECONDITION_FAILED, "The entry " + current
-				+ "; nothing was changed. If-Match and If-None-Match take ETags like \"r57\", quotes included, or *",
+		ApiException exception = new ApiException(HttpStatus.PRECONDITION_FAILED,
+				"The entry " + current
+						+ "; nothing was changed. If-Match and If-None-Match accept * or an ETag such as "
+						+ "\"r57\", including the quotes",
 				null);
 		if (currentRevision != null) {
 			exception.getHeaders().setETag(EntityTags.format(currentRevision));

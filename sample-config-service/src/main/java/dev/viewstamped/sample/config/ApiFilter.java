@@ -31,7 +31,7 @@ class ApiFilter extends OncePerRequestFilter {
 		this.headers.begin(request, response);
 		String path = request.getRequestURI();
 		if (path.indexOf(';') != -1) {
-			refuse("A ';' must be written as %3B in a key, and cannot be in a name", request, response);
+			refuse("A ';' must be encoded as %3B in a key and is not allowed in a name", request, response);
 		}
 		else if (path.contains("//") || path.endsWith("/")) {
 			refuse("A name must not be empty", request, response);

@@ -44,7 +44,7 @@ class ConfigController {
 		if (result.outcome() == PutResult.Outcome.PRECONDITION_FAILED) {
 			throw ApiException.preconditionFailed((current != null) ? current.revision() : null);
 		}
-		Objects.requireNonNull(current, "A write that happened must have a position");
+		Objects.requireNonNull(current, "A successful write must have a position");
 		ConfigEntry entry = new ConfigEntry(application, profile, key, body.value(), current.version(),
 				current.revision(), body.comment(), current.updatedAt());
 		HttpStatus status = (result.outcome() == PutResult.Outcome.CREATED) ? HttpStatus.CREATED : HttpStatus.OK;

@@ -54,8 +54,9 @@ final class EffectiveProperties {
 				resolved.put(key, PLACEHOLDERS.replacePlaceholders(value, properties::get));
 			}
 			catch (PlaceholderResolutionException ex) {
-				throw ApiException.badRequest("The placeholders of '%s' cannot be resolved: %s. Mend the value, or ask "
-					.formatted(key, ex.getMessage()) + "with resolvePlaceholders=false", ex);
+				throw ApiException
+					.badRequest("The placeholders of '%s' cannot be resolved: %s. ".formatted(key, ex.getMessage())
+							+ "Fix the value, or repeat the request with resolvePlaceholders=false", ex);
 			}
 		});
 		return resolved;

@@ -51,7 +51,7 @@ class EntryBodyReader {
 		}
 		String value = string(body, "value");
 		if (value == null) {
-			throw ApiException.badRequest("The body has no 'value': it must be there, and a string");
+			throw ApiException.badRequest("The body must contain a string property 'value'");
 		}
 		return new EntryBody(value, string(body, "comment"));
 	}
@@ -65,7 +65,7 @@ class EntryBodyReader {
 			bytes = request.getInputStream().readNBytes(this.maxBytes + 1);
 		}
 		catch (IOException ex) {
-			throw ApiException.badRequest("The body ended early", ex);
+			throw ApiException.badRequest("The body is truncated", ex);
 		}
 		if (bytes.length > this.maxBytes) {
 			throw tooLarge();
@@ -75,7 +75,7 @@ class EntryBodyReader {
 
 	private ApiException tooLarge() {
 		return ApiException
-			.tooLarge("The body has more than %s bytes; a write may have %s bytes (vr.limits.command-size)"
+			.tooLarge("The body has more than %s bytes; a write is limited to %s bytes (vr.limits.command-size)"
 				.formatted(this.maxBytes, this.commandSize.toBytes()));
 	}
 
@@ -84,7 +84,7 @@ class EntryBodyReader {
 			return this.reader.readTree(bytes);
 		}
 		catch (JacksonException ex) {
-			throw ApiException.badRequest("The body is not JSON: " + ex.getOriginalMessage(), ex);
+			throw ApiException.badRequest("The body is not valid JSON: " + ex.getOriginalMessage(), ex);
 		}
 	}
 
@@ -98,7 +98,7 @@ class EntryBodyReader {
 		}
 		String text = node.stringValue();
 		if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-			throw ApiException.badRequest("The body's '" + name + "' has half a surrogate pair in it");
+			throw ApiException.badRequest("The body's '" + name + "' contains an unpaired surrogate");
 		}
 		return text;
 	}

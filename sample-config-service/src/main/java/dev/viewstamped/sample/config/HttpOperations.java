@@ -61,7 +61,7 @@ class HttpOperations {
 				return query(query, ReadOptions.linearizable(), request, response);
 			}
 			catch (ReplicaUnavailableException | CommandRejectedException ex) {
-				logger.debug("A copy answers, because the group does not", ex);
+				logger.debug("Falling back to a stale read because the group did not respond", ex);
 			}
 		}
 		R answer = query(query, ReadOptions.stale(), request, response);
@@ -83,7 +83,7 @@ class HttpOperations {
 				throw ex;
 			}
 			this.headers.refuseToken(response);
-			throw ApiException.badRequest("The header %s is not the token of an earlier answer: %s"
+			throw ApiException.badRequest("The header %s is not a token from an earlier response: %s"
 				.formatted(VrHeaders.TOKEN, ex.getMessage()), ex);
 		}
 	}

@@ -35,20 +35,20 @@ final class Names {
 	static void require(String what, String name) {
 		if (!isName(name)) {
 			throw ApiException.badRequest(
-					"The %s '%s' is not a name: use 1 to 250 letters, digits, ".formatted(what, abbreviate(name))
-							+ "'.', '_', '-', '+', '@', and blanks inside");
+					"The %s '%s' is not a valid name. Use 1 to 250 letters, digits, ".formatted(what, abbreviate(name))
+							+ "'.', '_', '-', '+' or '@'. Spaces are allowed except at the start and end");
 		}
 	}
 
 	static void requireKey(String key) {
 		int length = key.codePointCount(0, key.length());
 		if (length == 0 || length > MAX_KEY_LENGTH) {
-			throw ApiException.badRequest(
-					"The key '%s' has %d characters: use 1 to %d".formatted(abbreviate(key), length, MAX_KEY_LENGTH));
+			throw ApiException.badRequest("The key '%s' has %d characters, but must have 1 to %d"
+				.formatted(abbreviate(key), length, MAX_KEY_LENGTH));
 		}
 		if (key.indexOf(REPLACEMENT) != -1) {
-			throw ApiException.badRequest("The key '%s' is not UTF-8: encode each of its bytes that the path cannot "
-				.formatted(abbreviate(key)) + "hold as %XX");
+			throw ApiException.badRequest("The key '%s' is not valid UTF-8. ".formatted(abbreviate(key))
+					+ "Percent-encode its UTF-8 bytes in the path as %XX");
 		}
 	}
 

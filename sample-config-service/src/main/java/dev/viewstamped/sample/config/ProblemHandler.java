@@ -50,10 +50,8 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 
 	@ExceptionHandler
 	@Nullable ResponseEntity<Object> outcomeUnknown(CommandOutcomeUnknownException ex, WebRequest request) {
-		return problem(ex, HttpStatus.GATEWAY_TIMEOUT,
-				ex.getMessage() + " - the write may have happened: read the entry before writing again, "
-						+ "or write with If-Match or If-None-Match",
-				request);
+		return problem(ex, HttpStatus.GATEWAY_TIMEOUT, ex.getMessage() + ". The outcome of the write is unknown: "
+				+ "read the entry before you retry, or retry with If-Match or If-None-Match", request);
 	}
 
 	@ExceptionHandler
@@ -72,8 +70,8 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 			return problem(ex, status.code(), status.reason(), request);
 		}
 		this.logger.error("A request failed unexpectedly", ex);
-		return problem(ex, HttpStatus.INTERNAL_SERVER_ERROR, "The request failed; the log of this replica says why",
-				request);
+		return problem(ex, HttpStatus.INTERNAL_SERVER_ERROR,
+				"The request failed. See the log of this replica for details", request);
 	}
 
 	private @Nullable ResponseEntity<Object> problem(Exception ex, HttpStatus status, @Nullable String detail,

@@ -25,8 +25,8 @@ final class RequestedRead {
 		}
 		String token = request.getHeader(VrHeaders.TOKEN);
 		if (token == null || token.isBlank()) {
-			throw ApiException.badRequest(
-					"A causal read needs the header " + VrHeaders.TOKEN + " with the token of an earlier answer");
+			throw ApiException.badRequest("A causal read requires the header " + VrHeaders.TOKEN
+					+ " with the token from an earlier response");
 		}
 		return ReadOptions.causalAfter(token);
 	}
@@ -44,7 +44,7 @@ final class RequestedRead {
 			}
 		}
 		throw ApiException.badRequest("The consistency '" + String.join(",", values)
-				+ "' is unknown: use one of linearizable, lease, causal and stale");
+				+ "' is unknown. Use linearizable, lease, causal or stale");
 	}
 
 	private static String @Nullable [] parameterValues(HttpServletRequest request) {

@@ -113,7 +113,7 @@ final class Operator {
 	 */
 	private static boolean isTooEarly(HttpResponse<String> response) {
 		return response.statusCode() == 503
-				|| (response.statusCode() == 422 && response.body().contains("do not catch up"));
+				|| (response.statusCode() == 422 && response.body().contains("are not catching up"));
 	}
 
 	/**

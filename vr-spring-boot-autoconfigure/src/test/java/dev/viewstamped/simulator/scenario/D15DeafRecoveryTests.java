@@ -27,7 +27,7 @@ class D15DeafRecoveryTests {
 
 	private static final int C = 2;
 
-	private static final String LAST_BRANCH = "else { this.state.network().ignored(message, \"this replica recovers\");";
+	private static final String LAST_BRANCH = "else { this.state.network().ignored(message, \"this replica is recovering\");";
 
 	/**
 	 * B and C commit x in view 1, A lacks it. C crashes, and a StartView from before x

@@ -158,21 +158,22 @@ public final class EventListeners implements SmartInitializingSingleton {
 			this.service.events().register(method.eventClass());
 		}
 		catch (IllegalArgumentException ex) {
-			throw method.invalid("its event cannot be read: " + ex.getMessage(),
-					"Take a record that a command can publish, with a unique name");
+			throw method.invalid("its event type cannot be deserialized: " + ex.getMessage(),
+					"Use a record that a command can publish and that has a unique name");
 		}
 	}
 
 	private void addDelivery(ListenerMethod method) {
 		if (this.outbox == null) {
-			throw method.invalid("this application has no replica, and only replicas deliver events to one copy",
-					"Move it to the application that runs the replicas, or remove 'delivery = ONE_INSTANCE'");
+			throw method.invalid("this application has no replica, and only replicas support ONE_INSTANCE delivery",
+					"Move the method to the application that runs the replicas, or remove 'delivery = "
+							+ "ONE_INSTANCE'");
 		}
 		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.operations, this.locks,
 				this.primary, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
-			throw method.invalid("there is another one of the id '%s'".formatted(method.id()),
-					"Give one of them an id of its own in its annotation");
+			throw method.invalid("another listener already has the ID '%s'".formatted(method.id()),
+					"Set a unique 'id' in the annotation of one of the listeners");
 		}
 	}
 
@@ -220,14 +221,14 @@ public final class EventListeners implements SmartInitializingSingleton {
 			List<String> unknown = new ArrayList<>(this.operations.query(new FindListeners(), ReadOptions.stale()));
 			unknown.removeAll(this.deliveries.keySet());
 			if (!unknown.isEmpty()) {
-				logger.warn(("The replicated state keeps events for @ReplicatedEventListener methods that this release"
-						+ " does not have: %s. Give the methods that shall handle them these names, by 'id' in the"
-						+ " annotation")
+				logger.warn(("The replicated state holds events for @ReplicatedEventListener methods that do not "
+						+ "exist in this release: %s. To deliver the events, set these names as the 'id' of the "
+						+ "methods that should handle them")
 					.formatted(unknown));
 			}
 		}
 		catch (VrException ex) {
-			logger.debug("Nobody knows now whether there are events without a listener", ex);
+			logger.debug("Failed to check for stored events that have no listener", ex);
 		}
 	}
 

@@ -55,7 +55,7 @@ final class ListenerMethod {
 		ReplicatedEventListener found = AnnotatedElementUtils.findMergedAnnotation(method.method(),
 				ReplicatedEventListener.class);
 		if (found == null) {
-			throw new IllegalArgumentException(method + " has no @ReplicatedEventListener");
+			throw new IllegalArgumentException(method + " is not annotated with @ReplicatedEventListener");
 		}
 		this.annotation = found;
 		method.checkSynchronous();
@@ -74,13 +74,13 @@ final class ListenerMethod {
 		boolean takesEvent = parameters.length == 1
 				|| (parameters.length == 2 && parameters[1] == EventContext.class && !isOwn(parameters[0]));
 		if (!takesEvent || (declared.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
-			throw invalid("it is private or static, or does not take an event and, if it needs one, an EventContext",
-					"Declare it like 'void on(OrderPlaced event)', where OrderPlaced is a record that a command"
-							+ " publishes, or like 'void on(MapChange<String, Integer> change)' with the name of a map"
-							+ " in the annotation");
+			throw invalid("it is private or static, or its parameters are not an event and an optional EventContext",
+					"Declare it like 'void on(OrderPlaced event)', where OrderPlaced is a record that a command "
+							+ "publishes, or like 'void on(MapChange<String, Integer> change)' with the "
+							+ "map's name in the annotation");
 		}
 		if (declared.getReturnType() != void.class) {
-			throw invalid("it returns a value, which nobody would get", "Let it return void");
+			throw invalid("it returns a value, which would be ignored", "Change its return type to void");
 		}
 	}
 
@@ -91,20 +91,23 @@ final class ListenerMethod {
 	private void checkAnnotation() {
 		boolean takesChange = eventClass() == MapChange.class;
 		if (takesChange && map().isEmpty()) {
-			throw invalid("it takes a MapChange, but does not say of which map",
+			throw invalid("it takes a MapChange but does not specify a map",
 					"Name the map, as in @ReplicatedEventListener(map = \"stock\")");
 		}
 		if (!takesChange && !map().isEmpty()) {
-			throw invalid("it is for changes of the map '%s', but takes a %s".formatted(map(), this.type),
-					"Let it take a MapChange<K, V> with the types of the map, or remove the map from the annotation");
+			throw invalid("it listens to changes of the map '%s' but takes a %s".formatted(map(), this.type),
+					"Change the parameter to a MapChange<K, V> with the map's types, or remove "
+							+ "'map' from the annotation");
 		}
 		if (isForOneCopy() && isOwn(eventClass())) {
-			throw invalid("only events can be kept for one copy",
-					"Publish an event in the commands that change the map, by CommandContext.publish, and listen to that");
+			throw invalid("ONE_INSTANCE delivery is only available for events that a command publishes",
+					"Call CommandContext.publish in the commands that "
+							+ "change the map, and listen to that event instead");
 		}
 		if (id().length() > MAX_ID_LENGTH) {
-			throw invalid("its id has %s characters and at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
-					"Give it a shorter one");
+			throw invalid(
+					"its ID has %s characters, but at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
+					"Set a shorter 'id' in the annotation");
 		}
 	}
 
@@ -203,14 +206,15 @@ final class ListenerMethod {
 			return true;
 		}
 		catch (Throwable ex) {
-			logger.error("%s failed with %s. It is called again in %s ms, and later events wait".formatted(this, event,
-					pauseMillis), ex);
+			logger.error(("%s failed to handle %s. It will be retried in %s ms, and later events "
+					+ "wait until it succeeds")
+				.formatted(this, event, pauseMillis), ex);
 			return false;
 		}
 	}
 
 	private void logFailure(Object event, Throwable ex) {
-		logger.error("%s failed with %s. The next event follows".formatted(this, event), ex);
+		logger.error("%s failed to handle %s. Delivery continues with the next event".formatted(this, event), ex);
 	}
 
 	@Override

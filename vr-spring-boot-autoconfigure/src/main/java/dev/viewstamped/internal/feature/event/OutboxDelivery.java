@@ -160,11 +160,11 @@ final class OutboxDelivery implements Runnable {
 		if (!this.refused && failure instanceof CommandRejectedException rejection
 				&& rejection.getReason() == Reason.STATE_FULL) {
 			this.refused = true;
-			logger.warn("The events for %s wait until there is room for its lock. %s".formatted(this.listener,
-					failure.getMessage()));
+			logger.warn("Events for %s are delayed until the state has capacity for the listener's lock. %s"
+				.formatted(this.listener, failure.getMessage()));
 		}
 		else {
-			logger.debug("The events for " + this.listener + " cannot be read now; retrying", failure);
+			logger.debug("Failed to read the events for " + this.listener + "; retrying", failure);
 		}
 	}
 
@@ -208,7 +208,8 @@ final class OutboxDelivery implements Runnable {
 				return true;
 			}
 			catch (Throwable ex) {
-				logger.error("%s failed with an event of op %s. It is called again in %s ms, and later events wait"
+				logger.error(("%s failed to handle an event of op %s. It will be retried in %s ms, and later events "
+						+ "wait until it succeeds")
 					.formatted(this.listener, event.key().opNumber(), TimeUnit.NANOSECONDS.toMillis(pauseNanos)), ex);
 			}
 			backOff(pauseNanos, lock);
@@ -260,7 +261,7 @@ final class OutboxDelivery implements Runnable {
 				}
 			}
 			catch (ExecutionException | TimeoutException ex) {
-				logger.debug("The events that " + this.listener + " handled are not acknowledged yet", ex);
+				logger.debug("The events that " + this.listener + " handled have not been acknowledged yet", ex);
 				TimeUnit.NANOSECONDS.sleep(FIRST_PAUSE_NANOS);
 			}
 		}

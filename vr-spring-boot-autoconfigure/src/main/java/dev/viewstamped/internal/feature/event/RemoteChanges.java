@@ -86,7 +86,7 @@ final class RemoteChanges implements Runnable {
 			}
 		}
 		catch (InterruptedException ex) {
-			logger.debug("Listeners of this application are told no more, as it stops");
+			logger.debug("Event delivery stopped because the application is shutting down");
 		}
 	}
 
@@ -109,14 +109,15 @@ final class RemoteChanges implements Runnable {
 		}
 		catch (VrException ex) {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
-				logger.warn("Listeners of this application are told nothing until the group answers again: " + ex);
+				logger.warn("Event delivery to this application's listeners is paused until the "
+						+ "group responds again: " + ex);
 			}
 			this.failing = true;
 			TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			return false;
 		}
 		catch (IllegalArgumentException ex) {
-			logger.info("The group was formed anew, so that all may have changed: " + ex.getMessage());
+			logger.info("The group was recreated, so any data may have changed: " + ex.getMessage());
 			this.token = null;
 			this.subscription = null;
 			this.position = -1;
@@ -131,7 +132,7 @@ final class RemoteChanges implements Runnable {
 			this.subscribedNanos = nowNanos;
 			this.subscription = this.operations.submit(new Subscribe(observed), SUBSCRIBE_TIMEOUT)
 				.exceptionallyComposeAsync((failure) -> {
-					logger.debug("The group is yet to hear which maps this application listens to", failure);
+					logger.debug("Failed to subscribe to the maps that this application listens to; retrying", failure);
 					return CompletableFuture.failedFuture(failure);
 				}, CompletableFuture.delayedExecutor(SUBSCRIBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
 		}
@@ -141,8 +142,9 @@ final class RemoteChanges implements Runnable {
 		List<String> before = this.unknown;
 		this.unknown = (page.unknown() != null) ? page.unknown() : List.of();
 		if (!before.containsAll(this.unknown)) {
-			logger.warn(("The replica that this application asks has no replicated maps %s, so their listeners are told"
-					+ " nothing. Check 'map' in their annotations, or deploy the release that has them")
+			logger.warn(("The replica that serves this application does not have the replicated maps %s, so their "
+					+ "listeners receive no changes. Check 'map' in the listeners' annotations, or deploy a release "
+					+ "that has these maps")
 				.formatted(this.unknown));
 		}
 		if (page.missed() || !this.unknown.containsAll(before)) {

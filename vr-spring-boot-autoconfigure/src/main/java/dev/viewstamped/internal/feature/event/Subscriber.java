@@ -224,8 +224,9 @@ final class Subscriber implements Runnable {
 	private void warn() {
 		long now = this.nanoTime.getAsLong();
 		if (now - this.warnedNanos >= WARNING_INTERVAL_NANOS) {
-			logger.warn(("The @ReplicatedEventListener methods of bean '%s' are too slow: they have missed %s changes"
-					+ " since the last warning. Let them return sooner, and listen to EventsMissed to be told")
+			logger.warn(("The @ReplicatedEventListener methods of bean '%s' are too slow and have missed %s changes "
+					+ "since the last warning. Make them return faster, and listen to EventsMissed to "
+					+ "detect missed changes")
 				.formatted(this.beanName, this.missedSinceWarning));
 			this.warnedNanos = now;
 			this.missedSinceWarning = 0;

@@ -53,23 +53,24 @@ public final class BootstrapMarker implements BootstrapGuard {
 			marker = this.cluster.readMarker();
 		}
 		catch (RuntimeException ex) {
-			this.refusal = "could not be read when this pod started, so it takes no part in forming a group: if this is "
-					+ "the first start of the group, restart the pod (" + ex.getMessage() + ")";
-			logger.warn("The " + this.name + " cannot be read, so this replica takes no part in forming a new group. "
-					+ "If this is the first start of the group, restart this pod when the API of Kubernetes answers",
-					ex);
+			this.refusal = "could not be read when this pod started, so this replica will not bootstrap a group. "
+					+ "If this is the first start of the group, restart the pod (" + ex.getMessage() + ")";
+			logger.warn("The " + this.name + " cannot be read, so this replica will not bootstrap a new group. "
+					+ "If this is the first start of the group, restart this pod once the "
+					+ "Kubernetes API is available", ex);
 			return false;
 		}
 		if (marker == null) {
-			logger.warn("There is no " + this.name + ", so a restart of all pods without state is not told from a "
-					+ "first start, and forms a new, empty group unless vr.bootstrap=never");
+			logger.warn("There is no " + this.name + ", so a restart of all pods without state looks like a first "
+					+ "start. Such a restart forms a new, empty group unless vr.bootstrap=never");
 			return true;
 		}
 		if (marker.state() == State.FORMED) {
-			this.refusal = "says that a group was formed, and no member has its state: bring a member with state back or, "
-					+ "to give the state up, set the marker's state to NEW and restart all pods";
-			logger.info("The " + this.name + " says that group " + marker.groupId()
-					+ " was formed, so this replica takes no part in forming a new one");
+			this.refusal = "records that a group was formed, but no member has its state. "
+					+ "Bring back a member that has the state. To discard the state instead, set the marker's state "
+					+ "to NEW and restart all pods";
+			logger.info("The " + this.name + " records that group " + marker.groupId()
+					+ " was formed, so this replica will not bootstrap a new one");
 			return false;
 		}
 		return true;
@@ -106,9 +107,9 @@ public final class BootstrapMarker implements BootstrapGuard {
 			this.settled = marker.groupId().equals(groupId);
 			return this.settled ? ReconcilerAction.REST
 					: new ReconcilerAction.Wait("marker-mismatch",
-							"The " + this.name + " says that group " + marker.groupId()
+							"The " + this.name + " records that group " + marker.groupId()
 									+ " was formed, but this is group " + groupId
-									+ ": if the former was given up on purpose, set its state to NEW");
+									+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
 		}
 		return MembershipView.isLeader(report) ? remember(marker, groupId) : ReconcilerAction.REST;
 	}
@@ -122,9 +123,9 @@ public final class BootstrapMarker implements BootstrapGuard {
 	private ReconcilerAction remember(Marker marker, String groupId) {
 		if (!this.cluster.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
 			return new ReconcilerAction.Wait("marker-conflict",
-					"The " + this.name + " was changed by somebody else; trying again");
+					"The " + this.name + " was modified concurrently; retrying");
 		}
-		logger.info("The " + this.name + " says from now on that group " + groupId + " was formed");
+		logger.info("The " + this.name + " now records that group " + groupId + " was formed");
 		this.settled = true;
 		return ReconcilerAction.REST;
 	}

@@ -94,7 +94,7 @@ public final class ClusterReconciliation implements GroupControllers {
 		}
 		catch (RuntimeException ex) {
 			pause();
-			current.failed("api-error", "The API of Kubernetes does not do what is needed: " + ex.getMessage());
+			current.failed("api-error", "A Kubernetes API call failed: " + ex.getMessage());
 		}
 	}
 
@@ -134,10 +134,10 @@ public final class ClusterReconciliation implements GroupControllers {
 		}
 		pause();
 		if (reply != null) {
-			current.status().failed("refused", "Refused to " + current.action() + ": " + reply.message());
+			current.status().failed("refused", "The group refused to " + current.action() + ": " + reply.message());
 		}
 		else {
-			current.status().failed("no-answer", "No answer to: " + current.action() + ": " + failure);
+			current.status().failed("no-answer", "No response to the request to " + current.action() + ": " + failure);
 		}
 	}
 
@@ -147,11 +147,12 @@ public final class ClusterReconciliation implements GroupControllers {
 	 */
 	private boolean take(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
 		if (step instanceof ReconcilerAction.Reconfigure change) {
-			ask(status, change, "make epoch " + (change.expectedEpoch() + 1) + " one of " + change.members());
+			ask(status, change,
+					"start epoch " + (change.expectedEpoch() + 1) + " with the members " + change.members());
 		}
 		else if (step instanceof ReconcilerAction.Scale scale && set != null) {
 			this.cluster.scale(set, scale.replicas());
-			status.did("set the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
+			status.did("scaled the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
 		}
 		else if (step instanceof ReconcilerAction.Evict eviction) {
 			evict(eviction.pod(), status);
@@ -169,8 +170,7 @@ public final class ClusterReconciliation implements GroupControllers {
 			return;
 		}
 		pause();
-		status.failed("disruption-budget",
-				"The disruption budget does not admit that pod " + pod.name() + " is evicted now");
+		status.failed("disruption-budget", "The disruption budget does not currently allow evicting pod " + pod.name());
 	}
 
 	private void ask(ReconcilerStatus status, ReconcilerAction.Reconfigure change, String action) {

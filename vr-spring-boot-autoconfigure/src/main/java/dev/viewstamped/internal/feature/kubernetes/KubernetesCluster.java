@@ -119,7 +119,7 @@ public final class KubernetesCluster implements Cluster {
 			return State.NEW;
 		}
 		throw new IllegalStateException(
-				"The ConfigMap '" + this.marker + "' has the state '" + text + "': set it to NEW or FORMED");
+				"The ConfigMap '" + this.marker + "' has the invalid state '" + text + "'. Set it to NEW or FORMED");
 	}
 
 	@Override

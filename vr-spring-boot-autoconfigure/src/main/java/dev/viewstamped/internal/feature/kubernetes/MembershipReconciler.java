@@ -50,8 +50,8 @@ final class MembershipReconciler {
 			return new ReconcilerAction.Wait("set-missing", "There is no StatefulSet '" + this.addresses.set() + "'");
 		}
 		if (set.firstOrdinal() != 0) {
-			return new ReconcilerAction.Wait("ordinals", "The ordinals of the StatefulSet begin with "
-					+ set.firstOrdinal() + ", but member 0 must be its first pod: remove 'spec.ordinals'");
+			return new ReconcilerAction.Wait("ordinals", "The ordinals of the StatefulSet start at "
+					+ set.firstOrdinal() + ", but its first pod must be member 0. Remove 'spec.ordinals'");
 		}
 		return reconcile(set, leader, nowNanos);
 	}
@@ -88,21 +88,21 @@ final class MembershipReconciler {
 		List<String> foreign = removed.stream().filter((address) -> this.addresses.ordinal(address) < 0).toList();
 		if (!foreign.isEmpty()) {
 			return new ReconcilerAction.Wait("foreign-members",
-					"Members " + foreign + " are no pods of the StatefulSet '" + this.addresses.set()
-							+ "': change the group with POST /actuator/vr/reconfiguration");
+					"Members " + foreign + " are not pods of the StatefulSet '" + this.addresses.set()
+							+ "'. Change the membership with POST /actuator/vr/reconfiguration");
 		}
 		if (removed.size() > MOST_REMOVED) {
 			int present = leader.addresses().size();
 			int next = present - MOST_REMOVED;
 			return new ReconcilerAction.Wait("step-too-large",
-					"From " + present + " to " + size + " members, " + removed.size()
-							+ " would go at once, and a quorum with them: scale to " + (next + 1 - next % 2)
-							+ ", wait until the group has that size, and go on");
+					"Scaling from " + present + " to " + size + " members would remove " + removed.size()
+							+ " members in one step and lose the quorum. Scale to " + (next + 1 - next % 2)
+							+ " first, wait until the group has that size, then continue");
 		}
 		List<String> missing = added.stream().filter((address) -> !leader.hasStandby(address)).toList();
 		return missing.isEmpty() ? null
 				: new ReconcilerAction.Wait("waiting-for-pods",
-						"The group stays as it is until all new pods follow it; missing: "
+						"The membership will not change until all new pods have joined as standbys; missing: "
 								+ missing.stream().map((address) -> describe(set, address)).toList());
 	}
 
@@ -138,13 +138,13 @@ final class MembershipReconciler {
 			this.unsettledSinceNanos = nowNanos;
 		}
 		if (size - absent < size / 2 + 1) {
-			return new ReconcilerAction.Wait("no-quorum-after", "Of the " + size + " members that there would be, "
-					+ absent + " are not normal " + unsettled + ": bring them back first");
+			return new ReconcilerAction.Wait("no-quorum-after", "Of the " + size + " members after the change, "
+					+ absent + " would not be in normal status " + unsettled + ". Restore them first");
 		}
 		boolean leaving = removed.stream().anyMatch((address) -> isLeaving(set, address));
 		boolean patient = nowNanos - this.unsettledSinceNanos < this.tolerance.patienceNanos();
 		return (!leaving && patient) ? new ReconcilerAction.Wait("member-not-normal",
-				"Waiting for " + absent + " members that are not normal " + unsettled) : null;
+				"Waiting for " + absent + " members to return to normal status " + unsettled) : null;
 	}
 
 	private boolean isLeaving(ObservedStatefulSet set, String address) {

@@ -60,7 +60,7 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	 */
 	String change() {
 		String waitingFor = this.report.membership().change().waitingFor();
-		return "A change of the group is under way (epoch " + this.report.membership().change().epoch() + ")"
+		return "A reconfiguration is in progress (epoch " + this.report.membership().change().epoch() + ")"
 				+ ((waitingFor != null) ? ": " + waitingFor : "");
 	}
 

@@ -60,8 +60,8 @@ public final class PodDeparture implements Departure {
 		}
 		catch (RuntimeException ex) {
 			this.unknown = true;
-			logger.warn("It is not known whether the StatefulSet goes on without pod " + this.pod
-					+ ", which therefore stops as for a restart", ex);
+			logger.warn("Cannot determine whether a scale-down is removing pod " + this.pod
+					+ ", so it shuts down as it would for a restart", ex);
 			return false;
 		}
 	}

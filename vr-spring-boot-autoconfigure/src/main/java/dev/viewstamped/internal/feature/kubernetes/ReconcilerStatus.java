@@ -43,7 +43,8 @@ final class ReconcilerStatus {
 	private void block(@Nullable Blocked blocked) {
 		Blocked before = this.report.blocked();
 		if (blocked != null && (before == null || !before.code().equals(blocked.code()))) {
-			logger.info("Reconciliation of " + this.name + " waits (" + blocked.code() + "): " + blocked.message());
+			logger
+				.info("Reconciliation of " + this.name + " is waiting (" + blocked.code() + "): " + blocked.message());
 		}
 		this.report = new ControllerReport(this.name, this.report.lastAction(), blocked);
 	}

@@ -35,13 +35,14 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 		}
 		if (!set.settled()) {
 			return new ReconcilerAction.Wait("set-changing",
-					"The controller of the StatefulSet has not seen its latest change");
+					"The StatefulSet controller has not observed the latest change yet");
 		}
 		List<ObservedPod> outdated = set.pods().stream().filter(set::isOutdated).toList();
 		if (outdated.isEmpty()) {
-			return leader.isHeldUp()
-					? new ReconcilerAction.Wait("upgrade-held-up", "All pods are made from the present template, but "
-							+ "the group stays with old formats: " + leader.upgrade().waitingFor())
+			return leader.isHeldUp() ? new ReconcilerAction.Wait("upgrade-held-up",
+					"All pods use the current "
+							+ "template, but the group has not upgraded to the new formats. It is waiting for "
+							+ leader.upgrade().waitingFor())
 					: ReconcilerAction.REST;
 		}
 		ReconcilerAction.Wait refused = refuse(set, leader);
@@ -55,12 +56,12 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 		List<String> wanted = this.addresses.first(set.replicas());
 		if (wanted.size() != leader.members().size() || !new HashSet<>(wanted).containsAll(leader.addresses())) {
 			return new ReconcilerAction.Wait("scale-pending",
-					"Pods are outdated, but first the members " + leader.addresses() + " and the " + set.replicas()
-							+ " pods of the StatefulSet have to be the same");
+					"Some pods are outdated, but the rollout cannot start until the members " + leader.addresses()
+							+ " match the " + set.replicas() + " pods of the StatefulSet");
 		}
 		if (set.replicas() < SMALLEST) {
 			return new ReconcilerAction.Wait("group-too-small", "A group of " + set.replicas()
-					+ " loses its quorum with one pod: delete the outdated pods by hand");
+					+ " loses its quorum when one pod restarts. Delete the outdated pods manually");
 		}
 		for (int ordinal = 0; ordinal < set.replicas(); ordinal++) {
 			ObservedPod pod = set.pod(ordinal);
@@ -90,12 +91,13 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 		}
 		if (!broken.isEmpty() || leader.absent() > 0) {
 			return new ReconcilerAction.Wait("member-not-normal",
-					"The roll stops at " + outdated.size() + " outdated pods until all members are normal; not normal: "
+					"The rollout is paused with " + outdated.size()
+							+ " outdated pods until all members are in normal status; not normal: "
 							+ (broken.isEmpty() ? leader.absent() + " members" : names(broken)));
 		}
 		if (set.availablePods() < set.replicas()) {
-			return new ReconcilerAction.Wait("pod-not-available", set.availablePods() + " of " + set.replicas()
-					+ " pods have been ready for as long as 'minReadySeconds' demands");
+			return new ReconcilerAction.Wait("pod-not-available", "Only " + set.availablePods() + " of "
+					+ set.replicas() + " pods have been ready for 'minReadySeconds'");
 		}
 		for (int i = outdated.size() - 1; i >= 0; i--) {
 			if (!outdated.get(i).equals(own)) {

@@ -29,26 +29,27 @@ record TargetSize(int members, ReconcilerAction.@Nullable Wait problem) {
 			return new TargetSize(0,
 					new ReconcilerAction.Wait("size-invalid",
 							"The annotation " + ObservedStatefulSet.TARGET_ANNOTATION + " has the value '" + target
-									+ "', which is not a number: set it to the size of the group"));
+									+ "', which is not a number. Set it to the desired size of the group"));
 		}
 		return new TargetSize(members,
-				problem(members, "The annotation " + ObservedStatefulSet.TARGET_ANNOTATION + " asks for "));
+				problem(members, "The annotation " + ObservedStatefulSet.TARGET_ANNOTATION + " requests "));
 	}
 
 	private static ReconcilerAction.Wait unread(String annotation) {
-		return new ReconcilerAction.Wait("annotation-unknown", "Nobody reads the annotation " + annotation
-				+ " of the StatefulSet: name it " + ObservedStatefulSet.TARGET_ANNOTATION + ", or remove it");
+		return new ReconcilerAction.Wait("annotation-unknown", "The StatefulSet annotation " + annotation
+				+ " is not recognized. Rename it to " + ObservedStatefulSet.TARGET_ANNOTATION + ", or remove it");
 	}
 
 	private static ReconcilerAction.@Nullable Wait problem(int members, String where) {
 		if (members < SMALLEST || members > LARGEST) {
-			return new ReconcilerAction.Wait("size-invalid", where + members + " replicas, but a group has from "
-					+ SMALLEST + " to " + LARGEST + " members: its members stay as they are");
+			return new ReconcilerAction.Wait("size-invalid", where + members + " replicas, but a group must have "
+					+ SMALLEST + " to " + LARGEST + " members. The membership remains unchanged");
 		}
 		if (members % 2 == 0) {
 			return new ReconcilerAction.Wait("size-even",
-					where + members + " replicas, and a group of " + members + " survives no more failures than one of "
-							+ (members - 1) + ": use " + (members - 1) + " or " + (members + 1));
+					where + members + " replicas, but a group of " + members
+							+ " tolerates no more failures than a group of " + (members - 1) + ". Use " + (members - 1)
+							+ " or " + (members + 1));
 		}
 		return null;
 	}

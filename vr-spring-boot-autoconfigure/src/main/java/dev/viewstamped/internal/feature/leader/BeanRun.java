@@ -53,7 +53,7 @@ final class BeanRun {
 		}
 		catch (Throwable ex) {
 			if (this.interrupted) {
-				logger.debug("The start method of " + this.bean + " ended with its role", ex);
+				logger.debug("The start method of " + this.bean + " was interrupted because its role ended", ex);
 			}
 			else {
 				onFailure.accept(ex);

@@ -101,7 +101,7 @@ final class Candidate implements Runnable {
 				}
 			}
 			catch (InterruptedException ex) {
-				logger.debug("Role '" + this.role + "' has ended here, or the wait for it");
+				logger.debug("Interrupted while holding or waiting for role '" + this.role + "'");
 			}
 		}
 		this.end.complete(null);
@@ -118,7 +118,8 @@ final class Candidate implements Runnable {
 			throw ex;
 		}
 		catch (Exception | Error ex) {
-			logger.error("This copy cannot have role '" + this.role + "' now. Others may; it tries again", ex);
+			logger.error("This instance failed to assume role '" + this.role
+					+ "' and will retry. Another instance may take the role in the meantime", ex);
 			return false;
 		}
 	}
@@ -175,7 +176,8 @@ final class Candidate implements Runnable {
 		while (!ended.isDone() && !this.stopped) {
 			long usableNanos = leadership.remaining().minus(this.timeToStop).toNanos();
 			if (usableNanos <= 0) {
-				logger.warn("This instance steps down from role '" + this.role + "': it cannot renew its lease");
+				logger.warn("This instance is stepping down from role '" + this.role
+						+ "' because it cannot renew its lease");
 				return false;
 			}
 			if (event.isDone()) {

@@ -61,7 +61,7 @@ final class CurrentSession {
 
 	synchronized CompletableFuture<LockSession> begin() {
 		if (this.refusing) {
-			throw new ReplicaUnavailableException("This application stops, and takes no lock any more");
+			throw new ReplicaUnavailableException("This application is shutting down and no longer acquires locks");
 		}
 		endIfOver();
 		CompletableFuture<LockSession> session = this.latest;
@@ -87,7 +87,8 @@ final class CurrentSession {
 			this.latest = null;
 			endInGroup(session).whenComplete((ended, failure) -> {
 				if (failure != null) {
-					logger.debug("The session of this process's locks ends when its lease runs out", failure);
+					logger.debug("Failed to close this instance's lock session; it will end when its lease expires",
+							failure);
 				}
 			});
 		}
@@ -165,9 +166,8 @@ final class CurrentSession {
 			end(session).get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			logger
-				.info("The group was not told that this process has no locks any more, and frees them when their lease"
-						+ " has run out: " + ex);
+			logger.info("Failed to close this instance's lock session. The group will release its locks when their "
+					+ "lease expires: " + ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

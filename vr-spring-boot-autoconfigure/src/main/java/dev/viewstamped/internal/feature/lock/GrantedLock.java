@@ -104,7 +104,7 @@ final class GrantedLock implements HeldLock {
 
 	@Override
 	public String toString() {
-		return "Lock '%s' with fencing number %s, held for %s ms more".formatted(name(), fencingToken(),
+		return "Lock '%s' with fencing token %s, held for another %s ms".formatted(name(), fencingToken(),
 				remaining().toMillis());
 	}
 

@@ -100,7 +100,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 		ListLeases some = new ListLeases(first, MOST_LISTED);
 		this.operations.submitQuery(some, ReadOptions.stale()).whenComplete((found, failure) -> {
 			if (failure != null) {
-				logger.debug("The leases on locks cannot be read yet", failure);
+				logger.debug("The lock leases cannot be read yet", failure);
 				this.background.schedule(() -> readFrom(first), INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			else {
@@ -145,7 +145,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	private void end(LockRequestId id, long renewed) {
 		this.operations.submit(new EndLease(id, renewed)).whenComplete((more, failure) -> {
 			if (failure != null) {
-				logger.debug("A lease on locks that has run out was not ended; it is tried again", failure);
+				logger.debug("Failed to end an expired lock lease; retrying", failure);
 			}
 			else if (more.value()) {
 				end(id, renewed);

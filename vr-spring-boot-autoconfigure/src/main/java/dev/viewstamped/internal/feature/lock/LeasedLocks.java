@@ -86,7 +86,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 
 	static void checkLength(String name, Duration lease) {
 		if (lease.compareTo(Duration.ofMillis(1)) < 0 || lease.compareTo(Duration.ofNanos(FOREVER)) > 0) {
-			throw new IllegalArgumentException("'%s' must be from 1 ms to 100 years, but is %s".formatted(name, lease));
+			throw new IllegalArgumentException(
+					"'%s' must be between 1 ms and 100 years, but is %s".formatted(name, lease));
 		}
 	}
 
@@ -126,7 +127,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 				if (!this.claims.isRunning() || left(end) <= 0 || deadline.hasExpired()) {
 					throw unavailable(name, ex);
 				}
-				logger.debug("The group did not answer for lock '" + name + "'; it is asked again", ex);
+				logger.debug("The group did not respond to the request for lock '" + name + "'; retrying", ex);
 				TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			}
 		}
@@ -205,7 +206,9 @@ public final class LeasedLocks implements ReplicatedLocks {
 			this.claims.giveUp(claim).get(Math.min(ANSWER_NANOS, deadline.remainingNanos()), TimeUnit.NANOSECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			logger.debug("The group is yet to hear that nobody waits for lock '" + claim.lock() + "' here", ex);
+			logger.debug(
+					"The group has not yet confirmed the cancellation of the request for lock '" + claim.lock() + "'",
+					ex);
 		}
 	}
 
@@ -240,7 +243,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 				if (!mayPass(ex)) {
 					throw ex;
 				}
-				logger.debug("Nobody tells whether lock '" + claim.lock() + "' is free; the claim stays", ex);
+				logger.debug("Failed to check whether lock '" + claim.lock() + "' is free; the request remains queued",
+						ex);
 				TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			}
 		}

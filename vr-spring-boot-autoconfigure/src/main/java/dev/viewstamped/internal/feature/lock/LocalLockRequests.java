@@ -183,7 +183,7 @@ public final class LocalLockRequests {
 		else if (!claim.isGivenUp()) {
 			this.operations.submit(new UseLock(claim.id())).whenComplete((used, failure) -> {
 				if (failure != null) {
-					logger.debug("The group was not told that lock '" + claim.lock() + "' is in use", failure);
+					logger.debug("Failed to notify the group that lock '" + claim.lock() + "' is in use", failure);
 				}
 				else if (!used.value() && !claim.isGivenUp()) {
 					lose(claim);
@@ -239,7 +239,7 @@ public final class LocalLockRequests {
 			this.claims.remove(claim.id());
 		}
 		else {
-			logger.debug("The group is yet to hear that lock '" + claim.lock() + "' is free", failure);
+			logger.debug("The group has not yet confirmed the release of lock '" + claim.lock() + "'", failure);
 			claim.notReleased();
 		}
 	}
@@ -332,7 +332,7 @@ public final class LocalLockRequests {
 			}
 		}
 		catch (RuntimeException ex) {
-			logger.error("The claims on locks were not maintained; the next round begins anew", ex);
+			logger.error("Maintenance of lock requests failed; it will run again at the next interval", ex);
 		}
 		synchronized (this) {
 			this.maintained = this.session.exists() || !this.claims.isEmpty();
@@ -393,14 +393,16 @@ public final class LocalLockRequests {
 		}
 		List<String> unconfirmed = busyLocks(LocalLockRequest::isGivenUp);
 		if (!unconfirmed.isEmpty()) {
-			logger.warn("The group has not confirmed the release of the locks " + unconfirmed + ", so they may stay"
-					+ " taken until their leases end. Once there is a quorum, check /actuator/vr/locks");
+			logger.warn("The group has not confirmed the release of the locks " + unconfirmed
+					+ ", so they may remain held until their leases expire. Once there is a quorum, check "
+					+ "/actuator/vr/locks");
 		}
 		List<String> busy = busyLocks((claim) -> !claim.isGivenUp());
 		if (!busy.isEmpty()) {
-			logger.warn("This application stops while it still uses the locks " + busy + ". Others get them now, or"
-					+ " when their own leases end. Let such work end sooner, or raise"
-					+ " spring.lifecycle.timeout-per-shutdown-phase and the grace period of the process");
+			logger.warn("This application is stopping while it still uses the locks " + busy
+					+ ". Other instances can acquire them now or, for locks with their own lease, when that lease "
+					+ "expires. Finish such work sooner, or increase spring.lifecycle.timeout-per-shutdown-phase "
+					+ "and the grace period of the process");
 		}
 	}
 

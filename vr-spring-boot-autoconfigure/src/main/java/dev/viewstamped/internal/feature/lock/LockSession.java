@@ -122,7 +122,7 @@ final class LockSession {
 					this.lease.dividedBy(RENEWALS))
 			.whenComplete((renewed, failure) -> {
 				if (failure != null) {
-					logger.debug("The lease on this process's locks was not renewed; it is tried again", failure);
+					logger.debug("Failed to renew the lease of this instance's lock session; retrying", failure);
 					this.failed = true;
 				}
 				else if (renewed.value()) {

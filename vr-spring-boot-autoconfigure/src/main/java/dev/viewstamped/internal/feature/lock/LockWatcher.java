@@ -164,7 +164,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 			this.operations.submitQuery(new FindAsked(open.id(), List.of(), 0), ReadOptions.linearizable())
 				.whenCompleteAsync((found, failure) -> {
 					if (failure != null) {
-						logger.debug("The group does not tell which locks others want", failure);
+						logger.debug("Failed to query which locks other instances are waiting for", failure);
 					}
 					else {
 						found.value().forEach((number) -> wanted(open, number));
@@ -177,7 +177,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 				this.operations.submitQuery(new FindClaim(claim.id(), 0), ReadOptions.linearizable())
 					.whenComplete((found, failure) -> {
 						if (failure != null) {
-							logger.debug("The group does not tell who has lock '" + claim.lock() + "'", failure);
+							logger.debug("Failed to query the holder of lock '" + claim.lock() + "'", failure);
 						}
 						else {
 							goOn(claim, found.value());
@@ -195,7 +195,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 		this.operations.submitQuery(question, ReadOptions.linearizable()).whenComplete((found, failure) -> {
 			this.failing = failure != null;
 			if (failure != null) {
-				logger.debug("The group does not tell which locks others want; it is asked again", failure);
+				logger.debug("Failed to query which locks other instances are waiting for; retrying", failure);
 				this.background.schedule(() -> askFor(open, known), RETRY_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			else {

@@ -42,12 +42,10 @@ public final class AttributeSerializer {
 			return (byte[]) Objects.requireNonNull(this.conversionService.convert(value, OBJECT, BYTES));
 		}
 		catch (RuntimeException ex) {
-			throw new IllegalArgumentException(
-					("The session attribute '%s' of type %s cannot be serialized: %s. Make it "
-							+ "and everything it refers to Serializable, or supported by the 'springSessionConversionService' "
-							+ "bean if there is one")
-						.formatted(name, value.getClass().getName(), causeOf(ex)),
-					ex);
+			throw new IllegalArgumentException(("The session attribute '%s' of type %s cannot be serialized: %s. "
+					+ "Make it and everything it references Serializable or, if you use a "
+					+ "'springSessionConversionService' bean, make sure that the bean supports it")
+				.formatted(name, value.getClass().getName(), causeOf(ex)), ex);
 		}
 	}
 
@@ -60,9 +58,9 @@ public final class AttributeSerializer {
 			this.conversionService.convert(bytes, BYTES, OBJECT);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			throw new IllegalArgumentException(("The session attribute '%s' cannot be stored, because the serializer "
-					+ "cannot read what it has just written: %s. Change that type, or configure the serializer (the "
-					+ "'springSessionConversionService' bean if there is one) to read it")
+			throw new IllegalArgumentException(("The session attribute '%s' cannot be stored because the serializer "
+					+ "cannot read back its own output: %s. Change the attribute's type, or configure the "
+					+ "serializer (the 'springSessionConversionService' bean, if there is one) to read it")
 				.formatted(name, causeOf(ex)), ex);
 		}
 	}

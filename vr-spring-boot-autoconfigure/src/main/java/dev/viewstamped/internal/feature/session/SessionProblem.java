@@ -34,8 +34,10 @@ record SessionProblem(HttpStatus status, String code, String detail) {
 		Reason reason = (failure instanceof CommandRejectedException rejected) ? rejected.getReason() : null;
 		if (reason == Reason.STATE_FULL) {
 			return new SessionProblem(HttpStatus.INSUFFICIENT_STORAGE, "session-storage-full",
-					writeAfterServlet ? "The request may have taken effect, but there is no room to save the session."
-							: "There is no room to save the session.");
+					writeAfterServlet
+							? "The request may have taken effect, but the session was not saved because the "
+									+ "session storage is full."
+							: "The session was not saved because the session storage is full.");
 		}
 		if (writeAfterServlet || failure instanceof CommandFailedException || reason == Reason.TOO_LARGE) {
 			return new SessionProblem(HttpStatus.INTERNAL_SERVER_ERROR, "session-not-saved",

@@ -88,7 +88,8 @@ public final class SessionRequestFilter implements Filter {
 				throw ex;
 			}
 			SessionProblem problem = (errorPage && status != null)
-					? new SessionProblem(status, "session-unavailable", "The error page needs the session.")
+					? new SessionProblem(status, "session-unavailable",
+							"The error page requires the session, which is unavailable.")
 					: SessionProblem.of(failure, state.hasWriteFailedAfterServlet());
 			logger.warn("Responding with %s, because the HTTP session could not be loaded or saved: %s"
 				.formatted(problem.status().value(), failure.getMessage()));

@@ -98,7 +98,7 @@ public final class SessionStore {
 		}
 		StoredSession after = before.changedBy(command, context.time(), moreBytes);
 		Assert.state(after.attributeBytes() <= MOST_ATTRIBUTE_BYTES,
-				() -> "The attributes of the session have %s bytes, but at most %s are kept. Keep large things elsewhere"
+				() -> "The attributes of the session have %s bytes, but the limit is %s. Store large objects elsewhere"
 					.formatted(after.attributeBytes(), MOST_ATTRIBUTE_BYTES));
 		this.ids.put(after.id(), key);
 		if (!after.user().isEmpty()) {

@@ -134,7 +134,7 @@ public final class TimerDispatcher implements LongConsumer {
 			.allOf(Stream.generate(this::submit).limit(this.size).toArray(CompletableFuture<?>[]::new));
 		this.batch.whenComplete((done, failure) -> {
 			if (failure != null) {
-				logger.debug("Timers that are due could not be executed, and wait for another attempt", failure);
+				logger.debug("Failed to execute the timers that are due; retrying", failure);
 			}
 			wake();
 		});

@@ -21,7 +21,7 @@ public record ClientOptions(int window, int maxQueued, int maxCommandBytes, long
 
 	public ClientOptions {
 		if (window > MAX_WINDOW) {
-			throw new IllegalArgumentException("'window' is " + window + "; set it to at most " + MAX_WINDOW);
+			throw new IllegalArgumentException("'window' must be at most " + MAX_WINDOW + ", but was " + window);
 		}
 		requirePositive("window", window);
 		requirePositive("maxQueued", maxQueued);
@@ -33,7 +33,7 @@ public record ClientOptions(int window, int maxQueued, int maxCommandBytes, long
 
 	private static void requirePositive(String name, long value) {
 		if (value < 1) {
-			throw new IllegalArgumentException("'" + name + "' is " + value + "; set it to at least 1");
+			throw new IllegalArgumentException("'" + name + "' must be at least 1, but was " + value);
 		}
 	}
 

@@ -92,12 +92,14 @@ public final class ClientSession {
 	public void submit(byte[] command, long timeoutNanos, Completion<Reply> completion) {
 		if (this.closed) {
 			completion.failed(new ReplicaUnavailableException(
-					"The client is closed; the command was not sent and did not happen"));
+					"The client is closed. The command was not sent and was not applied"));
 			return;
 		}
 		if (command.length > this.options.maxCommandBytes()) {
-			completion.failed(new CommandRejectedException("The command has " + command.length + " bytes, more than "
-					+ this.options.maxCommandBytes() + "; it was not sent", CommandRejectedException.Reason.TOO_LARGE));
+			completion.failed(new CommandRejectedException(
+					"The command has " + command.length + " bytes, which exceeds the limit of "
+							+ this.options.maxCommandBytes() + ". It was not sent",
+					CommandRejectedException.Reason.TOO_LARGE));
 			return;
 		}
 		long now = this.time.inputNanos();
@@ -117,13 +119,13 @@ public final class ClientSession {
 	public void query(byte[] query, Consistency consistency, long afterOpNumber, long timeoutNanos,
 			Completion<QueryReply> completion) {
 		if (this.closed) {
-			completion.failed(new ReplicaUnavailableException("The client is closed; the query was not sent"));
+			completion.failed(new ReplicaUnavailableException("The client is closed. The query was not sent"));
 			return;
 		}
 		if (query.length > this.options.maxCommandBytes()) {
-			completion.failed(new CommandRejectedException(
-					"The query has " + query.length + " bytes, more than " + this.options.maxCommandBytes(),
-					CommandRejectedException.Reason.TOO_LARGE));
+			completion.failed(
+					new CommandRejectedException("The query has " + query.length + " bytes, which exceeds the limit of "
+							+ this.options.maxCommandBytes(), CommandRejectedException.Reason.TOO_LARGE));
 			return;
 		}
 		long now = this.time.inputNanos();
@@ -147,7 +149,7 @@ public final class ClientSession {
 	public void operate(OperatorCommand command, long expectedEpoch, List<String> members, long timeoutNanos,
 			Completion<OperatorReply> completion) {
 		if (this.closed) {
-			completion.failed(new ReplicaUnavailableException("The client is closed; nothing was done"));
+			completion.failed(new ReplicaUnavailableException("The client is closed. The request was not sent"));
 			return;
 		}
 		long now = this.time.monotonicNanos();
@@ -200,7 +202,7 @@ public final class ClientSession {
 		}
 		else if (message instanceof Evicted evicted && this.registration.isOpen()
 				&& evicted.session() == this.registration.session()) {
-			leaveSession("The group evicted the session", now);
+			leaveSession("The group evicted the client session", now);
 		}
 	}
 
@@ -377,7 +379,7 @@ public final class ClientSession {
 
 	private void moveTo(UUID groupId, long now) {
 		this.routing.bind(groupId);
-		leaveSession("The session's group was replaced by another one", now);
+		leaveSession("The group was replaced by a new one", now);
 	}
 
 	private void leaveSession(String why, long now) {

@@ -72,9 +72,8 @@ final class CommandWindow {
 	void submit(PendingRequest request, long now) {
 		if (this.queue.size() >= this.options.maxQueued()) {
 			request.completion()
-				.failed(new CommandRejectedException("The client is busy: " + this.queue.size()
-						+ " commands wait already, as many as may; the command was not sent and did not happen,"
-						+ " try later", true));
+				.failed(new CommandRejectedException("The client is busy: its queue is full with " + this.queue.size()
+						+ " commands. The command was not sent and was not applied. Try again later", true));
 			return;
 		}
 		this.queue.add(request);
@@ -124,9 +123,9 @@ final class CommandWindow {
 		switch (reply.outcome()) {
 			case EXECUTED -> request.completion().succeeded(reply);
 			case RESULT_TOO_LARGE -> request.completion()
-				.failed(new CommandFailedException("result-too-large", "The command at op-number "
-						+ reply.viewstamp().opNumber()
-						+ " was executed, and its result is larger than the group keeps; return less from its handler"));
+				.failed(new CommandFailedException("result-too-large",
+						"The command at op-number " + reply.viewstamp().opNumber() + " was applied, but its result is "
+								+ "too large for the group to store. Return a smaller result from the handler"));
 			case TOO_MANY_SESSIONS -> request.completion().failed(notExecuted(request, reply));
 		}
 	}
@@ -143,7 +142,7 @@ final class CommandWindow {
 		if (request.isCertainlyNotLogged() && isFinal(request, refused.reason())) {
 			this.inFlight.remove(request);
 			dispatch(now);
-			request.completion().failed(request.end("Gave up", now));
+			request.completion().failed(request.end("Stopped retrying", now));
 		}
 		else if (refused.attempt() == request.attempts()) {
 			int patience = (refused.reason() == Reason.NO_PRIMARY) ? 0 : Math.max(0, request.busyRefusals() - 1);
@@ -249,32 +248,32 @@ final class CommandWindow {
 	}
 
 	private VrException endQueued(PendingRequest request, long now) {
-		String waited = "Timed out after " + request.waitedMillis(now) + " ms: the command waited ";
+		String waited = "Timed out after " + request.waitedMillis(now) + " ms while the command was waiting ";
 		if (!this.registration.isOpen()) {
-			return (this.registration.isBusy())
-					? new CommandRejectedException(waited + "for a session, and the group has no room for another one;"
-							+ " it was not sent and did not happen, try later", true)
-					: new ReplicaUnavailableException(
-							waited + "for a session, and no primary answered;" + " it was not sent and did not happen");
+			return (this.registration.isBusy()) ? new CommandRejectedException(waited + "for a client session, "
+					+ "because the group is at its session limit. The command was not sent and was not applied. "
+					+ "Try again later", true)
+					: new ReplicaUnavailableException(waited + "for a client session, because no primary responded. "
+							+ "The command was not sent and was not applied");
 		}
 		if (isWindowFull() && this.repliedNanos - request.submittedNanos() > 0) {
 			return new CommandRejectedException(
-					waited + "behind the " + this.options.window()
-							+ " commands that may be in flight together; it was not sent and did not happen, try later",
+					waited + "for a slot in the window of " + this.options.window()
+							+ " in-flight commands. The command was not sent and was not applied. Try again later",
 					true);
 		}
-		return new ReplicaUnavailableException(waited + "for a replica that takes it, and none was connected or"
-				+ " answered the " + this.inFlight.size() + " commands in flight; it was not sent and did not happen");
+		return new ReplicaUnavailableException(waited + "for a replica: none was connected, or none responded to the "
+				+ this.inFlight.size() + " commands in flight. The command was not sent and was not applied");
 	}
 
 	private static VrException notExecuted(PendingRequest request, Reply reply) {
 		// Another transmission may get into the log yet, and be executed
 		return (request.isLoggedAtMostOnce())
-				? new CommandRejectedException("The group answered " + reply.outcome() + " to request "
-						+ request.number() + "; the command did not happen", true)
-				: new CommandOutcomeUnknownException(
-						"The group answered " + reply.outcome() + " to one of " + request.attempts()
-								+ " transmissions of request " + request.number() + "; the command may have happened");
+				? new CommandRejectedException("The group responded to request " + request.number() + " with "
+						+ reply.outcome() + ". The command was not applied", true)
+				: new CommandOutcomeUnknownException("The group responded with " + reply.outcome() + " to one of "
+						+ request.attempts() + " attempts to send request " + request.number()
+						+ ". The command may have been applied");
 	}
 
 }

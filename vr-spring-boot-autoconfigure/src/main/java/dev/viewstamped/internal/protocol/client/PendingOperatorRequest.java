@@ -63,15 +63,16 @@ final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
 
 	@Override
 	ReplicaUnavailableException end(String why, long now) {
-		String waited = why + " after " + waitedMillis(now) + " ms without an answer of a primary to " + this.command
-				+ "; ";
+		String waited = why + " after " + waitedMillis(now) + " ms without a response from a primary to the "
+				+ this.command + " request. ";
 		if (attempts() == 0) {
-			return new ReplicaUnavailableException(waited + "no replica was connected, so nothing was done");
+			return new ReplicaUnavailableException(waited + "No replica was connected, so nothing was changed");
 		}
-		String last = (this.lastRefusal != null) ? ". The last word was: " + this.lastRefusal : "";
+		String last = (this.lastRefusal != null) ? ". The last response was: " + this.lastRefusal : "";
 		String doubt = (this.command != OperatorCommand.REPORT)
-				? ". It may be under way nevertheless: look before asking again" : "";
-		return new ReplicaUnavailableException(waited + "it was sent " + attempts() + " time(s)" + doubt + last);
+				? ". It may still be in progress, so check the group's status before you retry" : "";
+		return new ReplicaUnavailableException(
+				waited + "The request was sent " + attempts() + " time(s)" + doubt + last);
 	}
 
 }

@@ -81,15 +81,15 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 
 	@Override
 	ReplicaUnavailableException end(String why, long now) {
-		String waited = why + " after " + waitedMillis(now) + " ms without an answer to the " + this.consistency
-				+ " query; ";
+		String waited = why + " after " + waitedMillis(now) + " ms without a result for the " + this.consistency
+				+ " query. ";
 		if (attempts() == 0) {
-			return new ReplicaUnavailableException(waited + "no replica was connected");
+			return new ReplicaUnavailableException(waited + "No replica was connected");
 		}
-		String last = (this.lastRefusal == null) ? "nobody refused it either, as when the group has no quorum"
-				: (this.lastRefusal == Reason.BUSY) ? "the last word was that the replica is busy"
-						: "the last word was that the replica knows no primary or cannot answer";
-		return new ReplicaUnavailableException(waited + "it was sent " + attempts() + " time(s), " + last);
+		String last = (this.lastRefusal == null) ? "No replica responded, which can mean that the group has no quorum"
+				: (this.lastRefusal == Reason.BUSY) ? "The last replica to respond was busy"
+						: "The last replica to respond did not know a primary or could not serve the query";
+		return new ReplicaUnavailableException(waited + "The query was sent " + attempts() + " time(s). " + last);
 	}
 
 }

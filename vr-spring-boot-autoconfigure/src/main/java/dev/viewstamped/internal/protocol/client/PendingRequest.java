@@ -134,25 +134,25 @@ final class PendingRequest extends PendingOperation<Reply> {
 	VrException end(String why, long now) {
 		if (!isCertainlyNotLogged()) {
 			return new CommandOutcomeUnknownException(why + " after " + waitedMillis(now) + " ms and " + attempts()
-					+ " transmission(s) of the command without a reply; the command may have happened");
+					+ " attempt(s) without a reply. The command may have been applied");
 		}
 		if (this.lastRefusal == null) {
 			return new ReplicaUnavailableException(
-					why + " after " + waitedMillis(now) + " ms; the command was not sent and did not happen");
+					why + " after " + waitedMillis(now) + " ms. The command was not sent and was not applied");
 		}
-		String refused = why + " after " + waitedMillis(now) + " ms and " + attempts()
-				+ " transmission(s) of the command, each of them refused: ";
+		String refused = why + " after " + waitedMillis(now) + " ms and " + attempts() + " rejected attempt(s): ";
 		return switch (this.lastRefusal) {
 			case BUSY -> new CommandRejectedException(
-					refused + "the group is busy; the command did not happen, try later", true);
+					refused + "the group is busy. The command was not applied. Try again later", true);
 			case NO_PRIMARY -> new ReplicaUnavailableException(
-					refused + "there is no primary that takes it now; the command did not happen");
+					refused + "no primary is currently accepting commands. The command was not applied");
 			case TOO_LARGE -> new CommandRejectedException(
-					refused + "its " + this.payload.length
-							+ " bytes are more than the replica accepts; the command did not happen",
+					refused + "the command has " + this.payload.length
+							+ " bytes, which is more than the replica accepts. The command was not applied",
 					CommandRejectedException.Reason.TOO_LARGE);
 			case UNKNOWN_COMMAND -> new CommandRejectedException(
-					refused + "the replica has no handler for it, add one to every replica; the command did not happen",
+					refused + "the replica has no handler for the "
+							+ "command. The command was not applied. Add a handler to every replica",
 					CommandRejectedException.Reason.UNKNOWN_COMMAND);
 		};
 	}

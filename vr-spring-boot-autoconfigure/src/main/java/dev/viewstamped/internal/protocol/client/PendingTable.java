@@ -60,9 +60,8 @@ class PendingTable<T extends PendingOperation<?>> {
 	void submit(T pending, long now) {
 		if (this.size >= this.maxPending) {
 			pending.completion()
-				.failed(new CommandRejectedException(
-						"The client is busy: " + this.size
-								+ " others wait for an answer already, as many as may; nothing was done, try later",
+				.failed(new CommandRejectedException("The client is busy: " + this.size
+						+ " requests are already pending, which is the limit. The request was not sent. Try again later",
 						true));
 			return;
 		}
@@ -100,7 +99,7 @@ class PendingTable<T extends PendingOperation<?>> {
 	void put(T pending) {
 		int slot = (int) pending.number() & (this.slots.length - 1);
 		if (this.slots[slot] != null) {
-			throw new IllegalStateException("No slot for number " + pending.number());
+			throw new IllegalStateException("The slot for request " + pending.number() + " is already in use");
 		}
 		this.slots[slot] = pending;
 		this.size++;

@@ -29,16 +29,15 @@ final class QueryTable extends PendingTable<PendingQuery> {
 			case BUSY, NO_PRIMARY -> {
 				askAgain(query, refused.reason(), now);
 				if (query.busyRefusals() >= CommandWindow.MAX_BUSY_REFUSALS) {
-					reject(query, CommandRejectedException.Reason.BUSY,
-							"the replica has more to answer than it can in time; try later");
+					reject(query, CommandRejectedException.Reason.BUSY, "the replica is overloaded. Try again later");
 				}
 			}
 			case TOO_LARGE -> reject(query, CommandRejectedException.Reason.TOO_LARGE,
-					"its own " + query.payload().length
-							+ " bytes are more than the replica accepts, or its result is larger than "
-							+ QueryReply.MAX_RESULT_BYTES + " bytes. Ask for less at once");
+					"either the query (" + query.payload().length
+							+ " bytes) is larger than the replica accepts, or its result exceeds "
+							+ QueryReply.MAX_RESULT_BYTES + " bytes. Request less data per query");
 			case UNKNOWN_COMMAND -> reject(query, CommandRejectedException.Reason.UNKNOWN_COMMAND,
-					"the replica has no handler for it, add one to every replica");
+					"the replica has no handler for it. Add one to every replica");
 		}
 	}
 
@@ -65,7 +64,7 @@ final class QueryTable extends PendingTable<PendingQuery> {
 
 	private void reject(PendingQuery query, CommandRejectedException.Reason reason, String why) {
 		remove(query);
-		query.completion().failed(new CommandRejectedException("The query was refused: " + why, reason));
+		query.completion().failed(new CommandRejectedException("The query was rejected: " + why, reason));
 	}
 
 }

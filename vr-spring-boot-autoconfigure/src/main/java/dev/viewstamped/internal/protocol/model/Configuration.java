@@ -19,7 +19,7 @@ public record Configuration(long epoch, List<Member> members) {
 		}
 		for (int i = 1; i < members.size(); i++) {
 			if (members.get(i).memberId() <= members.get(i - 1).memberId()) {
-				throw new IllegalArgumentException("Member ids must ascend: " + members);
+				throw new IllegalArgumentException("Member IDs must be in ascending order: " + members);
 			}
 		}
 	}

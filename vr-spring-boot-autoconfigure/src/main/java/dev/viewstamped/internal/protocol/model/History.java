@@ -53,7 +53,8 @@ public record History(Viewstamp begin, List<Run> runs) {
 			boolean ascends = run.epoch() > before.epoch() || (run.epoch() == before.epoch()
 					&& (run.view() > before.view() || (i == 0 && run.view() == before.view())));
 			if (!ascends || run.lastOpNumber() <= before.opNumber()) {
-				throw new IllegalArgumentException("Runs of a history must ascend: " + runs + " after " + begin);
+				throw new IllegalArgumentException(
+						"The runs of a history must be in ascending order, but got " + runs + " after " + begin);
 			}
 		}
 	}
@@ -82,7 +83,7 @@ public record History(Viewstamp begin, List<Run> runs) {
 	 */
 	public Viewstamp viewstamp(long opNumber) {
 		if (opNumber < this.begin.opNumber() || opNumber > opNumber()) {
-			throw new IllegalArgumentException("No op " + opNumber + " in " + this);
+			throw new IllegalArgumentException("Op " + opNumber + " is not in " + this);
 		}
 		return (opNumber == this.begin.opNumber()) ? this.begin : this.runs.get(runOf(opNumber)).viewstamp(opNumber);
 	}

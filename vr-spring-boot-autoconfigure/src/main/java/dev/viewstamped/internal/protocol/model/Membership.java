@@ -31,8 +31,8 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		incarnations = List.copyOf(incarnations);
 		standbys = List.copyOf(standbys);
 		if (incarnations.size() != configuration.size()) {
-			throw new IllegalArgumentException(
-					incarnations.size() + " incarnations do not fit " + configuration.size() + " members");
+			throw new IllegalArgumentException("Expected one incarnation for each of the " + configuration.size()
+					+ " members, but got " + incarnations.size());
 		}
 	}
 

@@ -65,7 +65,8 @@ final class Dispatch {
 				this.outsideGroup.on(message);
 			}
 			else {
-				this.state.network().ignored(message, "it is of another epoch, or its sender is no member of this one");
+				this.state.network()
+					.ignored(message, "it belongs to another epoch, or its sender is not a member of this epoch");
 			}
 		}
 		else if (this.state.status() == Status.RECOVERING && !joinsFormedGroup(message)) {
@@ -80,7 +81,7 @@ final class Dispatch {
 	}
 
 	private void onForeign(PeerMessage message) {
-		this.state.network().ignored(message, "it is of another group");
+		this.state.network().ignored(message, "it belongs to another group");
 		if (this.state.isMember(message.header().from())) {
 			this.protocols.fence.onForeign(message.header().from(), message.header().groupId());
 		}
@@ -102,7 +103,7 @@ final class Dispatch {
 			return;
 		}
 		if (this.protocols.genesis.isBound()) {
-			this.state.network().ignored(message, "this replica has consented to a new group");
+			this.state.network().ignored(message, "this replica has agreed to bootstrap a new group");
 			return;
 		}
 		UUID group = message.header().groupId();
@@ -116,7 +117,8 @@ final class Dispatch {
 			}
 		}
 		else if (!this.state.hasGroup() || !group.equals(this.state.groupId())) {
-			this.state.network().ignored(message, "this replica has no state, and has found no group or another one");
+			this.state.network()
+				.ignored(message, "this replica has no state and is not recovering from the sender's group");
 		}
 		else if (isFromLivingMember(message)) {
 			onAnswer(message);
@@ -141,7 +143,7 @@ final class Dispatch {
 			this.protocols.stateTransfer.on(newState);
 		}
 		else {
-			this.state.network().ignored(message, "this replica recovers");
+			this.state.network().ignored(message, "this replica is recovering");
 		}
 	}
 
@@ -230,7 +232,7 @@ final class Dispatch {
 			learn(response.crashVector());
 		}
 		else if (message instanceof RecoveryResponse) {
-			this.state.network().ignored(message, "this replica has its state by now");
+			this.state.network().ignored(message, "this replica has already recovered");
 		}
 		else if (message instanceof StartViewChange startViewChange) {
 			if (hasVote(message)) {
@@ -249,7 +251,7 @@ final class Dispatch {
 
 	private boolean hasVote(PeerMessage message) {
 		if (this.state.isStandby()) {
-			this.state.network().ignored(message, "a standby takes no part in view changes");
+			this.state.network().ignored(message, "a standby does not take part in view changes");
 			return false;
 		}
 		return true;
@@ -259,7 +261,7 @@ final class Dispatch {
 	 * A message that no sub-protocol takes: whoever has added it has forgotten that.
 	 */
 	static IllegalArgumentException unknown(PeerMessage message) {
-		return new IllegalArgumentException("No part of the protocol takes " + message.getClass().getSimpleName());
+		return new IllegalArgumentException("No handler for message type " + message.getClass().getSimpleName());
 	}
 
 	private void onRecovery(Recovery request) {
@@ -268,7 +270,7 @@ final class Dispatch {
 			return;
 		}
 		if (!this.state.isNormal()) {
-			this.state.network().ignored(request, "this replica is not normal");
+			this.state.network().ignored(request, "this replica is not in normal status");
 		}
 		else {
 			this.state.send(request.header().from(),
@@ -298,7 +300,7 @@ final class Dispatch {
 	private boolean isFromLivingMember(PeerMessage message) {
 		Header header = message.header();
 		if (header.incarnation() < this.state.crashVector().get(header.from())) {
-			this.state.network().ignored(message, "it is of a process of its sender that a later one has replaced");
+			this.state.network().ignored(message, "it comes from an earlier incarnation of its sender");
 			if (this.state.status().hasLog()) {
 				this.state.send(header.from(),
 						new IncarnationResponse(this.state.header(), Header.NO_GROUP, this.state.crashVector()));

@@ -52,7 +52,7 @@ final class OutsideGroup {
 			on(request);
 		}
 		else if (message instanceof GetEpoch) {
-			this.state.network().ignored(message, "its sender is in this epoch already");
+			this.state.network().ignored(message, "its sender is already in this epoch");
 		}
 		else {
 			throw Dispatch.unknown(message);

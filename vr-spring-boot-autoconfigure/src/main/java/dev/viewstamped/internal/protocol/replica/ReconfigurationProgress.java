@@ -94,8 +94,8 @@ final class ReconfigurationProgress {
 				WarmUp warmUp = this.protocols.reconfiguration.warmUp();
 				yield (warmUp != null) ? warmUp.waitingFor() : null;
 			}
-			case COMMITTING ->
-				"a quorum of the members of epoch " + this.state.epoch() + " to have op " + this.state.log().opNumber();
+			case COMMITTING -> "a quorum of the members of epoch " + this.state.epoch() + " to acknowledge op "
+					+ this.state.log().opNumber();
 			case TRANSITIONING -> waitingForMembers(members);
 		};
 	}
@@ -105,8 +105,9 @@ final class ReconfigurationProgress {
 			.filter((member) -> member.state().equals("transitioning"))
 			.map(MemberProgress::address)
 			.toList();
-		return "a quorum of the members of epoch " + this.state.participants().membership().epoch() + " to be normal"
-				+ (silent.isEmpty() ? "" : "; nothing is heard in it of " + TargetMembers.list(silent));
+		return "a quorum of the members of epoch " + this.state.participants().membership().epoch()
+				+ " to reach normal status"
+				+ (silent.isEmpty() ? "" : "; no contact in that epoch with " + TargetMembers.list(silent));
 	}
 
 }

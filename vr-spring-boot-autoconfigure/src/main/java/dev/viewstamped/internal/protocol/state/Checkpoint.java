@@ -92,8 +92,8 @@ public final class Checkpoint {
 		Leaf header = (Leaf) root.child(0);
 		String format = new String(PageBytes.key(header.bytes(), 0), StandardCharsets.UTF_8);
 		if (!format.equals(FORMAT)) {
-			throw new IllegalStateException(("The checkpoint has format '%s', and this version of vr-spring-boot reads"
-					+ " '%s'. Run the same version at all members")
+			throw new IllegalStateException(("The checkpoint has format '%s', but this version of vr-spring-boot "
+					+ "reads '%s'. Run the same version on all members")
 				.formatted(format, FORMAT));
 		}
 		ByteBuffer viewstamp = ByteBuffer.wrap(PageBytes.value(header.bytes(), 0));

@@ -152,7 +152,7 @@ public final class CheckpointAssembly {
 	public Checkpoint checkpoint() {
 		Checkpoint result = this.checkpoint;
 		if (result == null) {
-			throw new IllegalStateException("Pages of the checkpoint are missing still. Ask isComplete() before");
+			throw new IllegalStateException("The checkpoint is still missing pages. Check isComplete() first");
 		}
 		return result;
 	}

@@ -74,7 +74,8 @@ final class CheckpointStream {
 		int length = this.in.readInt();
 		byte[] page = (length >= PageBytes.EMPTY_LENGTH) ? this.in.readNBytes(length) : new byte[0];
 		if (page.length == 0 || page.length < length) {
-			throw new IOException("The checkpoint is damaged: there is no page of %s bytes".formatted(length));
+			throw new IOException(
+					"The checkpoint is damaged: a page of %s bytes is missing or truncated".formatted(length));
 		}
 		return page;
 	}
@@ -100,7 +101,7 @@ final class CheckpointStream {
 	}
 
 	private static IOException damaged() {
-		return new IOException("The checkpoint is damaged: a page does not have its digest");
+		return new IOException("The checkpoint is damaged: a page does not match its digest");
 	}
 
 }

@@ -24,7 +24,7 @@ final class Digester {
 			this.sha256 = MessageDigest.getInstance("SHA-256");
 		}
 		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("This Java runtime lacks SHA-256, which every Java runtime must have", ex);
+			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
 		}
 	}
 

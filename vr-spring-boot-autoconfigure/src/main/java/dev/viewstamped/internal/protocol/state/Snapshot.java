@@ -80,7 +80,7 @@ public final class Snapshot {
 	 */
 	public Snapshot with(String name, byte[] bytes) {
 		if (this.trees.containsKey(SECTION + name)) {
-			throw new IllegalArgumentException("There is a section '%s' already".formatted(name));
+			throw new IllegalArgumentException("Section '%s' already exists".formatted(name));
 		}
 		StateMap chunks = new StateMap();
 		for (int begin = 0; begin < bytes.length; begin += CHUNK_LENGTH) {

@@ -63,7 +63,7 @@ public interface StateMachine {
 	 * @return the payload of the entry in its place, which says so to the caller
 	 */
 	default byte[] giveUp() {
-		throw new IllegalStateException("No command runs on another thread");
+		throw new IllegalStateException("No command is running on another thread");
 	}
 
 	/**

@@ -96,7 +96,7 @@ public final class WriteSet {
 				map = new String(this.payload, skip(nameLength), nameLength, StandardCharsets.UTF_8);
 			}
 			if (map == null) {
-				throw malformed("names no map");
+				throw malformed("does not name a map");
 			}
 			Change change = readChange(map, maps);
 			change.applyTo(maps, observer);
@@ -111,7 +111,7 @@ public final class WriteSet {
 			case WriteSetWriter.REMOVED -> null;
 			case WriteSetWriter.VALUE -> readBytes();
 			case WriteSetWriter.MIDDLE -> readMiddle(maps.map(map).entries().get(key));
-			default -> throw malformed("has a change of an unknown kind");
+			default -> throw malformed("contains an unknown kind of change");
 		});
 	}
 
@@ -120,7 +120,7 @@ public final class WriteSet {
 		int suffix = readNumber();
 		int middle = readNumber();
 		if (before == null || (long) prefix + suffix > before.length) {
-			throw malformed("changes a part of a value that is not there");
+			throw malformed("changes a part of a value that does not exist");
 		}
 		byte[] value = Arrays.copyOf(before, Math.addExact(prefix + suffix, middle));
 		System.arraycopy(this.payload, skip(middle), value, prefix, middle);
@@ -136,7 +136,7 @@ public final class WriteSet {
 
 	private int skip(int length) {
 		if (length < 0 || length > this.payload.length - this.position) {
-			throw malformed("ends early");
+			throw malformed("is truncated");
 		}
 		this.position += length;
 		return this.position - length;
@@ -151,12 +151,12 @@ public final class WriteSet {
 				return value;
 			}
 		}
-		throw malformed("has a number that is too large");
+		throw malformed("contains a number that is too large");
 	}
 
 	private static IllegalArgumentException malformed(String what) {
 		return new IllegalArgumentException("The log entry of a command " + what
-				+ ": it is damaged, or another version of vr-spring-boot has written it");
+				+ ". It is damaged, or was written by a different version of vr-spring-boot");
 	}
 
 	/**

@@ -80,7 +80,7 @@ public final class ChangeFeed implements ChangeObserver {
 		if (map instanceof TypedMap<K, V> typed) {
 			return typed;
 		}
-		throw new IllegalArgumentException(map + " is no map of this replica's state");
+		throw new IllegalArgumentException(map + " is not part of this replica's state");
 	}
 
 	/**

@@ -163,7 +163,7 @@ final class CommandExecution {
 	private void took(long nanos) {
 		this.handler.cost().took(nanos);
 		if (nanos > SLOW_NANOS) {
-			logger.warn("The command '%s' took %s ms in %s, and other commands waited for it. Keep handlers short"
+			logger.warn("The command '%s' took %s ms in %s and delayed other commands. Keep handlers short"
 				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
 		}
 	}

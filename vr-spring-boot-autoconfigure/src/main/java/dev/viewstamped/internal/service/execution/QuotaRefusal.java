@@ -21,15 +21,15 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 	String message(String command) {
 		StateArea share = this.excess.share();
 		if (share == null) {
-			return ("The command '%s' was refused because the replicated state is full: it has %s bytes, its quota is %s,"
-					+ " and the command would add %s. Nothing was changed. Remove entries, or give all replicas a"
-					+ " larger heap or vr.limits.state-size")
+			return ("The command '%s' was rejected because the replicated state is full: it has %s bytes, its quota "
+					+ "is %s, and the command would add %s. Nothing was changed. "
+					+ "Remove entries, or increase the heap or vr.limits.state-size on all replicas")
 				.formatted(command, this.quota.used().totalBytes(), this.quota.quotaBytes(),
 						this.growth.size().totalBytes());
 		}
-		return ("The command '%1$s' was refused because the '%2$s' share of the replicated state is full: it has %3$s"
-				+ " bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. %6$s, or raise"
-				+ " vr.limits.state-shares.%2$s or the quota")
+		return ("The command '%1$s' was rejected because the '%2$s' share of the replicated state is full: it has "
+				+ "%3$s bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. "
+				+ "%6$s, or increase vr.limits.state-shares.%2$s or the quota")
 			.formatted(command, share.label(), this.quota.used().bytes(share), this.quota.limitBytes(share),
 					this.growth.size().bytes(share), remedy(share));
 	}

@@ -297,7 +297,7 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	public byte[] giveUp() {
 		CommandExecution given = this.running;
 		if (given == null) {
-			throw new IllegalStateException("No command runs on another thread");
+			throw new IllegalStateException("No command is running on another thread");
 		}
 		this.running = null;
 		this.latest = null;

@@ -125,13 +125,14 @@ public final class TimerQueue {
 	 */
 	UUID schedule(Instant when, long opNumber, int number, Command<?> command) {
 		Assert.isTrue(when.isBefore(END_OF_TIME),
-				() -> "'when' is %s, and must be before %s".formatted(when, END_OF_TIME));
+				() -> "'when' is %s, but must be before %s".formatted(when, END_OF_TIME));
 		Assert.isTrue(number < 1 << NUMBER_BITS,
-				() -> "A command can schedule at most %s others. Use several commands".formatted(1 << NUMBER_BITS));
+				() -> "A command can schedule at most %s other commands. Split the work across several commands"
+					.formatted(1 << NUMBER_BITS));
 		Objects.requireNonNull(command, "'command' must not be null");
 		Handler handler = this.registry.commandOf(command.getClass());
 		Assert.notNull(handler,
-				() -> "%s cannot be scheduled, since no @ReplicatedCommand method of this application handles it"
+				() -> "%s cannot be scheduled because no @ReplicatedCommand method of this application handles it"
 					.formatted(command.getClass().getName()));
 		byte[] payload = this.mapper.encode(handler.name(), handler.type(), command);
 		PayloadMapper.checkSize(HandlerKind.COMMAND, handler.name(), payload, this.maxCommandBytes);
@@ -230,8 +231,8 @@ public final class TimerQueue {
 			return;
 		}
 		if (this.refusals.isEmpty()) {
-			logger.warn("Timer %s is due, and waits until its changes fit. %s".formatted(timer.id(),
-					refusal.message(timer.handler().name())));
+			logger.warn("Timer %s is due but is delayed until the state has capacity for its changes. %s"
+				.formatted(timer.id(), refusal.message(timer.handler().name())));
 		}
 		this.refusals.put(timer.id(), new Refusal(refusal.growth(), this.lastNanos));
 		passRefused(this.timers.keys().encode(timer.id()));
@@ -246,8 +247,8 @@ public final class TimerQueue {
 	private void pass(byte[] key, @Nullable String command) {
 		this.start = Arrays.copyOf(key, key.length + 1);
 		if (this.unknown.add(command)) {
-			logger.warn(("The command '%s' was scheduled and is due, but this release of the application has no handler"
-					+ " that can read all of it. It waits until another release is the primary")
+			logger.warn(("The scheduled command '%s' is due, but this release of the application has no handler "
+					+ "that can read it completely. It is delayed until a primary runs a release that can")
 				.formatted(command));
 		}
 		this.whenNextChanged.run();

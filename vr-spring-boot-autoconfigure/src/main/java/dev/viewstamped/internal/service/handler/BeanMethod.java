@@ -82,7 +82,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 		}
 		catch (BeansException | LinkageError ex) {
 			// A lazy bean that nobody may ever ask for
-			logger.debug("The type of bean '" + beanName + "' cannot be found out", ex);
+			logger.debug("Cannot determine the type of bean '" + beanName + "'", ex);
 			return null;
 		}
 	}
@@ -101,7 +101,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 		}
 		catch (LinkageError | IllegalStateException ex) {
 			// Its signatures name optional classes that are absent
-			logger.debug("Methods of " + beanType.getName() + " cannot be searched for " + annotation, ex);
+			logger.debug("Cannot search the methods of " + beanType.getName() + " for " + annotation, ex);
 			return Set.of();
 		}
 	}
@@ -121,13 +121,12 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 	 */
 	public MethodHandle bind() {
 		if (!this.beanFactory.isSingleton(this.beanName)) {
-			throw invalid("its bean is not a singleton, but all calls must meet the same bean",
+			throw invalid("its bean is not a singleton, but all calls must reach the same instance",
 					"Make the bean a singleton by removing its scope");
 		}
 		Object bean = bean();
 		if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(this.method.getModifiers())) {
-			throw invalid("it is final, so the proxy around its bean cannot pass the call on",
-					"Remove 'final' from the method");
+			throw invalid("it is final, so the bean's proxy cannot delegate to it", "Remove 'final' from the method");
 		}
 		try {
 			Method invocable = AopUtils.selectInvocableMethod(this.method, bean.getClass());
@@ -135,7 +134,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 			return MethodHandles.lookup().unreflect(invocable).bindTo(bean);
 		}
 		catch (IllegalStateException | IllegalAccessException ex) {
-			throw invalid("the proxy around its bean hides it (%s)".formatted(ex.getMessage()),
+			throw invalid("the bean's proxy does not expose it (%s)".formatted(ex.getMessage()),
 					"Declare the method in an interface of the bean, or use class-based proxies");
 		}
 	}
@@ -150,7 +149,8 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 				.anyMatch((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY)
 					.isPresent(annotation))) {
 				String name = "@" + ClassUtils.getShortName(annotation);
-				throw invalid("it has %s, so the call would return before the work is done".formatted(name),
+				throw invalid(
+						"it is annotated with %s, so the call would return before the work is done".formatted(name),
 						"Remove %s from the method and its class".formatted(name));
 			}
 		}

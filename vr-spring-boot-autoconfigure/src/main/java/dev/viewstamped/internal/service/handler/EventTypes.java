@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.common.Publication.Event;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -80,7 +79,7 @@ public final class EventTypes {
 	private static void checkOwner(Class<?> type, String name, @Nullable Class<?> owner) {
 		if (owner != null) {
 			Assert.isTrue(owner == type,
-					() -> "The event name '%s' of %s also belongs to %s. Give the class a unique @ReplicatedName"
+					() -> "The event name '%s' of %s is already used by %s. Give the class a unique @ReplicatedName"
 						.formatted(name, type.getName(), owner.getName()));
 		}
 	}
@@ -110,7 +109,8 @@ public final class EventTypes {
 			return candidates.get(0);
 		}
 		if (!candidates.isEmpty() || !this.openTypes.isEmpty()) {
-			logger.warn("Events named '%s' (%s) match no single class of this release, so listeners of %s miss them"
+			logger.warn(("Events named '%s' (%s) do not match exactly one class in this release, so listeners of %s "
+					+ "will not receive them")
 				.formatted(key.name(), className, candidates.isEmpty() ? this.openTypes : candidates));
 		}
 		return null;

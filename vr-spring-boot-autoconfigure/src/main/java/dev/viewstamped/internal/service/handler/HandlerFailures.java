@@ -23,7 +23,7 @@ public final class HandlerFailures {
 
 	public HandlerFailures(PayloadMapper mapper) {
 		this.mapper = mapper;
-		this.unknown = mapper.encodeFailure("failure", "The handler failed, and nothing can be said of why");
+		this.unknown = mapper.encodeFailure("failure", "The handler failed, and no details are available");
 	}
 
 	public void whenWornOut(Runnable action) {
@@ -38,7 +38,7 @@ public final class HandlerFailures {
 			this.whenWornOut.run();
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("Nobody could be told that this process should be restarted", ex);
+			logger.error("Failed to report that this process should be restarted", ex);
 		}
 	}
 
@@ -62,7 +62,7 @@ public final class HandlerFailures {
 
 	private byte[] logged(HandlerKind kind, Handler handler, Class<?> failure, Throwable ex) {
 		try {
-			logger.warn("The %s '%s' failed in %s with a %s that cannot be described, because of a %s".formatted(kind,
+			logger.warn("The %s '%s' failed in %s with a %s, and logging that failure threw a %s".formatted(kind,
 					handler.name(), handler, failure.getName(), ex.getClass().getName()));
 		}
 		catch (RuntimeException | Error ignored) {
@@ -74,10 +74,10 @@ public final class HandlerFailures {
 
 	private byte[] describe(HandlerKind kind, Handler handler, Throwable failure) {
 		if (failure instanceof OutOfMemoryError) {
-			return failed("out-of-memory", "The %s '%s' needs more memory than there is", kind, handler);
+			return failed("out-of-memory", "The %s '%s' ran out of memory", kind, handler);
 		}
 		if (failure instanceof StackOverflowError) {
-			return failed("stack-overflow", "The %s '%s' calls itself too often", kind, handler);
+			return failed("stack-overflow", "The %s '%s' overflowed the stack", kind, handler);
 		}
 		if (failure instanceof UnreadableJsonException) {
 			return this.mapper.encodeFailure("unreadable-" + kind,
@@ -98,12 +98,13 @@ public final class HandlerFailures {
 	 * The result of a command that has changed too much at once.
 	 */
 	public byte[] tooLarge(Handler handler, int changes, int bytes) {
-		logger
-			.warn("The command '%s' has changed %s entries at once, which are %s bytes with its result: nothing is kept"
-				.formatted(handler.name(), changes, bytes));
+		logger.warn(("The command '%s' was not applied because it is too large: it changed %s entries, which take %s "
+				+ "bytes including its result")
+			.formatted(handler.name(), changes, bytes));
 		return this.mapper.encodeFailure("changes-too-large",
-				("The command '%s' has changed %s entries at once. With its result these are %s bytes, and a command may"
-						+ " have %s. Use several commands")
+				("The command '%s' was not applied: it changed %s "
+						+ "entries, which take %s bytes including its result, but the limit is %s. "
+						+ "Split it into several commands")
 					.formatted(handler.name(), changes, bytes, Entry.MAX_PAYLOAD_BYTES));
 	}
 
@@ -112,8 +113,9 @@ public final class HandlerFailures {
 	 */
 	public byte[] resultTooLarge(Handler handler, int bytes, int mostBytes) {
 		return this.mapper.encodeFailure("result-too-large",
-				("The result of the command '%s' has %s bytes, and may have %s (vr.limits.command-size): nothing was"
-						+ " changed. Let it return less, and ask for the rest with a query")
+				("The result of the command '%s' has %s bytes, but the "
+						+ "limit is %s (vr.limits.command-size). Nothing was changed. "
+						+ "Return a smaller result, and fetch the rest with a query")
 					.formatted(handler.name(), bytes, mostBytes));
 	}
 
@@ -136,10 +138,10 @@ public final class HandlerFailures {
 	 * A command takes so long that it is interrupted.
 	 */
 	public void interrupted(Handler handler, StackTraceElement[] stack) {
-		RuntimeException where = new RuntimeException("The handler is here");
+		RuntimeException where = new RuntimeException("Stack trace of the handler");
 		where.setStackTrace(stack);
-		logger.error(("The command '%s' is interrupted in %s: it takes longer than vr.limits.command-time, or another"
-				+ " copy has become the primary meanwhile")
+		logger.error(("Interrupting the command '%s' in %s: it exceeded vr.limits.command-time, or another replica "
+				+ "became the primary")
 			.formatted(handler.name(), handler), where);
 	}
 

@@ -29,9 +29,9 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	MessageType messageType() {
 		this.bean.checkSynchronous();
 		if (!takesMessage()) {
-			String context = (this.kind == HandlerKind.COMMAND) ? " and, if it needs one, a CommandContext" : "";
+			String context = (this.kind == HandlerKind.COMMAND) ? " and an optional CommandContext" : "";
 			throw invalid(
-					"it is private or static, or does not take a class that implements %s<R>%s"
+					"it is private or static, or its parameters are not a class that implements %s<R>%s"
 						.formatted(this.kind.messageInterface().getSimpleName(), context),
 					"Declare it like 'String handle(Message %s)', where Message is a record that implements %s<String>"
 						.formatted(this.kind, this.kind.messageInterface().getSimpleName()));
@@ -58,10 +58,10 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		}
 		if (name.isBlank()) {
 			throw invalid("its name '" + name + "' is blank",
-					"Give the " + this.kind + " a name, or leave the name out to use the simple name of its class");
+					"Give the " + this.kind + " a name, or omit the name to use the simple name of its class");
 		}
 		if (name.length() > TypeNames.MAX_LENGTH) {
-			throw invalid("its name '%s' has %s characters and at most %s are allowed".formatted(name, name.length(),
+			throw invalid("its name '%s' has %s characters, but at most %s are allowed".formatted(name, name.length(),
 					TypeNames.MAX_LENGTH), "Give the " + this.kind + " a shorter name");
 		}
 		return name;
@@ -99,9 +99,10 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 				: result.isAssignableFrom(boxed(returned));
 		if (!matches) {
 			throw invalid(
-					"it returns %s, but the result of %s is %s".formatted(returned, type.messageClass().getName(),
+					"it returns %s, but the result type of %s is %s".formatted(returned, type.messageClass().getName(),
 							result),
-					type.result().type().hasRawClass(Void.class) ? "Let it return void" : "Let it return " + result);
+					type.result().type().hasRawClass(Void.class) ? "Change its return type to void"
+							: "Change its return type to " + result);
 		}
 	}
 

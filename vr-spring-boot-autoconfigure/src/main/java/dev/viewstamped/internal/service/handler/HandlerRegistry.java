@@ -123,15 +123,15 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 		Handler other = table.handlerNamed(name);
 		if (other != null) {
 			throw new CommandRejectedException(
-					"The %s %s has no handler, and its name '%s' belongs to %s. Add a handler, or give the class a unique @ReplicatedName"
+					("The %s %s has no handler, and its name '%s' is already used by %s. "
+							+ "Add a handler, or give the class a unique @ReplicatedName")
 						.formatted(kind, messageType.getName(), name, other.type().messageClass().getName()),
 					CommandRejectedException.Reason.OTHER);
 		}
 		if (this.hasReplica && table != HandlerTable.EMPTY && TypeNames.explicit(messageType) == null) {
-			throw new CommandRejectedException(
-					"The %s '%s' (%s) has no handler in this application. Add one or, if only another release handles it, give the class a @ReplicatedName"
-						.formatted(kind, name, messageType.getName()),
-					CommandRejectedException.Reason.UNKNOWN_COMMAND);
+			throw new CommandRejectedException(("The %s '%s' (%s) has no handler in this application. "
+					+ "Add a handler. If only another release handles it, give the class a @ReplicatedName instead")
+				.formatted(kind, name, messageType.getName()), CommandRejectedException.Reason.UNKNOWN_COMMAND);
 		}
 	}
 

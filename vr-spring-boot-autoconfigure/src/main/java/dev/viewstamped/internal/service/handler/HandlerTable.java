@@ -45,9 +45,8 @@ final class HandlerTable {
 		}
 		other = this.byName.putIfAbsent(handler.name(), handler);
 		if (other != null) {
-			throw handler.invalid(
-					"%s already handles a %s of the name '%s'".formatted(other, this.kind, handler.name()),
-					"Give one of the two another name in its annotation");
+			throw handler.invalid("%s already handles a %s named '%s'".formatted(other, this.kind, handler.name()),
+					"Change the name in the annotation of one of the two handlers");
 		}
 	}
 
@@ -70,9 +69,9 @@ final class HandlerTable {
 			Handler named = this.byName.get(simpleName);
 			if (named != null && named != handler && !handler.name().startsWith(HandlerRegistry.OWN_PREFIX)
 					&& TypeNames.explicit(handler.type().messageClass()) == null) {
-				logger.warn(("The %s name '%s' of %s is also the simple class name of what %s handles:"
-						+ " an application without handlers that sends the latter would reach the former."
-						+ " Give the latter a @ReplicatedName")
+				logger.warn(("The %s name '%s' of %s is also the simple name of the class that %s handles. "
+						+ "A client without handlers that sends this class would reach the wrong handler. "
+						+ "Give the class a @ReplicatedName")
 					.formatted(this.kind, simpleName, named, handler));
 			}
 		});

@@ -25,7 +25,7 @@ public record MessageType(HandlerKind kind, JsonType message, JsonType result) {
 		ResolvableType declared = ResolvableType.forClass(messageClass).as(messageInterface).getGeneric(0);
 		if (declared.resolve() == null) {
 			throw new IllegalArgumentException(
-					"%s does not say what its result is. Let it implement %s<...> with a type"
+					"%s does not declare its result type. Implement %s<...> with a concrete type argument"
 						.formatted(messageClass.getName(), messageInterface.getSimpleName()));
 		}
 		JavaType message = mapper.constructType(messageClass);

@@ -217,7 +217,7 @@ public final class PayloadMapper {
 	 */
 	public @Nullable Object decodeResult(byte[] result, MessageType type) {
 		if (result.length == 0 || (result[0] != SUCCEEDED && result[0] != FAILED)) {
-			throw new UnreadableJsonException("The result has no known status");
+			throw new UnreadableJsonException("The result has an unknown status");
 		}
 		if (result[0] == FAILED) {
 			throw failure(result);
@@ -229,7 +229,7 @@ public final class PayloadMapper {
 		int codeLength = (result.length > 1) ? result[1] & 0xff : 0;
 		int messageStart = 2 + codeLength;
 		if (result.length < messageStart) {
-			throw new UnreadableJsonException("The result is cut off");
+			throw new UnreadableJsonException("The result is truncated");
 		}
 		String code = new String(result, 2, codeLength, StandardCharsets.UTF_8);
 		String message = new String(result, messageStart, result.length - messageStart, StandardCharsets.UTF_8);

@@ -66,12 +66,13 @@ public final class StateInspector {
 
 	private StartupException refused(Field field, String reason) {
 		return new StartupException(
-				"Bean '%s' handles commands, and its field '%s' (%s) of %s %s, so it is taken for state that the other copies would not have"
+				("Bean '%s' handles commands, but its field '%s' (%s) of %s %s. "
+						+ "State in such a field is not replicated")
 					.formatted(this.beanName, field.getName(), field.getType().getSimpleName(),
 							field.getDeclaringClass().getName(), reason),
-				"Put the state into a ReplicatedMap or a ReplicatedValue. If the field is no part of the replicated state,"
-						+ " as a cache, a metric or a setting, mark it 'transient', or 'final' if it is only set by the"
-						+ " constructor.");
+				"Move the state into a ReplicatedMap or a ReplicatedValue. "
+						+ "If the field is not part of the replicated state (for example a cache, a metric or a setting), "
+						+ "mark it 'transient', or 'final' if only the constructor sets it.");
 	}
 
 	private static boolean isInspected(@Nullable Class<?> type) {
@@ -95,7 +96,7 @@ public final class StateInspector {
 	private @Nullable String reason(Field field, Object target) {
 		boolean plain = isValue(field.getType()) || field.getType().isArray();
 		if (!Modifier.isFinal(field.getModifiers()) && plain && !hasSetter(field)) {
-			return "can be assigned";
+			return "can be reassigned";
 		}
 		Object value = value(field, target);
 		if (value == null) {
@@ -103,14 +104,14 @@ public final class StateInspector {
 		}
 		Class<?> type = value.getClass();
 		if (type.isArray() && Array.getLength(value) > 0) {
-			return "is an array, whose elements can be assigned";
+			return "is an array, whose elements can be reassigned";
 		}
 		if (type.getName().startsWith("java.util.concurrent.atomic.")) {
-			return "can be changed";
+			return "is mutable";
 		}
 		boolean empty = (value instanceof Collection<?> collection && collection.isEmpty())
 				|| (value instanceof Map<?, ?> map && map.isEmpty());
-		return (empty && isModifiable(type)) ? "is an empty collection that can be filled" : null;
+		return (empty && isModifiable(type)) ? "is an empty, modifiable collection" : null;
 	}
 
 	/**

@@ -43,7 +43,7 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 
 	private static final String NATURAL = "keeps its elements in natural order";
 
-	private static final CollectionTraits ENUMS = new CollectionTraits("is in the order of its enum", null, true);
+	private static final CollectionTraits ENUMS = new CollectionTraits("is ordered by its enum constants", null, true);
 
 	private static final CollectionTraits ORDERED = new CollectionTraits("", null, true);
 

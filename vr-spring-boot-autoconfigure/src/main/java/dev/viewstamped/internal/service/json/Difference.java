@@ -19,29 +19,31 @@ record Difference(String path, String problem, String cure) {
 	static Difference ofClass(Class<?> written, Class<?> read) {
 		String name = written.getSimpleName();
 		return new Difference("",
-				"is a %s and would come back as a %s".formatted(written.getTypeName(), read.getTypeName()),
-				read.isAssignableFrom(written) ? "Declare it as what it is, or give the declared type @JsonTypeInfo"
-						: "Declare it as a %s, in a record for example or in a Map<String, %s>".formatted(name, name));
+				"is a %s but would be read back as a %s".formatted(written.getTypeName(), read.getTypeName()),
+				read.isAssignableFrom(written)
+						? "Declare it with its actual type, or add @JsonTypeInfo to the declared type"
+						: "Declare it as a %s, for example in a record or in a Map<String, %s>".formatted(name, name));
 	}
 
 	static Difference ofBehaviour(String behaviour) {
-		return new Difference("", behaviour + ", which would be lost",
-				"Declare it as what it is, create it in the initializer of its field, or copy it into a plain list, set or map");
+		return new Difference("", behaviour + ", which would be lost", "Declare it with its actual type, create it "
+				+ "in the field's initializer, or copy it into a plain list, set or map");
 	}
 
 	static Difference ofKey(Object written, Object read) {
 		return new Difference("",
-				"has the key %s of %s, which would come back as one of %s".formatted(text(written),
+				"has the key %s of type %s, which would be read back as a %s".formatted(text(written),
 						written.getClass().getTypeName(), read.getClass().getTypeName()),
 				"Declare the type of the keys, as in Map<%s, ...>".formatted(written.getClass().getSimpleName()));
 	}
 
 	static Difference ofValue(@Nullable Object written, @Nullable Object read) {
 		// What is hidden from Jackson is often a secret
-		String problem = (read == null) ? "would come back as null"
-				: "is %s and would come back as %s".formatted(text(written), text(read));
-		return new Difference("", problem,
-				"Let Jackson write the field and set it, by a parameter of the constructor, a setter, or the field if it is not final; or make it transient if it need not be kept");
+		String problem = (read == null) ? "would be read back as null"
+				: "is %s but would be read back as %s".formatted(text(written), text(read));
+		return new Difference("", problem, "Make sure that Jackson can write the field and can set it through a "
+				+ "constructor parameter, a setter or a non-final field. If the field does not need to be stored, "
+				+ "make it transient");
 	}
 
 	private static String text(@Nullable Object value) {

@@ -124,7 +124,8 @@ public final class ExactJson {
 			String missingNames = (type != null) ? JsonCheck.missingNames(type.getRawClass()) : "";
 			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.CURE);
 		}
-		return "it contains itself, or has more than %s levels. Refer to objects by their ids".formatted(MAX_DEPTH);
+		return "it contains itself or is nested more than %s levels deep. Refer to objects by their IDs"
+			.formatted(MAX_DEPTH);
 	}
 
 	/**

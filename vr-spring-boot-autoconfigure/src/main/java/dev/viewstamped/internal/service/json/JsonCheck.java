@@ -31,7 +31,7 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 public final class JsonCheck {
 
 	/** What helps with a type that Jackson cannot write or read. */
-	public static final String CURE = "Make it a record, or tell Jackson how to write and read it with its annotations";
+	public static final String CURE = "Make it a record, or add Jackson annotations that describe how to write and read it";
 
 	/** Generic types can expand without end. */
 	private static final int MAX_TYPES = 1000;
@@ -60,13 +60,13 @@ public final class JsonCheck {
 	 */
 	public @Nullable String problemWith(JavaType type) {
 		if (type.hasRawClass(Object.class)) {
-			return "Object does not tell what to read from JSON";
+			return "Object is not specific enough to be read from JSON";
 		}
 		if (!this.visited.add(type) || this.visited.size() > MAX_TYPES) {
 			return null;
 		}
 		if (type.hasRawClass(IdentityHashMap.class) || type.hasRawClass(WeakHashMap.class)) {
-			return "%s depends on the identity of its keys, which JSON does not have"
+			return "%s depends on the identity of its keys, which JSON does not preserve"
 				.formatted(type.getRawClass().getName());
 		}
 		JavaType content = type.getContentType();
@@ -150,7 +150,7 @@ public final class JsonCheck {
 			return abstractTypeProblem(type);
 		}
 		if (deserializer instanceof BeanDeserializerBase bean && !canInstantiate(type, bean.getValueInstantiator())) {
-			return "%s cannot be read from JSON because no constructor can be used%s"
+			return "%s cannot be read from JSON because it has no usable constructor%s"
 				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass()));
 		}
 		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;

@@ -97,7 +97,7 @@ public final class RecordAccess {
 			return (Object) this.getters[index].invokeExact(value);
 		}
 		catch (Throwable ex) {
-			throw new IllegalStateException("A field cannot be read", ex);
+			throw new IllegalStateException("Failed to read a field of a record", ex);
 		}
 	}
 

@@ -122,8 +122,9 @@ public final class RoundTripCheck {
 		if (earlier != null && this.purpose == Purpose.STORE
 				&& fields.get().stream().anyMatch((field) -> !Modifier.isFinal(field.getModifiers()))) {
 			return new Difference("",
-					"is a mutable object that is also referenced elsewhere in the value, and would come back as a separate copy",
-					"Refer to it by its id, copy it, or give its class @JsonIdentityInfo");
+					"is a mutable object that is also referenced elsewhere in the value, but "
+							+ "would be read back as a separate object",
+					"Refer to it by its ID, copy it, or add @JsonIdentityInfo to its class");
 		}
 		Difference inside = ofContents(written, read);
 		boolean onlyElements = (written instanceof Map || written instanceof Collection)

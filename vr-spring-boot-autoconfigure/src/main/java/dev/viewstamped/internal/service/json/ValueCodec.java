@@ -71,16 +71,15 @@ public final class ValueCodec<V> {
 	public V decode(byte[] bytes) {
 		try {
 			Object value = this.type.read(bytes, 0);
-			Assert.notNull(value, () -> "null is no " + this.type);
+			Assert.notNull(value, () -> "null is not a valid " + this.type);
 			return (V) value;
 		}
 		catch (JacksonException | StackOverflowError ex) {
 			String reason = (ex instanceof JacksonException jackson) ? ExactJson.describe(jackson)
-					: "it needs threads with a larger stack (-Xss)";
-			throw new IllegalArgumentException(
-					"A stored %s cannot be read: %s. Let the class take all that its earlier and later releases write"
-						.formatted(this.type, reason),
-					ex);
+					: "reading it requires a larger thread stack (-Xss)";
+			throw new IllegalArgumentException(("A stored %s cannot be read: %s. Make sure that the class can read "
+					+ "the JSON that earlier and later releases write")
+				.formatted(this.type, reason), ex);
 		}
 	}
 

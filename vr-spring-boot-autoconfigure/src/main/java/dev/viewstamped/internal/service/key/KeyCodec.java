@@ -40,7 +40,7 @@ public final class KeyCodec<K> {
 	 */
 	public byte[] encode(K key) {
 		if (!this.type.isInstance(key)) {
-			throw new IllegalArgumentException("'%s' is a %s and no %s. Use the type that the map was declared with"
+			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
 				.formatted(key, key.getClass().getName(), this.type.getName()));
 		}
 		if (key instanceof String text) {
@@ -69,10 +69,10 @@ public final class KeyCodec<K> {
 		}
 		catch (RuntimeException ex) {
 			String reason = (ex instanceof BufferUnderflowException) ? "it had fewer components" : ex.getMessage();
-			throw new IllegalArgumentException(
-					"A key was written by a release with another %s and cannot be read: %s. Keep constants and components of keys, or move the entries to a new map"
-						.formatted(this.type.getName(), reason),
-					ex);
+			throw new IllegalArgumentException(("A key cannot be read because it was written by a release with a "
+					+ "different %s: %s. Do not change the enum constants or record components of a key type, or "
+					+ "migrate the entries to a new map")
+				.formatted(this.type.getName(), reason), ex);
 		}
 	}
 

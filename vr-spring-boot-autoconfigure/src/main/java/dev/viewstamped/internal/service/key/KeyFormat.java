@@ -30,15 +30,15 @@ interface KeyFormat<T> {
 		if (type.isRecord() && !endless) {
 			return KeyRecord.of(type, path);
 		}
-		String reason = endless ? "which contains itself" : "which has no order that all replicas know";
+		String reason = endless ? "which contains itself" : "which has no deterministic order across replicas";
 		String keys = "keys of " + type.getTypeName();
 		if (!path.isEmpty()) {
-			keys = "keys of %s: '%s' is of %s".formatted(path.get(0).getDeclaringRecord().getName(),
+			keys = "keys of %s: '%s' has the type %s".formatted(path.get(0).getDeclaringRecord().getName(),
 					path.stream().map(RecordComponent::getName).collect(Collectors.joining(".")), type.getTypeName());
 		}
-		throw new IllegalArgumentException(
-				"A replicated map cannot have %s, %s. Use texts, numbers, booleans, UUID, Instant, LocalDate, enums, or records of these"
-					.formatted(keys, reason));
+		throw new IllegalArgumentException(("A replicated map cannot have %s, %s. Use strings, numbers, booleans, "
+				+ "UUID, Instant, LocalDate, enums, or records of these")
+			.formatted(keys, reason));
 	}
 
 }

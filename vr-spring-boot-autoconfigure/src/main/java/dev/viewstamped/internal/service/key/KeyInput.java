@@ -50,7 +50,7 @@ final class KeyInput {
 		boolean negative = first < KeyOutput.ZERO;
 		int size = sizeOfNumber(first);
 		if (size > Long.BYTES) {
-			throw new ArithmeticException("a number has more than 64 bits");
+			throw new ArithmeticException("a number exceeds 64 bits");
 		}
 		long value = negative ? -1 : 0;
 		for (int i = 0; i < size; i++) {

@@ -38,9 +38,10 @@ final class KeyOutput {
 			at++;
 		}
 		if (at < bytes.length && !text.equals(new String(bytes, StandardCharsets.UTF_8))) {
-			throw new IllegalArgumentException(
-					"The text '%s' cannot be in a key: it has half of a surrogate pair. Cut texts between characters, as BreakIterator does"
-						.formatted(text));
+			throw new IllegalArgumentException(("The string '%s' cannot be used in a key because it contains an "
+					+ "unpaired surrogate. Split strings only at character boundaries, for example with "
+					+ "BreakIterator")
+				.formatted(text));
 		}
 		return bytes;
 	}

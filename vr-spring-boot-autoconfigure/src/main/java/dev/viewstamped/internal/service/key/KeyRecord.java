@@ -58,7 +58,7 @@ record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implem
 			return this.access.create(parts);
 		}
 		catch (Exception ex) {
-			throw new IllegalArgumentException("its constructor throws " + ex, ex);
+			throw new IllegalArgumentException("its constructor threw " + ex, ex);
 		}
 	}
 

@@ -16,8 +16,9 @@ public final class CurrentHandler {
 	 */
 	public <T extends @Nullable Object> T run(StateView view, Call<T> handler) throws Throwable {
 		if (isRunning()) {
-			throw new IllegalStateException("A handler runs on thread '%s' already. Call its method directly"
-				.formatted(Thread.currentThread().getName()));
+			throw new IllegalStateException(
+					"A handler is already running on thread '%s'. Call the other handler's method directly"
+						.formatted(Thread.currentThread().getName()));
 		}
 		this.current.set(view);
 		try {
@@ -40,10 +41,10 @@ public final class CurrentHandler {
 	StateView reading(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
-			throw new IllegalStateException(
-					("'%s' can only be read inside a command or query, and thread '%s' runs none."
-							+ " Read it in a @ReplicatedQuery method, called through VrOperations.query, on the thread that runs the method")
-						.formatted(map, Thread.currentThread().getName()));
+			throw new IllegalStateException(("'%s' can only be read inside a command or query, but thread '%s' is "
+					+ "not running one. Read it in a @ReplicatedQuery method that is called through "
+					+ "VrOperations.query, and on that method's own thread")
+				.formatted(map, Thread.currentThread().getName()));
 		}
 		return view;
 	}
@@ -55,13 +56,14 @@ public final class CurrentHandler {
 	UnitOfWork changing(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
-			throw new IllegalStateException(("'%s' can only be changed inside a command, and thread '%s' runs none."
-					+ " Change it in a @ReplicatedCommand method, called through VrOperations.execute, on the thread that runs the method")
+			throw new IllegalStateException(("'%s' can only be changed inside a command, but thread '%s' is not "
+					+ "running one. Change it in a @ReplicatedCommand method that is called through "
+					+ "VrOperations.execute, and on that method's own thread")
 				.formatted(map, Thread.currentThread().getName()));
 		}
 		if (!(view instanceof UnitOfWork work)) {
-			throw new IllegalStateException(("'%s' cannot be changed inside a query, which runs on one replica only."
-					+ " Change it in a @ReplicatedCommand method, called through VrOperations.execute")
+			throw new IllegalStateException(("'%s' cannot be changed inside a query, which runs on one replica "
+					+ "only. Change it in a @ReplicatedCommand method that is called through VrOperations.execute")
 				.formatted(map));
 		}
 		return work;
@@ -72,8 +74,8 @@ public final class CurrentHandler {
 	 */
 	void requireSame(StateView view, String map) {
 		if (this.current.get() != view) {
-			throw new IllegalStateException(("The entries of '%s' can only be read by the handler that has asked for"
-					+ " them, on its own thread and before it returns. Collect them there")
+			throw new IllegalStateException(("The entries of '%s' can only be read by the handler that requested "
+					+ "them, on its own thread and before it returns. Collect them inside the handler")
 				.formatted(map));
 		}
 	}

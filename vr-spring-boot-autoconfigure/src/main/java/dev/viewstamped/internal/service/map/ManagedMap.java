@@ -149,7 +149,7 @@ final class ManagedMap<V> {
 			return value.encode(this.map.values());
 		}
 		catch (IllegalArgumentException ex) {
-			throw new LossyValueException("The value of key '%s' in '%s' cannot be kept: %s"
+			throw new LossyValueException("The value of key '%s' in '%s' cannot be stored: %s"
 				.formatted(this.map.keys().decode(key), this.map.name(), ex.getMessage()), ex);
 		}
 	}

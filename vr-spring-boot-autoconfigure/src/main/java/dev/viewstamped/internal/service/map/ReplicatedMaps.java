@@ -88,19 +88,21 @@ public final class ReplicatedMaps implements ReplicatedState {
 		if (known == null && declare) {
 			if (change.hasUnresolvableGenerics()) {
 				throw new StartupException(
-						"Nobody here knows the types of the replicated map '%s', and %s has none".formatted(name,
-								change),
-						"Let the method take a MapChange with the types of the map's keys and values.");
+						("The types of the replicated map '%s' are unknown in this application, "
+								+ "and %s does not specify them")
+							.formatted(name, change),
+						"Declare the MapChange parameter with the map's key and value types.");
 			}
 			return createMap(name, change.getGeneric(0).toClass(), change.getGeneric(1).getType());
 		}
 		if (known == null) {
-			throw new StartupException("There is no replicated map of the name '%s'".formatted(name),
-					"Name one of those that beans have declared: %s.".formatted(new TreeSet<>(this.declared.keySet())));
+			throw new StartupException("There is no replicated map named '%s'".formatted(name),
+					"Use one of the maps that beans have declared: %s."
+						.formatted(new TreeSet<>(this.declared.keySet())));
 		}
 		if (!change.isAssignableFrom(known.change())) {
-			throw new StartupException("The changes of '%s' are no %s".formatted(name, change),
-					"Let the method take a %s.".formatted(known.change()));
+			throw new StartupException("The changes of '%s' are not assignable to %s".formatted(name, change),
+					"Change the parameter type to %s.".formatted(known.change()));
 		}
 		return known.map();
 	}
@@ -166,16 +168,16 @@ public final class ReplicatedMaps implements ReplicatedState {
 		String name = map.name();
 		checkName(name);
 		if (this.sealed) {
-			throw new IllegalStateException(
-					("'%s' cannot be created: the replica has started, and its maps and values must be there before the"
-							+ " first command. Create it while beans are created, in a constructor for example")
-						.formatted(name));
+			throw new IllegalStateException(("'%s' cannot be created because the replica has already started. "
+					+ "Create maps and values during bean creation, for example in a constructor, so that they "
+					+ "exist before the first command")
+				.formatted(name));
 		}
 		ResolvableType change = ResolvableType.forClassWithGenerics(MapChange.class, ResolvableType.forClass(keyType),
 				ResolvableType.forType(valueType));
 		if (this.declared.putIfAbsent(name, new Declared(map, change)) != null) {
-			throw new StartupException("There is a replicated map or value of the name '%s' already".formatted(name),
-					"Choose another name, or share the one there is between the beans.");
+			throw new StartupException("A replicated map or value named '%s' already exists".formatted(name),
+					"Choose another name, or share the existing one between the beans.");
 		}
 		return map;
 	}
@@ -188,7 +190,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		if (name.length() > MAX_NAME_LENGTH) {
 			throw new StartupException(
 					"The name '%s' of a replicated map or value has %s characters".formatted(name, name.length()),
-					"Choose one that has at most %s.".formatted(MAX_NAME_LENGTH));
+					"Choose a name with at most %s characters.".formatted(MAX_NAME_LENGTH));
 		}
 	}
 

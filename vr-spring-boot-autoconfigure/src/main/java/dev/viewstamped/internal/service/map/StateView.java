@@ -80,11 +80,9 @@ public class StateView {
 			return reading.get();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new IllegalStateException(
-					("The value of key '%s' in '%s' cannot be read: %s. The state has it still; a release whose classes"
-							+ " can read it finds it")
-						.formatted(map.keys().decode(key), map.name(), ex.getMessage()),
-					ex);
+			throw new IllegalStateException(("The value of key '%s' in '%s' cannot be read: %s. "
+					+ "The value is still stored, and a release with compatible classes can read it")
+				.formatted(map.keys().decode(key), map.name(), ex.getMessage()), ex);
 		}
 	}
 

@@ -140,9 +140,9 @@ public final class UnitOfWork extends StateView {
 	@SuppressWarnings("unchecked")
 	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
 		if (this.givenUp) {
-			throw new IllegalStateException(
-					"The command has taken too long and was given up: what it still does to '%s' has no effect"
-						.formatted(map.name()));
+			throw new IllegalStateException(("The command was aborted because it took too long. "
+					+ "Its further changes to '%s' have no effect")
+				.formatted(map.name()));
 		}
 		for (ManagedMap<?> known : this.maps) {
 			if (known.isOf(map)) {

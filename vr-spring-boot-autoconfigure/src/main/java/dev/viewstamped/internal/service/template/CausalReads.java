@@ -45,10 +45,9 @@ final class CausalReads {
 
 	private static QueryReply checked(QueryReply answer, ReadToken token) {
 		if (!token.equals(ReadToken.NOTHING_SEEN) && !answer.groupId().equals(token.groupId())) {
-			throw new IllegalArgumentException(
-					("The read token belongs to group %s, but group %s answered: the group was formed anew since."
-							+ " Read without the token")
-						.formatted(token.groupId(), answer.groupId()));
+			throw new IllegalArgumentException(("The read token belongs to group %s, but group %s responded. "
+					+ "The group was recreated after the token was issued. Read without the token")
+				.formatted(token.groupId(), answer.groupId()));
 		}
 		return answer;
 	}

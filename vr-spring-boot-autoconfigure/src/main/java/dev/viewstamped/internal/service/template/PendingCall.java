@@ -106,10 +106,10 @@ final class PendingCall<A, T> {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw giveUp("The thread was interrupted while it waited for the %s '%s'".formatted(this.kind, this.name));
+			throw giveUp("The thread was interrupted while waiting for the %s '%s'".formatted(this.kind, this.name));
 		}
 		catch (TimeoutException ex) {
-			throw giveUp("No answer to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
+			throw giveUp("No response to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
 		}
 		catch (ExecutionException ex) {
 			throw failed(withCure(unwrapped(ex)));
@@ -121,7 +121,7 @@ final class PendingCall<A, T> {
 
 	private VrException giveUp(String reason) {
 		VrException failure = (this.kind == HandlerKind.COMMAND)
-				? new CommandOutcomeUnknownException(reason + ". It may have happened")
+				? new CommandOutcomeUnknownException(reason + ". The command may have been applied")
 				: new ReplicaUnavailableException(reason);
 		observe(outcome(failure));
 		return failure;
@@ -135,7 +135,7 @@ final class PendingCall<A, T> {
 		if (failure instanceof RuntimeException ex) {
 			return ex;
 		}
-		return new IllegalStateException("The %s '%s' ended unexpectedly".formatted(this.kind, this.name), failure);
+		return new IllegalStateException("The %s '%s' failed unexpectedly".formatted(this.kind, this.name), failure);
 	}
 
 	private String outcome(Throwable failure) {

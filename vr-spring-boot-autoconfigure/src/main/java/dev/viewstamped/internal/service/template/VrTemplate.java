@@ -146,7 +146,7 @@ public class VrTemplate implements VrOperations {
 		}
 		catch (UnreadableJsonException ex) {
 			throw new CommandOutcomeUnknownException(
-					"The command '%s' was executed at %s, but its result cannot be read: %s".formatted(name, viewstamp,
+					"The command '%s' was applied at %s, but its result cannot be read: %s".formatted(name, viewstamp,
 							ex.getMessage()));
 		}
 	}
@@ -173,9 +173,9 @@ public class VrTemplate implements VrOperations {
 
 	private void checkNotHandling() {
 		if (this.service.isHandling()) {
-			throw new IllegalStateException(
-					"A handler cannot send commands or queries, or take locks: its replica would wait for itself."
-							+ " Call the method that you need directly, or send the command from outside the handler");
+			throw new IllegalStateException("A handler cannot send commands or queries or acquire locks, because "
+					+ "its replica would deadlock. Call the other handler's method directly, or send the command "
+					+ "from outside the handler");
 		}
 	}
 
@@ -185,7 +185,7 @@ public class VrTemplate implements VrOperations {
 		}
 		String token = options.token();
 		if (token == null) {
-			throw new IllegalArgumentException("A causal read needs a token. Use ReadOptions.causalAfter(token)");
+			throw new IllegalArgumentException("A causal read requires a token. Use ReadOptions.causalAfter(token)");
 		}
 		return ReadToken.parse(token);
 	}

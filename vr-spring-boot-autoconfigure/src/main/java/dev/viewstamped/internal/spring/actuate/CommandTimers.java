@@ -34,7 +34,7 @@ public class CommandTimers implements CommandObserver {
 
 	private Timer register(Key key) {
 		return Timer.builder("vr.request")
-			.description("Commands and queries, from call to outcome")
+			.description("Duration of commands and queries, from the call to its outcome")
 			.tags("command", key.command(), "outcome", key.outcome())
 			.minimumExpectedValue(Duration.ofNanos(1000))
 			.register(this.registry);

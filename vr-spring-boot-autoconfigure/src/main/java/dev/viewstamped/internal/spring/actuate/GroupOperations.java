@@ -68,7 +68,8 @@ final class GroupOperations {
 		}
 		catch (VrException ex) {
 			return sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
-					+ ". The change may be under way nevertheless: GET …/reconfiguration shows it, and the same request can be repeated");
+					+ ". The reconfiguration may still be in progress. Check GET …/reconfiguration; it is safe to "
+					+ "repeat the same request");
 		}
 		return switch (reply.outcome()) {
 			case ACCEPTED -> new WebEndpointResponse<>(new JsonObject().with("opNumber", reply.opNumber())
@@ -81,21 +82,21 @@ final class GroupOperations {
 
 	private static @Nullable String fault(@Nullable String expectedEpoch, @Nullable List<String> members) {
 		if (expectedEpoch == null) {
-			return "expectedEpoch is missing; it is the epoch that is to end, as GET …/epoch shows it";
+			return "expectedEpoch is missing. Set it to the current epoch, which GET …/epoch shows";
 		}
 		if (!expectedEpoch.strip().matches("\\d{1,18}")) {
-			return "expectedEpoch is '" + shortened(expectedEpoch) + "' and has to be a number, 0 or more";
+			return "expectedEpoch must be a non-negative number, but was '" + shortened(expectedEpoch) + "'";
 		}
 		if (members == null) {
-			return "members is missing; it lists the addresses of all members of the new group, as host:port";
+			return "members is missing. List the addresses of all members of the new group as host:port";
 		}
 		if (members.size() > MAX_MEMBERS) {
-			return "members lists " + members.size() + " addresses; a group has " + MAX_MEMBERS + " members at most";
+			return "members lists " + members.size() + " addresses, but a group can have at most " + MAX_MEMBERS
+					+ " members";
 		}
 		for (String member : members) {
 			if (member.isBlank() || member.length() > MAX_ADDRESS_LENGTH) {
-				return "members has the entry '" + shortened(member)
-						+ "', which is not an address; addresses are host:port";
+				return "members contains '" + shortened(member) + "', which is not an address of the form host:port";
 			}
 		}
 		return null;
@@ -188,16 +189,17 @@ final class GroupOperations {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new ReplicaUnavailableException("This application stops, and waits for no answer any more");
+			throw new ReplicaUnavailableException(
+					"This application is shutting down and stopped waiting for the response");
 		}
 		catch (TimeoutException | CancellationException ex) {
-			throw new ReplicaUnavailableException("No primary has answered within " + timeout.toSeconds() + " s");
+			throw new ReplicaUnavailableException("No primary responded within " + timeout.toSeconds() + " s");
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof VrException known) {
 				throw known;
 			}
-			throw new IllegalStateException("An operator's request has failed", ex.getCause());
+			throw new IllegalStateException("An operator request failed", ex.getCause());
 		}
 	}
 

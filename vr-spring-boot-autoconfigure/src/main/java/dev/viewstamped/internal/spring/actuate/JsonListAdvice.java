@@ -63,7 +63,7 @@ public class JsonListAdvice extends RequestBodyAdviceAdapter {
 			return new Replaced(inputMessage.getHeaders(), new ByteArrayInputStream(joined(body)));
 		}
 		catch (JacksonException ex) {
-			throw new HttpMessageNotReadableException("The body is not JSON: " + ex.getOriginalMessage(), ex,
+			throw new HttpMessageNotReadableException("The body is not valid JSON: " + ex.getOriginalMessage(), ex,
 					inputMessage);
 		}
 	}

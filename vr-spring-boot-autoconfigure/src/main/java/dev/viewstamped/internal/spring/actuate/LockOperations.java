@@ -65,16 +65,16 @@ final class LockOperations {
 	}
 
 	WebEndpointResponse<OperationResponseBody> takeAway(String name, long fencingToken) {
-		String holder = "'" + name + "' from the holder with fencing number " + fencingToken;
+		String holder = "'" + name + "' from the holder with fencing token " + fencingToken;
 		try {
 			return this.operations.execute(new BreakLock(name, fencingToken))
-					? GroupOperations.sentence(WebEndpointResponse.STATUS_OK, "Took " + holder)
+					? GroupOperations.sentence(WebEndpointResponse.STATUS_OK, "Revoked " + holder)
 					: GroupOperations.sentence(GroupOperations.CONFLICT,
-							"Could not take " + holder + ", who does not have it (any more)");
+							"Could not revoke " + holder + ", because that token does not currently hold the lock");
 		}
 		catch (VrException ex) {
 			return GroupOperations.sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
-					ex.getMessage() + ". The same request can be repeated");
+					ex.getMessage() + ". It is safe to repeat the same request");
 		}
 	}
 

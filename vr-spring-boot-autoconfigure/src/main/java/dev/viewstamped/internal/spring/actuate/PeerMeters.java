@@ -45,10 +45,11 @@ final class PeerMeters {
 			.description("Whether messages can be sent to the peer")
 			.register(registry);
 		this.lag = MultiGauge.builder("vr.peer.lag")
-			.description("Ops that the peer has not acknowledged, known at the primary only")
+			.description("Ops that the peer has not acknowledged (reported by the primary only)")
 			.register(registry);
 		this.clockAhead = MultiGauge.builder("vr.peer.clock.ahead")
-			.description("How far the peer's clock is ahead of those of a quorum, or behind if negative; 0 if little")
+			.description("Offset of the peer's clock from "
+					+ "the quorum's time: positive if ahead, negative if behind, 0 if negligible")
 			.baseUnit("seconds")
 			.register(registry);
 	}
@@ -56,7 +57,7 @@ final class PeerMeters {
 	void bind() {
 		refreshed();
 		Gauge.builder("vr.peers", this::refreshed)
-			.description("Other members and standbys that this one knows")
+			.description("Other members and standbys known to this replica")
 			.strongReference(true)
 			.register(this.registry);
 	}

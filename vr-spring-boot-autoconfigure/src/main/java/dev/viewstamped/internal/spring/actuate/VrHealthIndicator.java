@@ -60,7 +60,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("primary", report.primary());
 		}
 		if (!admitted) {
-			builder.withDetail("reason", "It is not remembered yet that this group was formed");
+			builder.withDetail("reason", "The formation of this group has not been recorded yet");
 		}
 		GroupCondition condition = report.condition();
 		if (condition != null) {

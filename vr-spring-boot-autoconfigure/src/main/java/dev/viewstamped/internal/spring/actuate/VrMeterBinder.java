@@ -61,7 +61,7 @@ public class VrMeterBinder implements MeterBinder {
 						.stream()
 						.filter((report) -> report.name().equals(name) && report.blocked() != null)
 						.count())
-			.description("Whether something keeps the controller from what there is to do")
+			.description("Whether the controller has pending work that is blocked")
 			.tag("controller", name)
 			.register(registry);
 	}
@@ -71,14 +71,14 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> inGroup(replica, replica.configuration().size()));
 		gauge(registry, "vr.standbys", "Replicas that follow without a vote",
 				(replica) -> replica.membership().standbys().size());
-		gauge(registry, "vr.quorum.needed", "Members that make a quorum", (replica) -> replica.quorum().needed());
-		gauge(registry, "vr.upgrade.pending", "Whether the group waits before it goes on to newer versions",
+		gauge(registry, "vr.quorum.needed", "Members required for a quorum", (replica) -> replica.quorum().needed());
+		gauge(registry, "vr.upgrade.pending", "Whether an upgrade of the group to newer versions is pending",
 				(replica) -> (replica.membership().upgrade().waitingFor() != null) ? 1 : 0);
 		for (GroupChange.Phase phase : GroupChange.Phase.values()) {
 			Gauge
 				.builder("vr.reconfiguration.phase", this.node,
 						(node) -> replica(node, (it) -> (it.membership().change().phase() == phase) ? 1 : 0))
-				.description("Whether the latest change of the group is in the phase")
+				.description("Whether the latest reconfiguration is in this phase")
 				.tag("phase", NodeDescription.label(phase))
 				.register(registry);
 		}
@@ -90,11 +90,11 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> inGroup(replica, replica.configuration().epoch()));
 		gauge(registry, "vr.op", "Op-number of the last log entry", ReplicaReport::opNumber);
 		gauge(registry, "vr.commit", "Op-number of the last committed entry", ReplicaReport::commitNumber);
-		gauge(registry, "vr.executed", "Op-number of the last executed entry", ReplicaReport::executedNumber);
+		gauge(registry, "vr.executed", "Op-number of the last applied entry", ReplicaReport::executedNumber);
 		gauge(registry, "vr.requests.pending", "Log entries that are not committed yet",
 				(replica) -> replica.figures().pendingRequests());
 		gauge(registry, "vr.sessions", "Open client sessions", (replica) -> replica.figures().sessions());
-		gauge(registry, "vr.quorum.reachable", "Members in contact, this one included",
+		gauge(registry, "vr.quorum.reachable", "Reachable members, including this one",
 				(replica) -> replica.quorum().reachable());
 		bindState(registry);
 		bindLog(registry);
@@ -105,23 +105,23 @@ public class VrMeterBinder implements MeterBinder {
 		}
 		for (Status status : Status.values()) {
 			Gauge.builder("vr.status", this.node, (node) -> replica(node, (it) -> (it.status() == status) ? 1 : 0))
-				.description("Whether the replica has the status")
+				.description("Whether the replica has this status")
 				.tag("status", status.label())
 				.register(registry);
 		}
-		counter(registry, "vr.view.changes", "Views entered since the start",
+		counter(registry, "vr.view.changes", "Views entered since startup",
 				(node) -> replica(node, (replica) -> replica.figures().viewChanges()));
 	}
 
 	private void bindState(MeterRegistry registry) {
 		gauge(registry, "vr.state.size", "Size of the replicated state", BaseUnits.BYTES,
 				(replica) -> replica.figures().quota().used().totalBytes());
-		gauge(registry, "vr.state.quota", "Size above which commands that grow the state are refused", BaseUnits.BYTES,
-				(replica) -> limit(replica, replica.figures().quota().quotaBytes()));
+		gauge(registry, "vr.state.quota", "State size above which commands that grow the state are rejected",
+				BaseUnits.BYTES, (replica) -> limit(replica, replica.figures().quota().quotaBytes()));
 		for (StateArea area : StateArea.values()) {
 			areaGauge(registry, "vr.state.area.size", "Size of an area of the replicated state", area,
 					(replica) -> replica.figures().quota().used().bytes(area));
-			areaGauge(registry, "vr.state.area.limit", "Size up to which an area of the state may grow", area,
+			areaGauge(registry, "vr.state.area.limit", "Maximum size of an area of the replicated state", area,
 					(replica) -> limit(replica, replica.figures().quota().limitBytes(area)));
 		}
 	}
@@ -140,9 +140,9 @@ public class VrMeterBinder implements MeterBinder {
 	}
 
 	private void bindLog(MeterRegistry registry) {
-		gauge(registry, "vr.log.entries", "Log entries that are kept",
+		gauge(registry, "vr.log.entries", "Retained log entries",
 				(replica) -> Math.max(0, replica.opNumber() - replica.figures().firstOpNumber() + 1));
-		gauge(registry, "vr.log.size", "Memory that the log takes", BaseUnits.BYTES,
+		gauge(registry, "vr.log.size", "Memory used by the log", BaseUnits.BYTES,
 				(replica) -> replica.figures().logBytes());
 	}
 
@@ -152,24 +152,26 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(registry, "vr.checkpoint.age", "Time since the latest checkpoint was completed", SECONDS,
 				(replica) -> (replica.figures().checkpoints().digest() != null)
 						? seconds(replica.figures().checkpoints().ageNanos()) : Double.NaN);
-		gauge(registry, "vr.checkpoint.pause.max", "Longest time for which a checkpoint has held up commands", SECONDS,
+		gauge(registry, "vr.checkpoint.pause.max", "Longest time that a checkpoint delayed commands", SECONDS,
 				(replica) -> seconds(replica.figures().checkpoints().longestPauseNanos()));
-		counter(registry, "vr.checkpoints", "Checkpoints taken since the start",
+		counter(registry, "vr.checkpoints", "Checkpoints taken since startup",
 				(node) -> replica(node, (replica) -> replica.figures().checkpoints().taken()));
-		counter(registry, "vr.divergence", "States of other members that were found to differ",
+		counter(registry, "vr.divergence",
+				"Times that the state of another member was found to differ from this replica's state",
 				(node) -> replica(node, (replica) -> replica.figures().checkpoints().divergences()));
 	}
 
 	private void bindTransfer(MeterRegistry registry) {
-		gauge(registry, "vr.transfer.progress", "Part of a checkpoint that has come, 1 if none is fetched", RATIO,
+		gauge(registry, "vr.transfer.progress",
+				"Fraction of the checkpoint received so far, or 1 if no transfer is in progress", RATIO,
 				(replica) -> (replica.figures().transfer() != null) ? replica.figures().transfer().progress() : 1);
 		FunctionCounter
 			.builder("vr.transfer.bytes", this.node,
 					(node) -> replica(node, (replica) -> replica.figures().transferredBytes()))
-			.description("Bytes of pages of checkpoints that came from other members since the start")
+			.description("Bytes of checkpoint pages received from other members since startup")
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		counter(registry, "vr.transfer.pages", "Pages of checkpoints that came from other members since the start",
+		counter(registry, "vr.transfer.pages", "Checkpoint pages received from other members since startup",
 				(node) -> replica(node, (replica) -> replica.figures().transferredPages()));
 	}
 
@@ -178,7 +180,7 @@ public class VrMeterBinder implements MeterBinder {
 			.description("Size of the journal on disk")
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		counter(registry, "vr.journal.syncs", "Synchronizations of the journal since the start",
+		counter(registry, "vr.journal.syncs", "Journal syncs to disk since startup",
 				(node) -> storage(node, StorageReport::syncCount));
 	}
 
@@ -197,9 +199,9 @@ public class VrMeterBinder implements MeterBinder {
 	private void bindTransport(MeterRegistry registry) {
 		counter(registry, "vr.transport.sent", "Messages sent", (node) -> node.report().counters().sent());
 		counter(registry, "vr.transport.received", "Messages received", (node) -> node.report().counters().received());
-		counter(registry, "vr.transport.dropped", "Messages dropped because a queue was full or a link was down",
+		counter(registry, "vr.transport.dropped", "Messages dropped because a queue was full or a connection was down",
 				(node) -> node.report().counters().dropped());
-		counter(registry, "vr.transport.malformed", "Frames and handshakes refused",
+		counter(registry, "vr.transport.malformed", "Frames and handshakes that were rejected",
 				(node) -> node.report().counters().malformed());
 	}
 

@@ -56,7 +56,7 @@ public record MemberEntry(String text, String host, int port) {
 		Matcher matcher = FORM.matcher(text);
 		boolean uri = text.startsWith("ws://") || text.startsWith("wss://");
 		if (!matcher.matches() || (matcher.group("path") != null && !uri)) {
-			throw StartupException.ofProperty(property, text, "this is not the address of a member", CURE);
+			throw StartupException.ofProperty(property, text, "the value is not a valid member address", CURE);
 		}
 		int port = Integer.parseInt(matcher.group("port"));
 		if (port > 65535 || (port == 0 && !unknownPort)) {
@@ -64,7 +64,7 @@ public record MemberEntry(String text, String host, int port) {
 		}
 		String host = (matcher.group("v6") != null) ? matcher.group("v6") : matcher.group("name");
 		if (matcher.group("v6") == null && !isName(host)) {
-			throw StartupException.ofProperty(property, text, "'" + host + "' is not the name of a host", CURE);
+			throw StartupException.ofProperty(property, text, "'" + host + "' is not a valid host name", CURE);
 		}
 		return new MemberEntry(text, host.toLowerCase(Locale.ROOT), port);
 	}
@@ -88,8 +88,8 @@ public record MemberEntry(String text, String host, int port) {
 			for (MemberEntry earlier : entries) {
 				if (entry.port() != 0 && entry.samePlace(earlier)) {
 					throw StartupException.ofProperty(property, String.join(",", texts),
-							"'" + entry.hostAndPort() + "' is there twice",
-							"List every member of the group once, in the order of the member ids.");
+							"'" + entry.hostAndPort() + "' is listed twice",
+							"List each member of the group once, in member ID order.");
 				}
 			}
 			entries.add(entry);

@@ -48,8 +48,8 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 			return 0;
 		}
 		throw StartupException.ofProperty("vr.member-id", null, noneDerivable(members, local),
-				"Set 'vr.member-id' to the position of this application in 'vr.members', counted from 0, "
-						+ "or 'vr.address' to its entry.");
+				"Set 'vr.member-id' to this application's zero-based index in 'vr.members', or set 'vr.address' "
+						+ "to its entry in that list.");
 	}
 
 	private String noneDerivable(List<MemberEntry> members, List<Integer> local) {
@@ -63,8 +63,8 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 			int last = members.size() - 1;
 			throw StartupException.ofProperty(property, value,
 					"there is no member " + memberId + " among " + texts(members),
-					(last == 0) ? "List all members in 'vr.members', or use member id 0 for a group of one."
-							: "Use a member id from 0 to " + last + ", or list all members in 'vr.members'.");
+					(last == 0) ? "List all members in 'vr.members', or use member ID 0 for a single-member group."
+							: "Use a member ID from 0 to " + last + ", or list all members in 'vr.members'.");
 		}
 	}
 
@@ -76,7 +76,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		int fitting = find(members, own);
 		throw StartupException.ofProperty("vr.member-id", memberId,
 				"member " + memberId + " is '" + entry.hostAndPort() + "', but 'vr.address' is '" + own.text() + "'",
-				"Set 'vr.member-id=" + fitting + "', which fits this address, or remove one of both properties.");
+				"Set 'vr.member-id=" + fitting + "' to match this address, or remove one of the two properties.");
 	}
 
 	private static int find(List<MemberEntry> members, MemberEntry own) {
@@ -85,8 +85,10 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 				return i;
 			}
 		}
-		throw StartupException.ofProperty("vr.address", own.text(), "it is not among the members " + texts(members),
-				"Use the address that 'vr.members' has for this application, or add it there on all members.");
+		throw StartupException.ofProperty("vr.address", own.text(),
+				"the address is not among the members " + texts(members),
+				"Use this application's address from 'vr.members', or add the address to "
+						+ "'vr.members' on all members.");
 	}
 
 	private void checkServerPort(List<MemberEntry> members, int memberId) {
@@ -99,9 +101,10 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 			MemberEntry other = members.get(i);
 			if (other.host().equals(own.host()) && other.port() == serverPort) {
 				throw StartupException.ofProperty("vr.member-id", memberId,
-						"member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on "
-								+ "server port " + serverPort + ", which is that of member " + i,
-						"Set 'vr.member-id=" + i + "', which fits this port, or 'server.port=" + own.port() + "'.");
+						"member " + memberId + " is '" + own.hostAndPort()
+								+ "', but this application listens on server port " + serverPort
+								+ ", which belongs to member " + i,
+						"Set 'vr.member-id=" + i + "' to match this port, or set 'server.port=" + own.port() + "'.");
 			}
 		}
 	}

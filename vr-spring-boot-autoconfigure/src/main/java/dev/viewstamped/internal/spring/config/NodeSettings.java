@@ -128,7 +128,7 @@ public class NodeSettings {
 		List<String> members = this.connectionDetails.getMembers();
 		if (members.isEmpty()) {
 			throw StartupException.ofProperty(source, null, "a group needs at least one member",
-					"Return one address for each member, with port 0 for one that is not known yet.");
+					"Return one address for each member. Use port 0 for an address that is not known yet.");
 		}
 		boolean unknownPorts = this.properties.members().isEmpty() || !fromProperties();
 		return MemberEntry.parseAll(source, members, unknownPorts);
@@ -147,8 +147,8 @@ public class NodeSettings {
 		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
 		if (this.properties.address() == null && own.port() > 0 && serverPort > 0 && own.port() != serverPort) {
 			logger.warn("Member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on port "
-					+ serverPort + ": the other members will not reach it unless something forwards the port. "
-					+ "Check 'vr.member-id', 'vr.members' and 'server.port'");
+					+ serverPort + ". The other members cannot reach "
+					+ "it unless the port is forwarded. Check 'vr.member-id', 'vr.members' and 'server.port'");
 		}
 	}
 
@@ -228,10 +228,10 @@ public class NodeSettings {
 			return this.heap.stateBytes();
 		}
 		if (configured.toBytes() > this.heap.bytes() / 2) {
-			logger
-				.warn(("'vr.limits.state-size' is %s bytes, more than half of the %s bytes of heap that this replica has."
-						+ " All replicas may run out of memory before the quota refuses a command. Lower it, or raise -Xmx")
-					.formatted(configured.toBytes(), this.heap.bytes()));
+			logger.warn(("'vr.limits.state-size' is %s bytes, more than half of this replica's heap of %s bytes. "
+					+ "All replicas may run out of memory before the quota rejects a command. "
+					+ "Lower the quota, or increase -Xmx")
+				.formatted(configured.toBytes(), this.heap.bytes()));
 		}
 		return configured.toBytes();
 	}
@@ -317,8 +317,8 @@ public class NodeSettings {
 	private static String checked(String property, String group) {
 		if (group.length() > MAX_GROUP_LENGTH) {
 			throw StartupException.ofProperty(property, group.substring(0, MAX_GROUP_LENGTH) + "…",
-					"the name of a replica group has at most " + MAX_GROUP_LENGTH + " characters",
-					"Set 'vr.group' to a shorter name, the same on all members and clients.");
+					"the name of a replica group must not exceed " + MAX_GROUP_LENGTH + " characters",
+					"Set 'vr.group' to a shorter name, and use the same name on all members and clients.");
 		}
 		return group;
 	}

@@ -18,12 +18,12 @@ public class OnStatefulSetCondition extends SpringBootCondition {
 		StatefulSetPod pod = StatefulSetPod.find(context.getEnvironment());
 		if (pod == null) {
 			return ConditionOutcome
-				.noMatch(message.because("the name of the pod does not end with an ordinal, or no members are set"));
+				.noMatch(message.because("the pod name does not end with an ordinal, or no members are configured"));
 		}
 		if (pod.addresses() == null) {
-			return ConditionOutcome.noMatch(message.because("the members " + pod.firstMembers()
-					+ " are not the pods of StatefulSet '" + pod.name().set()
-					+ "' in the order of their ordinals from 0, such as '" + pod.name().set() + "-0.<service>:8080'"));
+			return ConditionOutcome.noMatch(message
+				.because("the members " + pod.firstMembers() + " are not the pods of StatefulSet '" + pod.name().set()
+						+ "' in ordinal order, starting with '" + pod.name().set() + "-0.<service>:8080'"));
 		}
 		return ConditionOutcome.match(message.because("this is " + pod.name()));
 	}

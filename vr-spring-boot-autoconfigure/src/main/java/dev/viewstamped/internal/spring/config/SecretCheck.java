@@ -11,8 +11,9 @@ import dev.viewstamped.internal.service.common.StartupException;
  */
 public final class SecretCheck {
 
-	public static final String CURE = "Set the same 'vr.transport.secret' on all members, or, if nobody but members and "
-			+ "clients can reach their ports, 'vr.transport.trusted-network=true'.";
+	public static final String CURE = "Set the same 'vr.transport.secret' on all members. "
+			+ "Alternatively, if only members and clients can reach their ports, set "
+			+ "'vr.transport.trusted-network=true'.";
 
 	private SecretCheck() {
 	}
@@ -34,10 +35,9 @@ public final class SecretCheck {
 		}
 		for (MemberEntry other : others) {
 			if (!other.isLoopback() && !LocalHosts.isLocal(other.host())) {
-				throw StartupException.ofProperty("vr.transport.secret", null,
-						"member '" + other.hostAndPort() + "' is on another machine, and without a secret whoever "
-								+ "reaches the port of a member can read and change everything",
-						CURE);
+				throw StartupException.ofProperty("vr.transport.secret", null, "member '" + other.hostAndPort()
+						+ "' is on another machine. Without a secret, anyone who can reach a member's port can read "
+						+ "and change all data", CURE);
 			}
 		}
 	}

@@ -46,7 +46,7 @@ public final class VrPropertiesCheck {
 
 	private static final String DURATION = "Use a positive duration such as '100ms' or '5s'.";
 
-	private static final String NUMBER = "Use a number between these, or remove the property to use its default.";
+	private static final String NUMBER = "Use a number in this range, or remove the property to use its default.";
 
 	private final VrProperties properties;
 
@@ -60,8 +60,8 @@ public final class VrPropertiesCheck {
 			checkJoin(String.join(",", this.properties.join()));
 		}
 		between("vr.drain.timeout", this.properties.drain().timeout(), Duration.ZERO, LONGEST,
-				"Use a duration such as '20s', shorter than the time after which the application is killed, "
-						+ "or '0s' to stop at once.");
+				"Use a duration such as '20s' that is shorter than the termination grace period of the process, "
+						+ "or '0s' to stop immediately.");
 		checkTiming(this.properties.timing());
 		between("vr.pipeline.max-requests", this.properties.pipeline().maxRequests(), 1, Integer.MAX_VALUE, NUMBER);
 		between("vr.pipeline.max-batch", this.properties.pipeline().maxBatch(), 1, Integer.MAX_VALUE, NUMBER);
@@ -69,24 +69,26 @@ public final class VrPropertiesCheck {
 		between("vr.client.max-sessions", this.properties.client().maxSessions(), 1, MOST_SESSIONS, NUMBER);
 		between("vr.checkpoint.interval", this.properties.checkpoint().interval(), 1, Integer.MAX_VALUE, NUMBER);
 		between("vr.log.max-entries", this.properties.log().maxEntries(), 0, Integer.MAX_VALUE,
-				"Use 0 to keep no more than the checkpoints need, or remove the property to use its default.");
+				"Use 0 to retain only the entries that the checkpoints need, or remove the "
+						+ "property to use its default.");
 		between("vr.log.max-size", this.properties.log().maxSize(), DataSize.ofBytes(0), LARGEST_LOG,
-				"Use a size such as '32MB', which is kept in memory, or 0B to keep no more than the checkpoints need.");
+				"Use a size that fits in memory, such as '32MB', or '0B' to retain only the entries that the "
+						+ "checkpoints need.");
 		between("vr.limits.command-size", this.properties.limits().commandSize(), DataSize.ofBytes(1), LARGEST_COMMAND,
-				"Use at most '64MB', and keep large values elsewhere: a command must fit into one message.");
+				"Use at most '64MB', because a command must fit into one message. Store larger values elsewhere.");
 		between("vr.limits.command-time", this.properties.limits().commandTime(), SHORTEST, LONGEST, DURATION);
 		checkStateQuota(this.properties.limits());
 		between("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
 		if (this.properties.group() != null && this.properties.group().isBlank()) {
 			throw StartupException.ofProperty("vr.group", this.properties.group(), "the name is empty",
-					"Give the group a name, or remove the property to use the name of the application.");
+					"Give the group a name, or remove the property to use the application name.");
 		}
 		between("vr.application.level", this.properties.application().level(), 0, Integer.MAX_VALUE,
-				"Remove the property unless the application asks for its level.");
+				"Remove the property unless the application uses application levels.");
 		between("vr.locks.lease", this.properties.locks().lease(), SHORTEST_LEASE, LONGEST,
-				"Use a duration such as '10s': locks of an application that died are free after that time, and one that "
-						+ "is cut off for longer loses them.");
+				"Use a duration such as '10s'. An application loses its locks when it has been down or "
+						+ "disconnected for this long.");
 		checkSoak(this.properties.upgrade());
 		checkTransport(this.properties.transport(), sslBundles);
 	}
@@ -103,13 +105,14 @@ public final class VrPropertiesCheck {
 	}
 
 	private static void checkSoak(Upgrade upgrade) {
-		String action = "Use a duration such as '10m', '0s' to go on at once, or 'never' to leave it to an operator.";
+		String action = "Use a duration such as '10m', '0s' to upgrade immediately, or 'never' to let an operator "
+				+ "trigger the upgrade.";
 		long nanos;
 		try {
 			nanos = NodeSettings.soakNanos(upgrade);
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
-			throw StartupException.ofProperty("vr.upgrade.soak", upgrade.soak(), "this is no duration", action);
+			throw StartupException.ofProperty("vr.upgrade.soak", upgrade.soak(), "the value is not a duration", action);
 		}
 		if (nanos != UpgradeOptions.NEVER) {
 			between("vr.upgrade.soak", Duration.ofNanos(nanos), Duration.ZERO, LONGEST_SOAK, action);
@@ -119,8 +122,8 @@ public final class VrPropertiesCheck {
 	private void checkMode() {
 		if (this.properties.storage().mode() == StorageMode.DURABLE && this.properties.mode() == Mode.CLIENT) {
 			throw StartupException.ofProperty("vr.storage.mode", "durable",
-					"with 'vr.mode=client' there is no replica here that could keep anything",
-					"Remove 'vr.storage.mode': the members of the group decide where the state is kept.");
+					"with 'vr.mode=client', this application has no replica and stores no state",
+					"Remove 'vr.storage.mode'. Storage is configured on the members of the group.");
 		}
 	}
 
@@ -130,22 +133,23 @@ public final class VrPropertiesCheck {
 	private void checkJoin(String join) {
 		if (this.properties.mode() == Mode.CLIENT) {
 			throw StartupException.ofProperty("vr.join", join,
-					"with 'vr.mode=client' there is no replica here that could join",
-					"Use 'vr.members' instead of 'vr.join': a client finds the group from any of its members.");
+					"with 'vr.mode=client', this application has no replica that could join a group",
+					"Use 'vr.members' instead of 'vr.join'. A client can find the group "
+							+ "through any of its members.");
 		}
 		if (!this.properties.members().isEmpty()) {
 			throw StartupException.ofProperty("vr.join", join,
-					"'vr.members' is set as well (" + String.join(",", this.properties.members())
-							+ "), and a new replica is not a member of the first configuration",
-					"Remove 'vr.members' to join the running group, or 'vr.join' for a member of the first "
-							+ "configuration.");
+					"'vr.members' is also set (" + String.join(",", this.properties.members())
+							+ "), but a joining replica cannot be a member of the initial configuration",
+					"Remove 'vr.members' to join a running group, or remove 'vr.join' if this replica is one of "
+							+ "the initial members.");
 		}
 		if (this.properties.memberId() != null) {
 			throw StartupException.ofProperty("vr.join", join,
-					"'vr.member-id' is set as well (" + this.properties.memberId()
-							+ "), and the group gives each new replica its id",
-					"Remove 'vr.member-id'. The replicas of an embedded group have ids from the start and cannot join "
-							+ "another group: remove 'vr.join' there.");
+					"'vr.member-id' is also set (" + this.properties.memberId()
+							+ "), but the group assigns the ID of a joining replica",
+					"Remove 'vr.member-id'. For an embedded group, remove 'vr.join' instead, because embedded "
+							+ "replicas have fixed IDs and cannot join another group.");
 		}
 		MemberEntry.parseAll("vr.join", this.properties.join(), false);
 		if (this.properties.address() != null) {
@@ -159,8 +163,8 @@ public final class VrPropertiesCheck {
 		between("vr.timing.request-timeout", timing.requestTimeout(), SHORTEST, LONGEST, DURATION);
 		if (timing.heartbeatInterval().compareTo(timing.viewChangeTimeout()) >= 0) {
 			throw StartupException.ofProperty("vr.timing.heartbeat-interval", text(timing.heartbeatInterval()),
-					"it is not shorter than 'vr.timing.view-change-timeout' (" + text(timing.viewChangeTimeout())
-							+ "), so backups would suspect a primary that is well",
+					"the interval is not shorter than 'vr.timing.view-change-timeout' ("
+							+ text(timing.viewChangeTimeout()) + "), so backups would suspect a healthy primary",
 					"Make the heartbeat interval several times shorter than the view-change timeout.");
 		}
 	}
@@ -168,7 +172,7 @@ public final class VrPropertiesCheck {
 	private static <T extends Comparable<T>> void between(String property, T value, T least, T most, String action) {
 		if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
 			throw StartupException.ofProperty(property, text(value),
-					"this is not between " + text(least) + " and " + text(most), action);
+					"the value is not between " + text(least) + " and " + text(most), action);
 		}
 	}
 
@@ -189,9 +193,9 @@ public final class VrPropertiesCheck {
 	private void checkTransport(Transport transport, @Nullable SslBundles sslBundles) {
 		if (!PATH.matcher(transport.path()).matches()) {
 			throw StartupException.ofProperty("vr.transport.path", transport.path(),
-					"the path must begin with a slash and must not end with one", "Use a path such as '/vr'.");
+					"the path must start with a slash and must not end with one", "Use a path such as '/vr'.");
 		}
-		checkSecret("vr.transport.secret", transport.secret(), "all members", "if all of them are on one machine");
+		checkSecret("vr.transport.secret", transport.secret(), "all members", "if they all run on one machine");
 		checkSecret("vr.client.secret", this.properties.client().secret(), "all members and clients",
 				"to use 'vr.transport.secret' for both");
 		String bundle = transport.sslBundle();
@@ -199,8 +203,8 @@ public final class VrPropertiesCheck {
 			List<String> known = (sslBundles != null) ? sslBundles.getBundleNames() : List.of();
 			if (!known.contains(bundle)) {
 				throw StartupException.ofProperty("vr.transport.ssl-bundle", bundle,
-						"there is no SSL bundle of that name; known are " + known,
-						"Define the bundle under 'spring.ssl.bundle', or use the name of one that exists.");
+						"there is no SSL bundle with that name; the available bundles are " + known,
+						"Define the bundle under 'spring.ssl.bundle', or use the name of an existing bundle.");
 			}
 		}
 	}

@@ -46,7 +46,7 @@ public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 			return (factory != null && (isOwn(name, factory) || takesState(factory))) || refersToState(type);
 		}
 		catch (BeansException | LinkageError | TypeNotPresentException ex) {
-			logger.debug("Bean '" + name + "' stays lazy, because its type cannot be inspected", ex);
+			logger.debug("Bean '" + name + "' remains lazy because its type cannot be inspected", ex);
 			return false;
 		}
 	}

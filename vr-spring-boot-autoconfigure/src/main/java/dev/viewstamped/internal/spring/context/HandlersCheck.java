@@ -39,11 +39,11 @@ public class HandlersCheck implements SmartInitializingSingleton {
 	}
 
 	private static void warn(List<String> scannedPackages) {
-		String scanned = scannedPackages.isEmpty() ? ""
-				: ", for example with @Component in the package " + String.join(" or ", scannedPackages)
-						+ " or below it, which is where this application looks for components";
-		logger.warn("No bean has a method with @ReplicatedCommand or @ReplicatedQuery, so this replica is good for "
-				+ "locks, leaders and sessions only. If there are such methods, make their class a bean" + scanned);
+		String scanned = scannedPackages.isEmpty() ? "" : ", for example by adding @Component. "
+				+ "This application scans the package " + String.join(" or ", scannedPackages) + " and its subpackages";
+		logger.warn("No bean has a method with @ReplicatedCommand or @ReplicatedQuery, so this replica only "
+				+ "supports locks, leader election and sessions. If you have such methods, make their class a bean"
+				+ scanned);
 	}
 
 }

@@ -21,9 +21,9 @@ class EarlyCallFailureAnalyzer extends AbstractFailureAnalyzer<VrException> {
 			return null;
 		}
 		return new FailureAnalysis(
-				"A command or query that was sent as the application started has failed: " + cause.getMessage(),
-				"Send it from a method with @EventListener for " + GroupReadyEvent.class.getName()
-						+ ", which is called once enough members of the group have started.",
+				"A command or query that was sent during application startup failed: " + cause.getMessage(),
+				"Send it from an @EventListener method for " + GroupReadyEvent.class.getName()
+						+ ". That event is published once enough members of the group have started.",
 				cause);
 	}
 

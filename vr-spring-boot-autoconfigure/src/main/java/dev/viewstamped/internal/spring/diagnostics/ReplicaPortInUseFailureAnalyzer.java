@@ -17,10 +17,10 @@ class ReplicaPortInUseFailureAnalyzer extends AbstractFailureAnalyzer<PortInUseE
 	protected FailureAnalysis analyze(Throwable rootFailure, PortInUseException cause) {
 		return new FailureAnalysis(
 				"Property 'server.port' has the value '" + cause.getPort() + "': Port " + cause.getPort()
-						+ " was already in use by another process, perhaps by another replica",
-				"Stop the process that listens on port " + cause.getPort()
-						+ ", or set 'server.port' to another one and, if 'vr.members' is set, give this member's "
-						+ "address the same port on all members. In embedded mode each replica takes the next port.",
+						+ " was already in use by another process, possibly another replica",
+				"Stop the process that listens on port " + cause.getPort() + ", or set 'server.port' to a "
+						+ "different port. If 'vr.members' is set, also update this member's port in that list on all "
+						+ "members. In embedded mode, the replicas use consecutive ports.",
 				cause);
 	}
 

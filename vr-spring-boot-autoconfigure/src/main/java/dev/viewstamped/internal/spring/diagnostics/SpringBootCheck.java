@@ -19,10 +19,9 @@ class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPrepa
 
 	static void check(String version) {
 		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < FIRST_GENERATION) {
-			throw new IllegalStateException("vr-spring-boot-starter needs Spring Boot " + FIRST_GENERATION
-					+ " or later, and this application has " + version
-					+ ": raise the version of spring-boot-starter-parent or spring-boot-dependencies, "
-					+ "or remove vr-spring-boot-starter");
+			throw new IllegalStateException("vr-spring-boot-starter requires Spring Boot " + FIRST_GENERATION
+					+ " or later, but this application uses " + version + ". Upgrade spring-boot-starter-parent or "
+					+ "spring-boot-dependencies, or remove vr-spring-boot-starter");
 		}
 	}
 

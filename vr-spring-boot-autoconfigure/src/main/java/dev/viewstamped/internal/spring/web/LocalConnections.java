@@ -42,8 +42,9 @@ public final class LocalConnections implements HandshakeInterceptor {
 			return true;
 		}
 		if (!this.warned.getAndSet(true)) {
-			logger.warn("A link from " + received.getRemoteAddr() + " was refused, as all from other machines are: "
-					+ "'vr.transport.secret' is not set. " + SecretCheck.CURE);
+			logger.warn("Refused a connection from " + received.getRemoteAddr()
+					+ ". Connections from other machines are refused because 'vr.transport.secret' is not set. "
+					+ SecretCheck.CURE);
 		}
 		response.setStatusCode(HttpStatus.FORBIDDEN);
 		return false;

@@ -50,15 +50,15 @@ public class WebFluxCheck implements SmartInitializingSingleton {
 		Set<String> ignored = ignoredBeans();
 		if (!ignored.isEmpty()) {
 			throw StartupException.ofProperty(PROPERTY, null,
-					"Spring MVC, which the starter brings, comes before WebFlux then, and does not know what the beans "
-							+ ignored + " are for",
-					"For a WebFlux application set 'spring.main.web-application-type=reactive'. It can be a client of "
-							+ "the group, with 'vr.mode=client' and 'vr.members'; replicas need Spring MVC. "
-							+ "If the beans may be ignored, set 'spring.main.web-application-type=servlet'.");
+					"Spring MVC, which the starter includes, therefore "
+							+ "takes precedence over WebFlux and would ignore the WebFlux beans " + ignored,
+					"For a WebFlux application, set 'spring.main.web-application-type=reactive' and make it a "
+							+ "client of the group with 'vr.mode=client' and 'vr.members' (replicas require Spring MVC). "
+							+ "If the beans can be ignored, set 'spring.main.web-application-type=servlet'.");
 		}
 		if (ClassUtils.isPresent(WEB_FLUX, getClass().getClassLoader())) {
-			logger.info("This application runs with Spring MVC, though Spring WebFlux is there too. "
-					+ "'spring.main.web-application-type' decides: 'servlet' or 'reactive'");
+			logger.info("This application runs with Spring MVC although Spring WebFlux is also on the classpath. "
+					+ "To choose explicitly, set 'spring.main.web-application-type' to 'servlet' or 'reactive'");
 		}
 	}
 

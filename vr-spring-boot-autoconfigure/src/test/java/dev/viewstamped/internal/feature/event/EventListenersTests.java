@@ -166,15 +166,15 @@ class EventListenersTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					WithoutMap     | does not say of which map. Name the map
-					WrongMap       | There is no replicated map of the name 'stok'. Name one of those that beans have declared: [stock,
-					WrongTypes     | The changes of 'stock' are no dev.viewstamped.MapChange<java.lang.String, java.lang.String>
-					ChangeOnce     | only events can be kept for one copy. Publish an event
-					AsyncMethod    | it has @Async, so the call would return before the work is done
-					AsyncClass     | it has @Async
-					AsyncInherited | it has @Async
+					WithoutMap     | does not specify a map. Name the map
+					WrongMap       | There is no replicated map named 'stok'. Use one of the maps that beans have declared: [stock,
+					WrongTypes     | The changes of 'stock' are not assignable to dev.viewstamped.MapChange<java.lang.String, java.lang.String>
+					ChangeOnce     | is only available for events that a command publishes. Call CommandContext.publish
+					AsyncMethod    | it is annotated with @Async, so the call would return before the work is done
+					AsyncClass     | it is annotated with @Async
+					AsyncInherited | it is annotated with @Async
 					Deferring      | it suspends or returns a future or publisher
-					Returning      | it returns a value, which nobody would get. Let it return void
+					Returning      | it returns a value, which would be ignored. Change its return type to void
 					""")
 	void wrongListenerIsExplained(String type, String message) throws ReflectiveOperationException {
 		Class<?> beanType = Class.forName(getClass().getName() + "$" + type);

@@ -77,7 +77,7 @@ class BootstrapMarkerTests {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		store.conflicts = 1;
 		BootstrapMarker marker = marker(store);
-		assertWaits(marker.advance(Groups.of(3).report()), "marker-conflict", "trying again");
+		assertWaits(marker.advance(Groups.of(3).report()), "marker-conflict", "retrying");
 		assertThat(marker.advance(Groups.of(3).report())).isEqualTo(ReconcilerAction.REST);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}

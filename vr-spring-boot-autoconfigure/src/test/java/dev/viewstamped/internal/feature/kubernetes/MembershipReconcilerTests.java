@@ -60,20 +60,20 @@ class MembershipReconcilerTests {
 
 	@Test
 	void reconcileWithEvenSizeWaits() {
-		assertWaits(reconcile(Sets.of(4), Groups.of(3).standby(3), 0), "size-even", "use 3 or 5");
+		assertWaits(reconcile(Sets.of(4), Groups.of(3).standby(3), 0), "size-even", "Use 3 or 5");
 	}
 
 	@Test
 	void reconcileWithImpossibleSizeWaits() {
-		assertWaits(reconcile(Sets.of(3).scaledTo(1), Groups.of(3), 0), "size-invalid", "from 3 to 31 members");
+		assertWaits(reconcile(Sets.of(3).scaledTo(1), Groups.of(3), 0), "size-invalid", "must have 3 to 31 members");
 		assertWaits(reconcile(Sets.of(3).scaledTo(0), Groups.of(3), 0), "size-invalid", "has 0 replicas");
 		assertWaits(reconcile(Sets.of(33), Groups.of(3), 0), "size-invalid", "has 33 replicas");
 	}
 
 	@Test
 	void reconcileWhenTooManyWouldGoWaits() {
-		assertWaits(reconcile(Sets.of(7).scaledTo(3), Groups.of(7), 0), "step-too-large", "scale to 5");
-		assertWaits(reconcile(Sets.of(8).scaledTo(5), Groups.of(8), 0), "step-too-large", "scale to 7");
+		assertWaits(reconcile(Sets.of(7).scaledTo(3), Groups.of(7), 0), "step-too-large", "Scale to 5");
+		assertWaits(reconcile(Sets.of(8).scaledTo(5), Groups.of(8), 0), "step-too-large", "Scale to 7");
 		assertThat(reconcile(Sets.of(7).scaledTo(5), Groups.of(7), 0))
 			.isEqualTo(new ReconcilerAction.Reconfigure(0, Groups.addresses(5)));
 	}
@@ -149,7 +149,7 @@ class MembershipReconcilerTests {
 		ObservedStatefulSet misnamed = new ObservedStatefulSet("1", 5, null, "target-replicas", 0, true, true, Sets.NEW,
 				5, List.of());
 		assertWaits(this.reconciler.reconcile(misnamed, Groups.of(5).report(), 0), "annotation-unknown",
-				"name it viewstamped.dev/target-replicas, or remove it");
+				"Rename it to viewstamped.dev/target-replicas, or remove it");
 	}
 
 	@Test
@@ -157,7 +157,7 @@ class MembershipReconcilerTests {
 		assertWaits(this.reconciler.reconcile(null, Groups.of(3).report(), 0), "set-missing", "'vr'");
 		ObservedStatefulSet shifted = new ObservedStatefulSet("1", 3, null, null, 1, true, true, Sets.NEW, 3,
 				List.of());
-		assertWaits(this.reconciler.reconcile(shifted, Groups.of(3).report(), 0), "ordinals", "begin with 1");
+		assertWaits(this.reconciler.reconcile(shifted, Groups.of(3).report(), 0), "ordinals", "start at 1");
 	}
 
 	private ReconcilerAction reconcile(Sets set, Groups group, long nowNanos) {

@@ -108,7 +108,7 @@ class RolloutReconcilerTests {
 
 	@Test
 	void reconcileDoesNotTakeTheQuorumOfASmallGroup() {
-		assertWaits(reconcile(Sets.of(1).outdated(0), Groups.of(1)), "group-too-small", "by hand");
+		assertWaits(reconcile(Sets.of(1).outdated(0), Groups.of(1)), "group-too-small", "manually");
 	}
 
 	private ReconcilerAction reconcile(Sets set, Groups group) {

@@ -202,7 +202,7 @@ class HttpSessionTests {
 		try (EmbeddedVrCluster json = EmbeddedVrCluster.of(ShopApplication.class, Json.class).size(1).build()) {
 			json.start();
 			assertThat(logInWithOidc(new Browser(() -> json.baseUrl(0))).statusCode()).isEqualTo(500);
-			assertThat(output).contains("cannot read what it has just written");
+			assertThat(output).contains("cannot read back its own output");
 		}
 	}
 

@@ -105,8 +105,8 @@ class ClientSessionTests {
 		CommandRejectedException ex = outcome.failure(CommandRejectedException.class);
 		assertThat(ex.isRetryable()).isTrue();
 		assertThat(ex).hasMessageContaining("5000 ms")
-			.hasMessageContaining("no room")
-			.hasMessageContaining("did not happen");
+			.hasMessageContaining("at its session limit")
+			.hasMessageContaining("was not applied");
 	}
 
 	@Test
@@ -118,7 +118,7 @@ class ClientSessionTests {
 		client.advance(1);
 		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("5000 ms")
 			.hasMessageContaining("session")
-			.hasMessageContaining("did not happen");
+			.hasMessageContaining("was not applied");
 	}
 
 	@Test
@@ -154,7 +154,7 @@ class ClientSessionTests {
 		Sent sent = client.network.next();
 		client.advance(500);
 		assertThat(outcome.failure(CommandOutcomeUnknownException.class)).hasMessageContaining("500 ms")
-			.hasMessageContaining("may have happened");
+			.hasMessageContaining("may have been applied");
 		client.network.forget();
 		client.submit("b");
 		Request next = client.network.next().request();
@@ -368,9 +368,9 @@ class ClientSessionTests {
 	@Test
 	void optionsWhenNotPositiveNameTheValue() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new ClientOptions(0, 1, 1, 1, 1, 1))
-			.withMessage("'window' is 0; set it to at least 1");
+			.withMessage("'window' must be at least 1, but was 0");
 		assertThatIllegalArgumentException().isThrownBy(() -> new ClientOptions(1, 1, 1, 0, 1, 1))
-			.withMessage("'retryNanos' is 0; set it to at least 1");
+			.withMessage("'retryNanos' must be at least 1, but was 0");
 	}
 
 }

@@ -30,9 +30,9 @@ class CommandRefusalTests {
 		}
 		CommandRejectedException ex = outcome.failure(CommandRejectedException.class);
 		assertThat(ex.isRetryable()).isTrue();
-		assertThat(ex).hasMessageContaining("3 transmission(s)")
+		assertThat(ex).hasMessageContaining("3 rejected attempt(s)")
 			.hasMessageContaining("busy")
-			.hasMessageContaining("did not happen");
+			.hasMessageContaining("was not applied");
 	}
 
 	@Test
@@ -61,7 +61,7 @@ class CommandRefusalTests {
 			}
 		}
 		assertThat(refusals).isGreaterThan(4);
-		assertThat(outcome.failure(CommandOutcomeUnknownException.class)).hasMessageContaining("may have happened");
+		assertThat(outcome.failure(CommandOutcomeUnknownException.class)).hasMessageContaining("may have been applied");
 	}
 
 	@Test
@@ -145,7 +145,7 @@ class CommandRefusalTests {
 		assertThat(transmissions).as("more than fit into one mask").isGreaterThan(128);
 		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("5000 ms")
 			.hasMessageContaining("no primary")
-			.hasMessageContaining("did not happen");
+			.hasMessageContaining("was not applied");
 	}
 
 	@Test

@@ -44,7 +44,7 @@ class CommandWindowTests {
 		}
 		CommandRejectedException ex = client.submit("more").failure(CommandRejectedException.class);
 		assertThat(ex.isRetryable()).isTrue();
-		assertThat(ex).hasMessageContaining("8 commands wait").hasMessageContaining("did not happen");
+		assertThat(ex).hasMessageContaining("full with 8 commands").hasMessageContaining("was not applied");
 		assertThat(client.session.pending()).isEqualTo(12);
 	}
 

@@ -94,7 +94,7 @@ class PendingOperatorRequestTests {
 		assertThat(outcome.isDone()).isFalse();
 		this.client.advance(1);
 		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("HAND_OVER")
-			.hasMessageContaining("It may be under way nevertheless");
+			.hasMessageContaining("It may still be in progress");
 	}
 
 	@Test
@@ -114,7 +114,7 @@ class PendingOperatorRequestTests {
 		}
 		Outcome<OperatorReply> outcome = operate(OperatorCommand.RECONFIGURE);
 		this.client.advance(5000);
-		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("nothing was done");
+		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("nothing was changed");
 	}
 
 	@Test

@@ -24,24 +24,25 @@ class RefusedReconfigurationTests {
 	void requestForAnotherEpochIsAConflict() {
 		OperatorReply reply = this.group.change(0, 1, addresses(0, 1));
 		assertThat(reply.outcome()).isEqualTo(Outcome.CONFLICT);
-		assertThat(reply.message()).isEqualTo("The group is in epoch 0, and the request expects epoch 1. The members "
-				+ "are h0:1,h1:1,h2:1: if they are still to be changed, ask again with that epoch.");
+		assertThat(reply.message()).isEqualTo("The group is in epoch 0, but the request expects epoch 1. "
+				+ "The current members are h0:1,h1:1,h2:1. If you still want to change them, retry "
+				+ "with the current epoch.");
 	}
 
 	@Test
 	void groupThatCannotBeIsInvalid() {
-		assertInvalid(addresses(0, 1), "A group needs at least 3 members to survive a failure, and 2 are named: "
-				+ "h0:1,h1:1. Name all members of the new group, those that stay among them.");
-		assertInvalid(addresses(0, 1, 2, 2), "The address h2:1 is named more than once: name each member once.");
+		assertInvalid(addresses(0, 1), "A group needs at least 3 members to tolerate a failure, but the request "
+				+ "lists 2: h0:1,h1:1. List all members of the new group, including those that remain.");
+		assertInvalid(addresses(0, 1, 2, 2), "The address h2:1 is listed more than once. List each member once.");
 		assertInvalid(List.of("h0:1", "h1:1", "h2"),
-				"'h2' is not the address of a member: write host:port, as in 'localhost:8080'.");
+				"'h2' is not a valid member address. Use host:port, such as 'localhost:8080'.");
 		assertInvalid(addresses(2, 1, 0),
-				"The members of epoch 0 are h2:1,h1:1,h0:1 already: there is nothing to change.");
+				"The members of epoch 0 are already h2:1,h1:1,h0:1, so there is nothing to change.");
 		List<String> many = new ArrayList<>();
 		for (int i = 0; i < 32; i++) {
 			many.add("h" + i + ":1");
 		}
-		assertInvalid(many, "A group has at most 31 members, and 32 are named.");
+		assertInvalid(many, "A group can have at most 31 members, but the request lists 32.");
 	}
 
 	@Test
@@ -62,11 +63,11 @@ class RefusedReconfigurationTests {
 		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
 		assertThat(this.group.report(0).membership().change().phase()).isEqualTo(Phase.WARMING);
 		assertThat(this.group.report(0).membership().change().waitingFor())
-			.isEqualTo("the standby at h3:1, of which nothing is heard");
+			.isEqualTo("the standby at h3:1, which is not responding");
 		OperatorReply reply = this.group.await(number);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(reply.message()).isEqualTo("Nothing is heard of the standby at h3:1. See that the process runs and "
-				+ "that its links to the members are open, and ask again.");
+		assertThat(reply.message()).isEqualTo("There is no contact with the standby at h3:1. "
+				+ "Check that it is running and connected to the members, then retry the request.");
 		assertThat(this.group.nowNanos() - begun).isGreaterThan(2 * ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().change().phase()).isEqualTo(Phase.NONE);
 	}
@@ -93,9 +94,9 @@ class RefusedReconfigurationTests {
 		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
 		OperatorReply reply = this.group.change(0, 1, addresses(0, 3, 4));
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(reply.message())
-			.isEqualTo("Only 1 of the 3 members of the new group are in contact, and 2 are needed: nothing is heard of "
-					+ "h3:1,h4:1. See that these run and are reached, or name others.");
+		assertThat(reply.message()).isEqualTo("Only 1 of the 3 members of the new group are reachable, but 2 are "
+				+ "required. There is no contact with h3:1,h4:1. Check that those replicas are running and "
+				+ "reachable, or choose other members.");
 	}
 
 	@Test
@@ -106,9 +107,9 @@ class RefusedReconfigurationTests {
 		long begun = this.group.nowNanos();
 		OperatorReply reply = this.group.change(0, 0, addresses(0, 1, 2, 3));
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(reply.message()).startsWith("Standbys are behind and do not catch up: h3:1 (")
-			.endsWith(
-					" ops). Wait until they say that they are up to date, or find out what slows them, and ask again.");
+		assertThat(reply.message()).startsWith("These standbys are behind and are not catching up: h3:1 (")
+			.endsWith(" ops). Wait until they report that they are up to date, or find out what slows them down, then "
+					+ "retry the request.");
 		assertThat(this.group.nowNanos() - begun).isGreaterThan(10 * ChangingGroup.TIMEOUT_NANOS);
 		this.group.write(1);
 	}
@@ -121,8 +122,8 @@ class RefusedReconfigurationTests {
 		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
 		OperatorReply other = this.group.change(1, 0, FIVE);
 		assertThat(other.outcome()).isEqualTo(Outcome.CONFLICT);
-		assertThat(other.message()).isEqualTo("A change to the members h0:1,h1:1,h2:1,h3:1 is under way: new members "
-				+ "fetch the state. Wait until it is complete or has failed.");
+		assertThat(other.message()).isEqualTo("A reconfiguration to the members h0:1,h1:1,h2:1,h3:1 is in progress: "
+				+ "the new members are fetching the state. Wait until it completes or fails.");
 		long again = this.group.beginChange(0, 0, addresses(3, 2, 1, 0));
 		this.group.heal();
 		assertThat(this.group.await(number).outcome()).isEqualTo(Outcome.ACCEPTED);

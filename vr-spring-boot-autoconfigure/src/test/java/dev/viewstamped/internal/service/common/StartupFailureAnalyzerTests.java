@@ -39,9 +39,9 @@ class StartupFailureAnalyzerTests {
 	static Stream<Arguments> mistakes() {
 		return Stream.of(
 				mistake((maps) -> maps.map("items", String.class, Long.class),
-						"There is a replicated map or value of the name 'items' already.", "Choose another name"),
+						"A replicated map or value named 'items' already exists.", "Choose another name"),
 				mistake((maps) -> maps.value("items", String.class, ""),
-						"There is a replicated map or value of the name 'items' already.", "Choose another name"),
+						"A replicated map or value named 'items' already exists.", "Choose another name"),
 				mistake((maps) -> maps.map(" ", String.class, Long.class),
 						"The name of a replicated map or value is blank.", "Give it a name"),
 				mistake((maps) -> maps.map("counts", String.class, int.class),

@@ -90,7 +90,7 @@ class CommandExecutionTests {
 	@Test
 	void commandThatRecursWithoutEndFailsAndChangesNothing() {
 		this.group.execute(new Add("a", "tea"));
-		assertFails(new Fail("a", "recursion"), "stack-overflow", "The command 'Fail' calls itself too often");
+		assertFails(new Fail("a", "recursion"), "stack-overflow", "The command 'Fail' overflowed the stack");
 		assertThat(this.group.query(new Show("a"))).isEqualTo("tea");
 	}
 

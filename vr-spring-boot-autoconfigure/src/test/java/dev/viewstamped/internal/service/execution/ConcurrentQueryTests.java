@@ -69,7 +69,7 @@ class ConcurrentQueryTests {
 			.withMessageContaining("refused");
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> value(elsewhere(answer(new Fail(true)))))
-			.withMessage("The query 'Fail' calls itself too often");
+			.withMessage("The query 'Fail' overflowed the stack");
 		put("2");
 		assertThat(value(elsewhere(answer(new Find())))).isEqualTo("2 2");
 	}
@@ -81,7 +81,7 @@ class ConcurrentQueryTests {
 		}
 		byte[] result = Objects.requireNonNull(answer(new Fail(true)).result());
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> value(result))
-			.withMessageContaining("calls itself");
+			.withMessageContaining("overflowed the stack");
 	}
 
 	private void put(String value) {

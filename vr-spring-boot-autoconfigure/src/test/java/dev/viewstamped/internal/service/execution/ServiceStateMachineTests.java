@@ -77,7 +77,9 @@ class ServiceStateMachineTests {
 	@Test
 	void resultThatCannotBeWrittenFailsTheCommand() {
 		assertFails(new Fail("unwritable"), "unwritable-result",
-				"The result of the command 'Fail' cannot be written as JSON: it contains itself, or has more than 500 levels. Refer to objects by their ids");
+				"The result of the command 'Fail' cannot be "
+						+ "written as JSON: it contains itself or is nested more than 500 levels deep. "
+						+ "Refer to objects by their IDs");
 		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
 	}
 
@@ -85,14 +87,14 @@ class ServiceStateMachineTests {
 	void commandThatHasRunOutOfMemoryHasTheProcessReplaced() {
 		boolean[] told = new boolean[1];
 		this.copy.service().whenWornOut(() -> told[0] = true);
-		assertFails(new Fail("memory"), "out-of-memory", "The command 'Fail' needs more memory than there is");
+		assertFails(new Fail("memory"), "out-of-memory", "The command 'Fail' ran out of memory");
 		assertThat(told[0]).isTrue();
 	}
 
 	@Test
 	void commandThatChangesTooMuchFails() {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(new Fill(17)))
-			.withMessageContaining("has changed 17 entries at once")
+			.withMessageContaining("it changed 17 entries")
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("changes-too-large"));
 		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
 	}
@@ -139,9 +141,9 @@ class ServiceStateMachineTests {
 	@Test
 	void mapsRefuseOtherThreads() {
 		assertThatIllegalStateException().isThrownBy(() -> this.store.entries().get("a"))
-			.withMessageContaining("runs none");
+			.withMessageContaining("is not running one");
 		assertThatIllegalStateException().isThrownBy(() -> this.store.entries().put("a", "1"))
-			.withMessageContaining("runs none");
+			.withMessageContaining("is not running one");
 	}
 
 	@Test
@@ -187,8 +189,8 @@ class ServiceStateMachineTests {
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> this.copy.decode(new Wait("a"), this.copy.apply(1, payload)))
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("timeout"));
-		assertThat(output).contains("The command 'Wait' is interrupted in ").containsPattern("at .*Store\\.await");
-		assertThat(this.store.refused).hasMessageContaining("was given up");
+		assertThat(output).contains("Interrupting the command 'Wait' in ").containsPattern("at .*Store\\.await");
+		assertThat(this.store.refused).hasMessageContaining("was aborted");
 		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
 	}
 

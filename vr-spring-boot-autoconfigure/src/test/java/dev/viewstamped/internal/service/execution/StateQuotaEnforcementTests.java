@@ -126,7 +126,7 @@ class StateQuotaEnforcementTests {
 		fill();
 		runTimer();
 		assertThat(this.replica.query(new Names())).contains("f0").doesNotContain("waiting");
-		assertThat(output).contains("is due, and waits until its changes fit");
+		assertThat(output).contains("is due but is delayed until the state has capacity for its changes");
 		runTimer();
 		assertThat(this.replica.query(new Names())).doesNotContain("f0", "waiting");
 		this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(1);

@@ -188,7 +188,7 @@ class TimerQueueTests {
 
 	@Test
 	void whatCannotBeExecutedCannotBeScheduled() {
-		assertRefused(0, new Unhandled(), "Unhandled cannot be scheduled, since no @ReplicatedCommand method");
+		assertRefused(0, new Unhandled(), "Unhandled cannot be scheduled because no @ReplicatedCommand method");
 		assertRefused(0, new Note("x".repeat(1 << 20)), "has 1048");
 		assertRefused(Long.MAX_VALUE, new Note("late"), "'when' is +");
 	}

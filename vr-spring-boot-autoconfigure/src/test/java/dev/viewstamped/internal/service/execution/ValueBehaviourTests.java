@@ -28,7 +28,6 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.service.json.ExactJson;
 import dev.viewstamped.internal.service.json.LosslessValues;
-import dev.viewstamped.internal.service.json.RoundTripCheck;
 import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import org.junit.jupiter.api.Test;
@@ -103,7 +102,7 @@ class ValueBehaviourTests {
 			.decode("{\"name\":\"a\"}".getBytes(StandardCharsets.UTF_8));
 		assertThat(old.limit).isEqualTo(500);
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Ambiguous.class, MAPPER))
-			.withMessageContaining("no constructor can be used");
+			.withMessageContaining("it has no usable constructor");
 	}
 
 	@Test
@@ -120,7 +119,7 @@ class ValueBehaviourTests {
 		Audited audited = new Audited();
 		audited.setStatus("paid");
 		assertThatIllegalArgumentException().isThrownBy(() -> roundTrip(audited))
-			.withMessageContaining("changes is '1' and would come back as '2'");
+			.withMessageContaining("changes is '1' but would be read back as '2'");
 	}
 
 	@Test

@@ -43,7 +43,7 @@ class ValueLossTests {
 	@Test
 	void otherClassesAreRefused() {
 		assertRefused(new Document(Map.of("list", Arrays.asList(1, 5L))),
-				"attributes.list[1] is a java.lang.Long and would come back as a java.lang.Integer", "Declare it");
+				"attributes.list[1] is a java.lang.Long but would be read back as a java.lang.Integer", "Declare it");
 		for (Object value : List.of(BigDecimal.ONE, 1.5f, Instant.EPOCH, Color.RED, Set.of(1), new byte[] { 1 },
 				new int[] { 1 }, Double.NaN, new Item("a"), new TreeMap<>(), Optional.of("a"))) {
 			assertRefused(new Document(Map.of("a", value)), "attributes.a is a " + value.getClass().getTypeName(),
@@ -59,11 +59,12 @@ class ValueLossTests {
 	@Test
 	void curesWork() {
 		assertRefused(new Document(Map.of("a", 5L)),
-				"Declare it as a Long, in a record for example or in a Map<String, Long>");
+				"Declare it as a Long, for example in a record or in a Map<String, Long>");
 		assertKept(new ValueType<Map<String, Long>>() {
 		}.type(), Map.of("a", 5L));
 		assertRefused(new Document(Map.of("a", Map.of(1, 2))),
-				"attributes.a has the key '1' of java.lang.Integer, which would come back as one of java.lang.String",
+				"attributes.a has the key '1' of type "
+						+ "java.lang.Integer, which would be read back as a java.lang.String",
 				"Declare the type of the keys, as in Map<Integer, ...>");
 		assertKept(new ValueType<Map<Integer, Integer>>() {
 		}.type(), Map.of(1, 2));
@@ -78,9 +79,9 @@ class ValueLossTests {
 	void otherValuesAreRefused() {
 		User user = new User();
 		user.note = "secret";
-		assertRefused(user, "note would come back as null", "transient");
+		assertRefused(user, "note would be read back as null", "transient");
 		assertRefused(new Hourly(LocalDateTime.of(2024, 1, 1, 12, 30)), "at is '2024-01-01T12:30'");
-		assertRefused(new Loud("a"), "text is 'a!' and would come back as 'a!!'");
+		assertRefused(new Loud("a"), "text is 'a!' but would be read back as 'a!!'");
 	}
 
 	@Test
@@ -105,7 +106,7 @@ class ValueLossTests {
 	@Test
 	void whatJacksonCannotReadIsRefusedWithItsPath() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Zoo.class, MAPPER))
-			.withMessageContainingAll("at animals[]: ", "is abstract", "tell Jackson how");
+			.withMessageContainingAll("at animals[]: ", "is abstract", "add Jackson annotations");
 		assertRefused(new Broken(), "name: ", "out of order");
 		Map<@Nullable String, Object> withNullKey = new HashMap<>();
 		withNullKey.put(null, 1);
@@ -119,8 +120,8 @@ class ValueLossTests {
 		assertRefused(node, "next: ", "cycle");
 		node.next = new Node();
 		node.next.next = node;
-		assertRefused(node, "it contains itself, or has more than 500 levels");
-		assertRefused(chain(ExactJson.MAX_DEPTH + 1), "it contains itself, or has more than 500 levels");
+		assertRefused(node, "it contains itself or is nested more than 500 levels deep");
+		assertRefused(chain(ExactJson.MAX_DEPTH + 1), "it contains itself or is nested more than 500 levels deep");
 		assertThat(ValueCodec.of(Node.class, MAPPER).encode(chain(ExactJson.MAX_DEPTH))).isNotEmpty();
 		assertRefused(new Endless(), "cannot be written as JSON");
 	}

@@ -142,7 +142,7 @@ class ValueUpdateTests {
 		User user = codec.decode(before);
 		user.password = "secret";
 		assertThatIllegalArgumentException().isThrownBy(() -> codec.update(before, user))
-			.withMessageContaining("password would come back as null");
+			.withMessageContaining("password would be read back as null");
 	}
 
 	/**

@@ -27,8 +27,8 @@ class HandlerInspectorTests {
 
 	@Test
 	void methodThatDoesNotTakeACommandIsRefused() {
-		String reason = "it is private or static, or does not take a class that implements Command<R> and, if it needs "
-				+ "one, a CommandContext";
+		String reason = "it is private or static, or its parameters are not a class that implements Command<R> and "
+				+ "an optional CommandContext";
 		String action = "Declare it like 'String handle(Message command)', where Message is a record that implements "
 				+ "Command<String>";
 		assertRefused(NoParameters.class, "put()", reason, action);
@@ -45,7 +45,7 @@ class HandlerInspectorTests {
 	@Test
 	void methodThatDoesNotTakeAQueryOnlyIsRefused() {
 		assertRefused(QueryWithContext.class, "find(Find, CommandContext)",
-				"it is private or static, or does not take a class that implements Query<R>",
+				"it is private or static, or its parameters are not a class that implements Query<R>",
 				"Declare it like 'String handle(Message query)', where Message is a record that implements "
 						+ "Query<String>");
 	}
@@ -53,23 +53,23 @@ class HandlerInspectorTests {
 	@Test
 	void returnTypeThatIsNotTheResultIsRefused() {
 		assertRefused(ReturnsInteger.class, "put(Put)",
-				"it returns java.lang.Integer, but the result of " + PACKAGE + "Put is java.lang.String",
-				"Let it return java.lang.String");
+				"it returns java.lang.Integer, but the result type of " + PACKAGE + "Put is java.lang.String",
+				"Change its return type to java.lang.String");
 		assertRefused(ReturnsNothing.class, "put(Put)",
-				"it returns void, but the result of " + PACKAGE + "Put is java.lang.String",
-				"Let it return java.lang.String");
+				"it returns void, but the result type of " + PACKAGE + "Put is java.lang.String",
+				"Change its return type to java.lang.String");
 		assertRefused(ReturnsSomethingForVoid.class, "clear(Clear)",
-				"it returns java.lang.String, but the result of " + PACKAGE + "Clear is java.lang.Void",
-				"Let it return void");
+				"it returns java.lang.String, but the result type of " + PACKAGE + "Clear is java.lang.Void",
+				"Change its return type to void");
 		assertRefused(ReturnsOtherList.class, "find(Find)",
-				"it returns java.util.Optional<java.lang.Integer>, but the result of " + PACKAGE
+				"it returns java.util.Optional<java.lang.Integer>, but the result type of " + PACKAGE
 						+ "Find is java.util.Optional<java.lang.String>",
-				"Let it return java.util.Optional<java.lang.String>");
+				"Change its return type to java.util.Optional<java.lang.String>");
 	}
 
 	@Test
 	void asyncHandlerIsRefused() {
-		String reason = "it has @Async, so the call would return before the work is done";
+		String reason = "it is annotated with @Async, so the call would return before the work is done";
 		assertRefused(AsyncMethod.class, "put(Put)", reason, "Remove @Async from the method and its class");
 		assertRefused(AsyncClass.class, "put(Put)", reason, "Remove @Async from the method and its class");
 	}
@@ -77,17 +77,17 @@ class HandlerInspectorTests {
 	@Test
 	void badNamesAreRefused() {
 		assertRefused(LongName.class, "put(Put)",
-				"its name '" + LongName.NAME + "' has 201 characters and at most 200 are allowed",
+				"its name '" + LongName.NAME + "' has 201 characters, but at most 200 are allowed",
 				"Give the command a shorter name");
 		assertRefused(BlankName.class, "put(Put)", "its name ' ' is blank",
-				"Give the command a name, or leave the name out to use the simple name of its class");
+				"Give the command a name, or omit the name to use the simple name of its class");
 	}
 
 	@Test
 	void typesThatJacksonCannotReadAreRefused() {
-		String action = "Make it a record, or tell Jackson how to write and read it with its annotations";
+		String action = "Make it a record, or add Jackson annotations that describe how to write and read it";
 		assertRefused(TakesUnreadable.class, "put(Unreadable)",
-				PACKAGE + "Unreadable cannot be read from JSON because no constructor can be used", action);
+				PACKAGE + "Unreadable cannot be read from JSON because it has no usable constructor", action);
 		assertRefused(ReturnsAbstract.class, "put(PutAbstract)",
 				"at []: " + PACKAGE + "Shape is abstract and cannot be read from JSON", action);
 	}

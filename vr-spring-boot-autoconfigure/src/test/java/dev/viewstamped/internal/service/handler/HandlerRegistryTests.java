@@ -67,9 +67,9 @@ class HandlerRegistryTests {
 		register("store", Store.class);
 		register("tick", NamedLikePut.class);
 		this.registry.afterSingletonsInstantiated();
-		assertThat(output).contains(
-				"The command name 'Put' of " + PACKAGE + "NamedLikePut.tick(Tick) of bean 'tick' is also the simple"
-						+ " class name of what " + PACKAGE + "Store.put(Put) of bean 'store' handles");
+		assertThat(output).contains("The command name 'Put' of " + PACKAGE
+				+ "NamedLikePut.tick(Tick) of bean 'tick' is also the simple name of the class that " + PACKAGE
+				+ "Store.put(Put) of bean 'store' handles");
 	}
 
 	@Test
@@ -106,7 +106,8 @@ class HandlerRegistryTests {
 		definition.setAttribute(AutoProxyUtils.ORIGINAL_TARGET_CLASS_ATTRIBUTE, HiddenHandler.class);
 		this.beanFactory.registerBeanDefinition("store", definition);
 		StartupException failure = failure();
-		assertThat(failure).hasMessageContaining("bean 'store' cannot be a handler: the proxy around its bean hides it")
+		assertThat(failure)
+			.hasMessageContaining("bean 'store' cannot be a handler: the bean's proxy does not expose it")
 			.hasMessageContaining("use class-based proxies");
 	}
 
@@ -115,17 +116,17 @@ class HandlerRegistryTests {
 		ProxyFactory proxyFactory = new ProxyFactory(new FinalHandler());
 		proxyFactory.setProxyTargetClass(true);
 		this.beanFactory.registerSingleton("store", proxyFactory.getProxy());
-		assertThat(failure()).hasMessageContaining("it is final, so the proxy around its bean cannot pass the call on");
+		assertThat(failure()).hasMessageContaining("it is final, so the bean's proxy cannot delegate to it");
 	}
 
 	@Test
 	void twoHandlersOfOneNameAreRefused() {
 		register("first", Store.class);
 		register("second", SameName.class);
-		assertThat(failure())
-			.hasMessage("Method " + PACKAGE + "SameName.tick(Tick) of bean 'second' cannot be a handler: " + PACKAGE
-					+ "Store.put(Put) of bean 'first' already handles a command of the name 'store.put'."
-					+ " Give one of the two another name in its annotation.");
+		assertThat(failure()).hasMessage("Method " + PACKAGE
+				+ "SameName.tick(Tick) of bean 'second' cannot be a handler: " + PACKAGE + "Store.put(Put) of bean "
+				+ "'first' already handles a command named 'store.put'. Change the name in the annotation of one of "
+				+ "the two handlers.");
 	}
 
 	@Test
@@ -140,8 +141,8 @@ class HandlerRegistryTests {
 	@Test
 	void beanThatIsNoSingletonIsRefused() {
 		register("store", Store.class).setScope(BeanDefinition.SCOPE_PROTOTYPE);
-		assertThat(failure()).hasMessageContaining("bean 'store' cannot be a handler: its bean is not a singleton, but"
-				+ " all calls must meet the same bean. Make the bean a singleton by removing its scope.");
+		assertThat(failure()).hasMessageContaining("bean 'store' cannot be a handler: its bean is not a singleton, "
+				+ "but all calls must reach the same instance. Make the bean a singleton by removing its scope.");
 	}
 
 	private StartupException failure() {

@@ -186,7 +186,7 @@ class PayloadMapperTests {
 	void classWithoutResultTypeNamesTheCure() {
 		assertThatIllegalArgumentException().isThrownBy(() -> commandType(Generic.class))
 			.withMessage(Generic.class.getName()
-					+ " does not say what its result is. Let it implement Command<...> with a type");
+					+ " does not declare its result type. Implement Command<...> with a concrete type argument");
 	}
 
 	private void assertRoundTrip(Class<?> queryClass, @Nullable Object result) {

@@ -50,14 +50,14 @@ class StateInspectorTests {
 	@MethodSource("beansWithState")
 	void stateOutsideOfReplicatedMapsIsRefused(Object bean) {
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> new StateInspector("store").inspect(bean))
-			.withMessageContaining("Bean 'store' handles commands, and its field 'state'");
+			.withMessageContaining("Bean 'store' handles commands, but its field 'state'");
 	}
 
 	@Test
 	void messageNamesFieldClassAndCures() {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> new StateInspector("store").inspect(new Inherited()))
-			.withMessageContaining("its field 'state' (long) of " + Counter.class.getName() + " can be assigned")
+			.withMessageContaining("its field 'state' (long) of " + Counter.class.getName() + " can be reassigned")
 			.satisfies((ex) -> assertThat(ex.getAction()).contains("ReplicatedMap", "ReplicatedValue", "'transient'"));
 	}
 

@@ -73,7 +73,7 @@ class KeyCodecTests {
 	void halfASurrogatePairIsRefused() {
 		for (String text : List.of("\ud83d", "a?\ude00", "\ude00\ud83d")) {
 			assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(String.class).encode(text))
-				.withMessageContaining("half of a surrogate pair")
+				.withMessageContaining("an unpaired surrogate")
 				.withMessageContaining("BreakIterator");
 			assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(Name.class).encode(new Name(text)));
 		}
@@ -88,7 +88,7 @@ class KeyCodecTests {
 		for (Class<?> type : List.of(Integer.class, int.class, Name.class)) {
 			KeyCodec codec = new KeyCodec<>(type);
 			assertThatIllegalArgumentException().isThrownBy(() -> codec.encode("a"))
-				.withMessageStartingWith("'a' is a java.lang.String and no ");
+				.withMessageStartingWith("'a' is a java.lang.String, not a ");
 		}
 		assertThat(new KeyCodec<>(int.class).encode(5)).isEqualTo(new KeyCodec<>(Integer.class).encode(5));
 		KeyCodec texts = new KeyCodec<>(String.class);
@@ -161,12 +161,12 @@ class KeyCodecTests {
 	@Test
 	void typesWithoutOrderNameTheComponentAndTheCure() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(Order.class))
-			.withMessageContaining("keys of " + Order.class.getName() + ": 'customer.tags' is of java.util.List")
-			.withMessageContaining("Use texts, numbers");
+			.withMessageContaining("keys of " + Order.class.getName() + ": 'customer.tags' has the type java.util.List")
+			.withMessageContaining("Use strings, numbers");
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(OffsetDateTime.class))
 			.withMessageContaining("keys of java.time.OffsetDateTime");
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(Chain.class))
-			.withMessageContaining("'next' is of " + Chain.class.getName() + ", which contains itself");
+			.withMessageContaining("'next' has the type " + Chain.class.getName() + ", which contains itself");
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(Object.class));
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(byte[].class))
 			.withMessageContaining("byte[]");
@@ -184,7 +184,7 @@ class KeyCodecTests {
 	void keysThatThisReleaseDoesNotKnowSayWhy() {
 		assertUnreadable(new KeyCodec<>(Color.class).encode(Color.BLUE), Fewer.class, "No enum constant", "BLUE");
 		assertUnreadable(new KeyCodec<>(Old.class).encode(new Old(1, 1, "a")), Name.class,
-				"another " + Name.class.getName());
+				"a different " + Name.class.getName());
 		assertUnreadable(new KeyCodec<>(Name.class).encode(new Name("a")), TwoNames.class, "fewer components");
 		assertUnreadable(new KeyCodec<>(TwoNames.class).encode(new TwoNames("a", "b")), Name.class, "more components");
 		assertUnreadable(new KeyCodec<>(Long.class).encode(Long.MAX_VALUE), Integer.class, "overflow");
@@ -193,7 +193,8 @@ class KeyCodecTests {
 
 	private static void assertUnreadable(byte[] bytes, Class<?> type, String... reasons) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(type).decode(bytes))
-			.satisfies((ex) -> assertThat(ex.getMessage()).contains(reasons).contains("Keep constants and components"));
+			.satisfies((ex) -> assertThat(ex.getMessage()).contains(reasons)
+				.contains("Do not change the enum constants or record components"));
 	}
 
 	/**

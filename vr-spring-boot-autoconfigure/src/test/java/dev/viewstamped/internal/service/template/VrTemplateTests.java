@@ -170,7 +170,7 @@ class VrTemplateTests {
 		this.client.replies.add(new CompletableFuture<>());
 		assertThatExceptionOfType(CommandOutcomeUnknownException.class)
 			.isThrownBy(() -> template(Duration.ofMillis(1)).execute(new Put("a", "1")))
-			.withMessage("No answer to the command 'Put' within 1001 ms. It may have happened");
+			.withMessage("No response to the command 'Put' within 1001 ms. The command may have been applied");
 		assertThat(this.observed).containsExactly("Put unknown true");
 	}
 
@@ -180,12 +180,13 @@ class VrTemplateTests {
 		Thread.currentThread().interrupt();
 		assertThatExceptionOfType(CommandOutcomeUnknownException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "1")))
-			.withMessage("The thread was interrupted while it waited for the command 'Put'. It may have happened");
+			.withMessage(
+					"The thread was interrupted while waiting for the command 'Put'. The command may have been applied");
 		assertThat(Thread.currentThread().isInterrupted()).isTrue();
 		this.client.queryReplies.add(new CompletableFuture<>());
 		assertThatExceptionOfType(ReplicaUnavailableException.class)
 			.isThrownBy(() -> this.template.query(new Find("a")))
-			.withMessage("The thread was interrupted while it waited for the query 'Find'");
+			.withMessage("The thread was interrupted while waiting for the query 'Find'");
 		assertThat(Thread.interrupted()).isTrue();
 	}
 
@@ -194,7 +195,7 @@ class VrTemplateTests {
 		this.client.replies.add(CompletableFuture.completedFuture(FakeVrClient.reply(result("{"))));
 		assertThatExceptionOfType(CommandOutcomeUnknownException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "1")))
-			.withMessageStartingWith("The command 'Put' was executed at 0.1.9, but its result cannot be read: ");
+			.withMessageStartingWith("The command 'Put' was applied at 0.1.9, but its result cannot be read: ");
 		this.client.queryReplies
 			.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(FakeVrClient.GROUP, 9, result("{"))));
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.template.query(new Find("a")))
@@ -206,7 +207,7 @@ class VrTemplateTests {
 		this.handling.set(true);
 		assertThatIllegalStateException().isThrownBy(() -> this.template.execute(new Put("a", "1")))
 			.withMessageStartingWith(
-					"A handler cannot send commands or queries, or take locks: its replica would wait for itself.");
+					"A handler cannot send commands or queries or acquire locks, because its replica would deadlock.");
 		assertThatIllegalStateException().isThrownBy(() -> this.template.submit(new Put("a", "1")));
 		assertThatIllegalStateException().isThrownBy(() -> this.template.query(new Find("a")));
 		assertThatIllegalStateException()
@@ -241,9 +242,9 @@ class VrTemplateTests {
 		String other = new ReadToken(new UUID(7, 7), 0, 1000).encode();
 		answer(FakeVrClient.GROUP, 5);
 		assertThatIllegalArgumentException().isThrownBy(() -> causalRead(other))
-			.withMessage("The read token belongs to group 00000000-0000-0007-0000-000000000007, but group"
-					+ " 00000000-0000-0001-0000-000000000002 answered: the group was formed anew since."
-					+ " Read without the token");
+			.withMessage("The read token belongs to group 00000000-0000-0007-0000-000000000007, but group "
+					+ "00000000-0000-0001-0000-000000000002 responded. The group was recreated after the token was "
+					+ "issued. Read without the token");
 	}
 
 	@Test
@@ -261,10 +262,10 @@ class VrTemplateTests {
 	void causalReadWithMalformedTokenIsRefusedAtOnce() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.template.submitQuery(new Find("a"), ReadOptions.causalAfter("junk")))
-			.withMessageStartingWith("'junk' is not a read token.");
+			.withMessageStartingWith("'junk' is not a valid read token.");
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.template.query(new Find("a"), new ReadOptions(Consistency.CAUSAL, null)))
-			.withMessage("A causal read needs a token. Use ReadOptions.causalAfter(token)");
+			.withMessage("A causal read requires a token. Use ReadOptions.causalAfter(token)");
 	}
 
 	@Test

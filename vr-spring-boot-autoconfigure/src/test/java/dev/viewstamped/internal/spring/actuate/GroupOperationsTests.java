@@ -61,13 +61,15 @@ class GroupOperationsTests {
 	@Test
 	void reconfigurationWithoutAnAnswerIsUnavailableAndSaysThatItMayHappen() {
 		this.node.answer(CompletableFuture.failedFuture(new ReplicaUnavailableException("No primary in 60 s")));
-		assertSentence(this.operations.reconfigure("0", MEMBERS), 503, "No primary in 60 s. The change may be");
+		assertSentence(this.operations.reconfigure("0", MEMBERS), 503,
+				"No primary in 60 s. The reconfiguration may still be");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "x", "-1", "1.5", "true", "99999999999999999999" })
 	void expectedEpochThatIsNoNumberIsRefusedHere(String epoch) {
-		assertSentence(this.operations.reconfigure(epoch, MEMBERS), 422, "'" + epoch + "' and has to be a number");
+		assertSentence(this.operations.reconfigure(epoch, MEMBERS), 422,
+				"must be a non-negative number, but was '" + epoch + "'");
 		assertThat(this.node.asked()).isEmpty();
 	}
 
@@ -82,7 +84,7 @@ class GroupOperationsTests {
 	void entriesThatAreNoAddressesAreRefusedHere() {
 		assertSentence(this.operations.reconfigure("0", List.of("a:1", " ")), 422, "which is not an address");
 		assertSentence(this.operations.reconfigure("0", List.of("a".repeat(300))), 422, "which is not an address");
-		assertSentence(this.operations.reconfigure("0", Collections.nCopies(32, "a:1")), 422, "31 members at most");
+		assertSentence(this.operations.reconfigure("0", Collections.nCopies(32, "a:1")), 422, "at most 31 members");
 		assertThat(this.node.asked()).isEmpty();
 	}
 

@@ -36,7 +36,8 @@ class MemberEntryTests {
 	void parseAllWithDuplicateFails() {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> MemberEntry.parseAll("vr.members", List.of("a:1", "b:1", "ws://A:1/vr"), false))
-			.withMessageStartingWith("Property 'vr.members' has the value 'a:1,b:1,ws://A:1/vr': 'a:1' is there twice");
+			.withMessageStartingWith(
+					"Property 'vr.members' has the value 'a:1,b:1,ws://A:1/vr': 'a:1' is listed twice");
 	}
 
 	@Test

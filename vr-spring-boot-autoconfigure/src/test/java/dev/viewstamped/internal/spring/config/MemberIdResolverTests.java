@@ -66,7 +66,7 @@ class MemberIdResolverTests {
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> resolve("a:1,b:1,c:1", 3, null))
 			.withMessageStartingWith(
 					"Property 'vr.member-id' has the value '3': there is no member 3 among [a:1, b:1, c:1]")
-			.satisfies((ex) -> assertThat(ex.getAction()).startsWith("Use a member id from 0 to 2"));
+			.satisfies((ex) -> assertThat(ex.getAction()).startsWith("Use a member ID from 0 to 2"));
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> resolve("a:1,b:1,c:1", -1, null));
 	}
 
@@ -76,10 +76,10 @@ class MemberIdResolverTests {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> resolve("localhost:9001,localhost:9002,localhost:9003", 0, null))
 			.withMessageStartingWith(
-					"Property 'vr.member-id' has the value '0': member 0 is 'localhost:9001', but this "
-							+ "application listens on server port 9002, which is that of member 1")
+					"Property 'vr.member-id' has the value '0': member 0 is 'localhost:9001', but this application "
+							+ "listens on server port 9002, which belongs to member 1")
 			.satisfies((ex) -> assertThat(ex.getAction())
-				.isEqualTo("Set 'vr.member-id=1', which fits this port, or 'server.port=9001'."));
+				.isEqualTo("Set 'vr.member-id=1' to match this port, or set 'server.port=9001'."));
 	}
 
 	@Test
@@ -98,7 +98,7 @@ class MemberIdResolverTests {
 	void resolveWhenAddressIsNoMemberFails() {
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> resolve("a:1,b:1", null, "c:1"))
 			.withMessageStartingWith(
-					"Property 'vr.address' has the value 'c:1': it is not among the members [a:1, b:1]");
+					"Property 'vr.address' has the value 'c:1': the address is not among the members [a:1, b:1]");
 	}
 
 	@Test

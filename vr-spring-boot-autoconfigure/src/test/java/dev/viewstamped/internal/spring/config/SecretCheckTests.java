@@ -37,8 +37,8 @@ class SecretCheckTests {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> check(null, false, List.of(members("localhost:1").get(0), ELSEWHERE.get(0))))
 			.withMessageStartingWith(
-					"Property 'vr.transport.secret' is not set: member '192.0.2.7:8080' is on another machine, and "
-							+ "without a secret whoever reaches the port of a member can read and change everything")
+					"Property 'vr.transport.secret' is not set: member '192.0.2.7:8080' is on another machine. "
+							+ "Without a secret, anyone who can reach a member's port can read and change all data")
 			.satisfies((ex) -> assertThat(ex.getAction()).contains("'vr.transport.secret'",
 					"'vr.transport.trusted-network=true'"));
 	}

@@ -27,27 +27,29 @@ class VrPropertiesCheckTests {
 
 	@Test
 	void runWithoutTimeForCommandsIsRefused() {
-		fails("Property 'vr.limits.command-time' has the value '0s': this is not between 1ms and 86400s",
+		fails("Property 'vr.limits.command-time' has the value '0s': the value is not between 1ms and 86400s",
 				"Use a positive duration such as '100ms' or '5s'.", "vr.limits.command-time=0");
 	}
 
 	@Test
 	void runOfClientIsRefused() {
-		fails("Property 'vr.join' has the value 'a:1,b:2': with 'vr.mode=client' there is no replica here that could "
-				+ "join", "Use 'vr.members' instead of 'vr.join': a client finds the group from any of its members.",
+		fails("Property 'vr.join' has the value 'a:1,b:2': with 'vr.mode=client', this application has no replica "
+				+ "that could join a group",
+				"Use 'vr.members' instead of 'vr.join'. A client can find the group through any of its members.",
 				"vr.mode=client");
 	}
 
 	@Test
 	void runOfMemberOfTheFirstConfigurationIsRefused() {
-		fails("Property 'vr.join' has the value 'a:1,b:2': 'vr.members' is set as well (c:1,d:1), and a new replica "
-				+ "is not a member of the first configuration",
-				"Remove 'vr.members' to join the running group, or 'vr.join' for a member of the first configuration.",
+		fails("Property 'vr.join' has the value 'a:1,b:2': 'vr.members' is also set (c:1,d:1), but a joining "
+				+ "replica cannot be a member of the initial configuration",
+				"Remove 'vr.members' to join a running group, or remove 'vr.join' if this replica is one of the "
+						+ "initial members.",
 				"vr.members=c:1,d:1");
-		fails("Property 'vr.join' has the value 'a:1,b:2': 'vr.member-id' is set as well (3), and the group gives "
-				+ "each new replica its id",
-				"Remove 'vr.member-id'. The replicas of an embedded group have ids from the start and cannot join "
-						+ "another group: remove 'vr.join' there.",
+		fails("Property 'vr.join' has the value 'a:1,b:2': 'vr.member-id' is also set (3), but the group assigns "
+				+ "the ID of a joining replica",
+				"Remove 'vr.member-id'. For an embedded group, remove 'vr.join' instead, because embedded "
+						+ "replicas have fixed IDs and cannot join another group.",
 				"vr.member-id=3");
 	}
 
@@ -55,7 +57,7 @@ class VrPropertiesCheckTests {
 	void runWithMalformedOrRepeatedEntriesIsRefused() {
 		this.contextRunner.withPropertyValues("vr.join=a:1,a:1")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
-				.hasMessageStartingWith("Property 'vr.join' has the value 'a:1,a:1': 'a:1' is there twice"));
+				.hasMessageStartingWith("Property 'vr.join' has the value 'a:1,a:1': 'a:1' is listed twice"));
 		this.contextRunner.withPropertyValues("vr.join=a:99999")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.hasMessageStartingWith(

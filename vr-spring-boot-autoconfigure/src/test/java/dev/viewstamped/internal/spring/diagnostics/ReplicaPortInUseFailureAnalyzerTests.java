@@ -27,7 +27,8 @@ class ReplicaPortInUseFailureAnalyzerTests {
 				.isThrownBy(() -> new SpringApplicationBuilder(Application.class).run("--server.port=" + port).close());
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("Property 'server.port' has the value '" + port + "': Port " + port + " was already in use")
-				.contains("Stop the process that listens on port " + port + ", or set 'server.port' to another one");
+				.contains(
+						"Stop the process that listens on port " + port + ", or set 'server.port' to a different port");
 		}
 	}
 

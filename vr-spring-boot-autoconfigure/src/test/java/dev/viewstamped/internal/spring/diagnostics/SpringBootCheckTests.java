@@ -10,7 +10,7 @@ class SpringBootCheckTests {
 	@Test
 	void earlierGenerationIsRefusedWithBothVersions() {
 		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("3.5.7"))
-			.withMessageContainingAll("needs Spring Boot 4", "has 3.5.7");
+			.withMessageContainingAll("requires Spring Boot 4", "uses 3.5.7");
 		assertThatCode(() -> SpringBootCheck.check("4.0.0-SNAPSHOT")).doesNotThrowAnyException();
 		assertThatCode(() -> SpringBootCheck.check("10.0.1")).doesNotThrowAnyException();
 	}

@@ -43,7 +43,7 @@ class LocalConnectionsTests {
 		assertThat(isAccepted()).isFalse();
 		assertThat(isAccepted()).isFalse();
 		assertThat(this.response.getStatus()).isEqualTo(403);
-		assertThat(output).containsOnlyOnce("A link from 192.0.2.7 was refused")
+		assertThat(output).containsOnlyOnce("Refused a connection from 192.0.2.7")
 			.contains("'vr.transport.secret'", "'vr.transport.trusted-network=true'");
 	}
 

@@ -51,7 +51,8 @@ class WebFluxCheckTests {
 	@Test
 	void applicationThatMayBeEitherSaysWhatItRunsWith(CapturedOutput output) {
 		this.servletRunner.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("runs with Spring MVC", "'spring.main.web-application-type' decides");
+		assertThat(output).contains("runs with Spring MVC",
+				"set 'spring.main.web-application-type' to 'servlet' or 'reactive'");
 	}
 
 	@Test

@@ -277,12 +277,12 @@ public final class Checkpoints {
 	private static ProtocolSection section(Checkpoint checkpoint) {
 		byte[] bytes = checkpoint.snapshot().section(ProtocolSection.NAME);
 		if (bytes == null) {
-			throw new IllegalArgumentException("It has no section '" + ProtocolSection.NAME + "'");
+			throw new IllegalArgumentException("The checkpoint has no section '" + ProtocolSection.NAME + "'");
 		}
 		ProtocolSection section = ProtocolSection.decode(bytes);
 		if (!section.base().viewstamp().equals(checkpoint.viewstamp())) {
-			throw new IllegalArgumentException(
-					"It is of " + checkpoint.viewstamp() + ", and its history ends with " + section.base().viewstamp());
+			throw new IllegalArgumentException("The checkpoint is for " + checkpoint.viewstamp()
+					+ ", but its history ends with " + section.base().viewstamp());
 		}
 		return section;
 	}

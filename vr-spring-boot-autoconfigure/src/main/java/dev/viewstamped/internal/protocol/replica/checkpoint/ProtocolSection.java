@@ -87,13 +87,13 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 		try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
 			int format = in.readInt();
 			if (format != FIRST_FORMAT && format != FORMAT) {
-				throw new IllegalArgumentException(
-						"It has format " + format + ", and this version reads " + FIRST_FORMAT + " and " + FORMAT);
+				throw new IllegalArgumentException("The protocol section has format " + format
+						+ ", but this version only reads formats " + FIRST_FORMAT + " and " + FORMAT);
 			}
 			Versions versions = (format == FIRST_FORMAT) ? Versions.FIRST : new Versions(in.readInt(), in.readInt());
 			if (versions.protocol() > Versions.NEWEST_PROTOCOL) {
-				throw new IllegalArgumentException(
-						"It is of " + versions + ", and this version reads protocol " + Versions.NEWEST_PROTOCOL);
+				throw new IllegalArgumentException("The protocol section requires " + versions
+						+ ", but this version only supports up to protocol " + Versions.NEWEST_PROTOCOL);
 			}
 			long timestampNanos = in.readLong();
 			long payloadBytes = in.readLong();
@@ -109,7 +109,7 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 					ClientTableSnapshot.read(in));
 		}
 		catch (IOException ex) {
-			throw new IllegalArgumentException("It is not whole: " + ex.getMessage(), ex);
+			throw new IllegalArgumentException("The protocol section is truncated or damaged: " + ex.getMessage(), ex);
 		}
 	}
 

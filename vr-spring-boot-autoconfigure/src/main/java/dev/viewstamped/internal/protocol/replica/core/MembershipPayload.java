@@ -200,16 +200,16 @@ public final class MembershipPayload {
 			int format = in.readByte();
 			if (format != FORMAT) {
 				throw new IllegalArgumentException(
-						"The entry has format " + format + ", and this version reads " + FORMAT);
+						"The entry has format " + format + ", but this version only reads format " + FORMAT);
 			}
 			T value = body.read(in);
 			if (in.available() > 0) {
-				throw new IllegalArgumentException("The entry has " + in.available() + " bytes too many");
+				throw new IllegalArgumentException("The entry has " + in.available() + " unexpected trailing bytes");
 			}
 			return value;
 		}
 		catch (IOException ex) {
-			throw new IllegalArgumentException("The entry is not whole: " + ex.getMessage(), ex);
+			throw new IllegalArgumentException("The entry is truncated or damaged: " + ex.getMessage(), ex);
 		}
 	}
 
@@ -235,13 +235,13 @@ public final class MembershipPayload {
 		long epoch = in.readLong();
 		int size = in.readUnsignedByte();
 		if (epoch < 0) {
-			throw new IllegalArgumentException("The entry has an epoch " + epoch);
+			throw new IllegalArgumentException("The entry has the invalid epoch " + epoch);
 		}
 		List<Member> members = new ArrayList<>();
 		for (int i = 0; i < size; i++) {
 			int memberId = in.readInt();
 			if (memberId < 0 || memberId > MAX_MEMBER_ID) {
-				throw new IllegalArgumentException("The entry has a member id " + memberId);
+				throw new IllegalArgumentException("The entry has the invalid member ID " + memberId);
 			}
 			members.add(new Member(memberId, readAddress(in)));
 		}
@@ -251,8 +251,8 @@ public final class MembershipPayload {
 	private static String readAddress(DataInputStream in) throws IOException {
 		String address = in.readUTF();
 		if (address.length() > MAX_ADDRESS_CHARS) {
-			throw new IllegalArgumentException("The entry has an address of " + address.length() + " characters, and "
-					+ MAX_ADDRESS_CHARS + " are the most there can be");
+			throw new IllegalArgumentException("The entry has an address of " + address.length()
+					+ " characters, but the limit is " + MAX_ADDRESS_CHARS);
 		}
 		return address;
 	}

@@ -297,7 +297,7 @@ public final class ReplicaState extends ReplicaContext {
 	 */
 	public void leaveUnentered() {
 		if (this.status != Status.RECOVERING) {
-			throw new IllegalStateException("A replica that is " + this.status.label() + " cannot leave its group");
+			throw new IllegalStateException("A replica in status " + this.status.label() + " cannot leave its group");
 		}
 		join(Header.NO_GROUP, 0, CrashVector.of(new long[this.crashVector.length()]));
 	}

@@ -24,7 +24,7 @@ public final class ViewGate {
 		boolean admitted = this.state.isBackup() && header.view() == this.state.view()
 				&& header.from() == this.state.primary();
 		if (!admitted) {
-			this.state.network().ignored(message, "this replica is no backup in that view of its sender");
+			this.state.network().ignored(message, "this replica is not a backup of the sender in that view");
 		}
 		return admitted;
 	}

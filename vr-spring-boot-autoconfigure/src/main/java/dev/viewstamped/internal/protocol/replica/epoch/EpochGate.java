@@ -69,7 +69,7 @@ public final class EpochGate {
 			this.epochs.heardOfLaterEpoch(header.from(), header.epoch());
 		}
 		return isFromMemberOfThisEpoch(header)
-				|| ignore(message, "it is of another epoch, or its sender is no member of this one");
+				|| ignore(message, "it belongs to another epoch, or its sender is not a member of this epoch");
 	}
 
 	private boolean isFromMemberOfThisEpoch(Header header) {
@@ -99,7 +99,7 @@ public final class EpochGate {
 			this.viewChange.on(getView);
 			return false;
 		}
-		return isQuestion(message) || ignore(message, "it is of an earlier epoch");
+		return isQuestion(message) || ignore(message, "it belongs to an earlier epoch");
 	}
 
 	private boolean admitsOfLaterEpoch(PeerMessage message) {
@@ -110,7 +110,7 @@ public final class EpochGate {
 		}
 		if (header.epoch() != this.epochs.nextEpoch() || !isKnown(header.from())) {
 			this.epochs.heardOfLaterEpoch(header.from(), header.epoch());
-			return ignore(message, "it is of a later epoch, which this replica does not know yet");
+			return ignore(message, "it belongs to a later epoch that this replica does not know yet");
 		}
 		this.liveness.heard(header.from());
 		this.epochs.heardOfView(header.view());
@@ -118,7 +118,7 @@ public final class EpochGate {
 			this.epochs.on(startView);
 			return false;
 		}
-		return isAnswer(message) || ignore(message, "it is of the epoch that this replica fetches the log for");
+		return isAnswer(message) || ignore(message, "this replica is still fetching the log for that epoch");
 	}
 
 	private boolean admitsOfThisEpoch(PeerMessage message) {
@@ -132,14 +132,14 @@ public final class EpochGate {
 			return false;
 		}
 		if (message instanceof GetEpoch) {
-			return ignore(message, "its sender is in this epoch already");
+			return ignore(message, "its sender is already in this epoch");
 		}
 		if (this.state.status() == Status.TRANSITIONING || this.state.status() == Status.RETIRED) {
 			if (this.state.isMember(from)) {
 				this.state.followView(message.header().view());
 			}
 			return isQuestion(message) || (isKnown(from) && (isAnswer(message) || isSignOfLife(message)))
-					|| ignore(message, "this replica takes no part in the epoch");
+					|| ignore(message, "this replica is not part of the epoch");
 		}
 		if (this.state.isMember(from)) {
 			return true;

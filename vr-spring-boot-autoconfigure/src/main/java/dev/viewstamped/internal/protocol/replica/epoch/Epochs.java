@@ -148,7 +148,7 @@ public final class Epochs {
 		Membership membership = message.membership();
 		int from = message.header().from();
 		if (membership.epoch() != message.header().epoch()) {
-			this.state.network().ignored(message, "it is about another epoch than its own");
+			this.state.network().ignored(message, "its membership does not match the epoch in its header");
 			return;
 		}
 		if (membership.epoch() == this.state.epoch()) {
@@ -227,7 +227,8 @@ public final class Epochs {
 		if (current == null || message.header().epoch() != current.membership().epoch()
 				|| message.header().from() != current.membership().configuration().primary(view)
 				|| (target != null && target.view() >= view)) {
-			this.state.network().ignored(message, "it is no later view of the epoch whose log is fetched");
+			this.state.network()
+				.ignored(message, "it does not start a later view of the epoch whose log is being fetched");
 			return;
 		}
 		this.stateTransfer.cancel();

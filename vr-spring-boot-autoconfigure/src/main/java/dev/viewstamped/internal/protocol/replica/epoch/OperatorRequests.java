@@ -57,12 +57,12 @@ public final class OperatorRequests {
 			}
 		}
 		else if (!this.state.isPrimary() || this.normalCase.isSilent()) {
-			this.replies.send(asked, Outcome.NO_PRIMARY,
-					"Member " + this.state.self() + " is not the primary and knows none. Ask again.", 0);
+			this.replies.send(asked, Outcome.NO_PRIMARY, "Member " + this.state.self()
+					+ " is not the primary and does not know the current primary. Retry the request.", 0);
 		}
 		else {
 			switch (request.command()) {
-				case REPORT -> this.replies.send(asked, Outcome.ACCEPTED, "Nothing is changed.", 0);
+				case REPORT -> this.replies.send(asked, Outcome.ACCEPTED, "Nothing was changed.", 0);
 				case RECONFIGURE -> this.reconfiguration.on(asked);
 				case HAND_OVER -> handOver(asked);
 				case UPGRADE -> this.upgrade.on(asked);
@@ -108,12 +108,14 @@ public final class OperatorRequests {
 			for (OperatorReplies.Asked asked : this.waiting) {
 				if (successor >= 0) {
 					this.replies.send(asked, Outcome.ACCEPTED,
-							"Member " + successor + " takes the role of the primary.", 0);
+							"Member " + successor + " is taking over as the primary.", 0);
 				}
 				else {
-					this.replies.send(asked, Outcome.CONFLICT, "No backup has caught up with member "
-							+ this.state.self() + " within the view-change timeout, "
-							+ "or it is no longer the primary. Ask again if the role is still to be handed over.", 0);
+					this.replies.send(asked, Outcome.CONFLICT,
+							"No backup caught up with member " + this.state.self()
+									+ " within the view-change timeout, or that member is no longer the primary. "
+									+ "Retry the request if you still want to transfer the leadership.",
+							0);
 				}
 			}
 			this.waiting.clear();

@@ -86,8 +86,10 @@ public final class Reconfiguration {
 	void on(OperatorReplies.Asked asked) {
 		OperatorRequest request = asked.request();
 		if (this.liveness.reachable() < this.state.quorums().needed()) {
-			this.replies.send(asked, Outcome.NO_PRIMARY, "Member " + this.state.self()
-					+ " was the primary, and hears no quorum of the members. There may be another one. Ask again.", 0);
+			this.replies.send(asked, Outcome.NO_PRIMARY,
+					"Member " + this.state.self() + " was the primary but has "
+							+ "lost contact with a quorum. Another member may be the primary now. Retry the request.",
+					0);
 			return;
 		}
 		TargetMembers group = new TargetMembers(this.state, this.liveness, request.members());
@@ -130,9 +132,9 @@ public final class Reconfiguration {
 			return;
 		}
 		this.replies.send(asked, Outcome.CONFLICT,
-				"The group is in epoch " + this.state.epoch() + ", and the request expects epoch " + expected
-						+ ". The members are " + TargetMembers.list(this.state.configuration())
-						+ ": if they are still to be changed, ask again with that epoch.",
+				"The group is in epoch " + this.state.epoch() + ", but the request expects epoch " + expected
+						+ ". The current members are " + TargetMembers.list(this.state.configuration())
+						+ ". If you still want to change them, retry with the current epoch.",
 				0);
 	}
 
@@ -140,20 +142,21 @@ public final class Reconfiguration {
 	private @Nullable String whyUnderWay(TargetMembers group) {
 		WarmUp current = this.warmUp;
 		if (current != null) {
-			return current.group().isSame(group.addresses()) ? null
-					: "A change to the members " + TargetMembers.list(current.group().addresses())
-							+ " is under way: new members fetch the state. Wait until it is complete or has failed.";
+			return current.group().isSame(group.addresses()) ? null : "A reconfiguration to the members "
+					+ TargetMembers.list(current.group().addresses())
+					+ " is in progress: the new members are fetching the state. Wait until it completes or fails.";
 		}
 		if (this.state.participants().endsEpoch()) {
 			Configuration next = this.execution.lastMembership().configuration();
-			return group.isOf(next) ? null : "A change to the members " + TargetMembers.list(next)
-					+ " is under way: it is in the log, and not yet known to be committed. Wait until it is complete.";
+			return group.isOf(next) ? null : "A reconfiguration to the members " + TargetMembers.list(next)
+					+ " is in progress: it is in the log but not yet known to be committed. Wait until it completes.";
 		}
 		Membership membership = this.state.participants().membership();
 		long epochNumber = this.state.epoch();
 		if (membership.epoch() != epochNumber || membership.checkedEpoch() < epochNumber) {
-			return "The change to epoch " + epochNumber + " is not complete: it is not yet shown that a quorum of "
-					+ TargetMembers.list(this.state.configuration()) + " is normal. Wait until it is.";
+			return "The reconfiguration to epoch " + epochNumber + " is not complete: a quorum of "
+					+ TargetMembers.list(this.state.configuration())
+					+ " has not yet confirmed normal status. Wait until it completes.";
 		}
 		return null;
 	}
@@ -187,10 +190,9 @@ public final class Reconfiguration {
 		WarmUp current = this.warmUp;
 		if ((current != null || !this.waiting.isEmpty()) && !isStillPrimary()) {
 			this.warmUp = null;
-			answer(Outcome.NO_PRIMARY,
-					"Member " + this.state.self() + " is no longer the primary. Ask again: the next one goes on, "
-							+ "or begins anew if the change is not in its log.",
-					0);
+			answer(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. "
+					+ "Retry the request. The new primary will resume the reconfiguration, or restart it if it is "
+					+ "not in the log.", 0);
 		}
 		else if (current != null) {
 			proceed(current);

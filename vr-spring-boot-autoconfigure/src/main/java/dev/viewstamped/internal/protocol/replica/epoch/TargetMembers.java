@@ -67,27 +67,27 @@ public final class TargetMembers {
 	 */
 	@Nullable String whyImpossible() {
 		if (this.addresses.size() < MIN_MEMBERS) {
-			return "A group needs at least " + MIN_MEMBERS + " members to survive a failure, and "
-					+ this.addresses.size() + " are named: " + list(this.addresses)
-					+ ". Name all members of the new group, those that stay among them.";
+			return "A group needs at least " + MIN_MEMBERS + " members to tolerate a failure, but the request lists "
+					+ this.addresses.size() + ": " + list(this.addresses)
+					+ ". List all members of the new group, including those that remain.";
 		}
 		if (this.addresses.size() > MembershipPayload.MAX_MEMBERS) {
-			return "A group has at most " + MembershipPayload.MAX_MEMBERS + " members, and " + this.addresses.size()
-					+ " are named.";
+			return "A group can have at most " + MembershipPayload.MAX_MEMBERS + " members, but the request lists "
+					+ this.addresses.size() + ".";
 		}
 		Set<String> seen = new HashSet<>();
 		for (String address : this.addresses) {
 			if (!JoinRequests.isAddress(address)) {
-				return "'" + address + "' is not the address of a member: write host:port, as in 'localhost:8080'.";
+				return "'" + address + "' is not a valid member address. Use host:port, such as 'localhost:8080'.";
 			}
 			if (!seen.add(address)) {
-				return "The address " + address + " is named more than once: name each member once.";
+				return "The address " + address + " is listed more than once. List each member once.";
 			}
 		}
 		Membership membership = this.state.participants().membership();
 		if (isOf(membership.configuration())) {
-			return "The members of epoch " + membership.epoch() + " are " + list(this.addresses)
-					+ " already: there is nothing to change.";
+			return "The members of epoch " + membership.epoch() + " are already " + list(this.addresses)
+					+ ", so there is nothing to change.";
 		}
 		List<String> unknown = new ArrayList<>();
 		for (String address : this.addresses) {
@@ -100,7 +100,7 @@ public final class TargetMembers {
 
 	private String whyUnknown(List<String> unknown, Membership membership) {
 		List<String> standbys = membership.standbys().stream().map(Standby::address).toList();
-		return "No process of the group is known at " + list(unknown) + "; "
+		return "No member or standby is known at " + list(unknown) + "; "
 				+ (standbys.isEmpty() ? "there are no standbys" : "the standbys are at " + list(standbys)) + ". "
 				+ this.state.options()
 					.advice()
@@ -128,8 +128,8 @@ public final class TargetMembers {
 		int needed = new Quorums(this.addresses.size()).needed();
 		int present = this.addresses.size() - silent.size();
 		return (present >= needed) ? null : "Only " + present + " of the " + this.addresses.size()
-				+ " members of the new group are in contact, and " + needed + " are needed: nothing is heard of "
-				+ list(silent) + ". See that these run and are reached, or name others.";
+				+ " members of the new group are reachable, but " + needed + " are required. There is no contact with "
+				+ list(silent) + ". Check that those replicas are running and reachable, or choose other members.";
 	}
 
 	/**

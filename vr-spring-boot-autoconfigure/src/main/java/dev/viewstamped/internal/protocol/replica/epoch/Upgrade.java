@@ -182,27 +182,27 @@ public final class Upgrade {
 		int primary = this.state.primary();
 		Versions newest = this.liveness.build(primary).newest();
 		return (newest.protocol() > Versions.OLDEST_PROTOCOL) ? null
-				: "The group stays with " + agreed() + ": its primary, member " + primary
-						+ ", runs a release that can do no more. Replace it by the newer release, and ask again.";
+				: "The group remains on " + agreed() + " because its primary, member " + primary
+						+ ", runs a release that supports nothing newer. Upgrade that member and retry the request.";
 	}
 
 	private @Nullable String whyImpossible() {
 		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
 		String behind = builds.behind();
 		if (agreed().cover(builds.common())) {
-			return (behind != null) ? "The group stays with " + agreed() + ": " + behind
-					+ ". Replace these by the newer release, and ask again." : null;
+			return (behind != null) ? "The group remains on " + agreed() + ": " + behind
+					+ ". Upgrade the outdated replicas and retry the request." : null;
 		}
 		String silent = builds.silent();
 		return (silent != null)
-				? "Nothing is heard of " + silent
-						+ ", which could not come back with an older release any more. See that it runs, and ask again."
+				? "There is no contact with " + silent + ". After the upgrade, a replica with an "
+						+ "older release cannot rejoin. Check that all replicas are running and retry the request."
 				: null;
 	}
 
 	private void answerWaiting() {
 		if (!this.state.isPrimary()) {
-			answer(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. Ask again.");
+			answer(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. Retry the request.");
 		}
 		else if (agreed().cover(new VersionSurvey(this.state, this.liveness).common())) {
 			answer(Outcome.ACCEPTED, "The group has agreed on " + agreed() + ".");
@@ -252,17 +252,17 @@ public final class Upgrade {
 	private String waitingFor(Versions next, VersionSurvey builds) {
 		String silent = builds.silent();
 		if (silent != null) {
-			return "all members and standbys to be there: nothing is heard of " + silent;
+			return "all members and standbys to be reachable: no contact with " + silent;
 		}
 		String stopping = builds.stopping();
 		if (stopping != null) {
-			return "all members and standbys to stay: about to stop is " + stopping;
+			return "all members and standbys to keep running; about to stop: " + stopping;
 		}
 		if (!this.state.isPrimary()) {
-			return "the primary to go on to " + next;
+			return "the primary to upgrade the group to " + next;
 		}
 		if (this.admission.awaitsUpgrade()) {
-			return "a quorum of the members to have op " + this.state.log().opNumber();
+			return "a quorum of the members to acknowledge op " + this.state.log().opNumber();
 		}
 		long leftNanos = leftNanos();
 		if (leftNanos == UpgradeOptions.NEVER) {
@@ -270,8 +270,8 @@ public final class Upgrade {
 					+ ")";
 		}
 		long seconds = leftNanos / 1_000_000_000;
-		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass until the group goes on to "
-				+ next + "; until then each copy can be replaced by the release before";
+		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass before the group upgrades to "
+				+ next + "; until then, any replica can be rolled back to the previous release";
 	}
 
 }

@@ -100,9 +100,9 @@ final class VersionSurvey {
 		}
 		List<String> behind = this.copies.stream()
 			.filter((copy) -> !copy.newest().cover(this.newest))
-			.map((copy) -> copy.name() + " runs a release that can do no more than " + copy.newest())
+			.map((copy) -> copy.name() + " runs a release that only supports up to " + copy.newest())
 			.toList();
-		return String.join("; ", behind) + ". Others can do " + this.newest;
+		return String.join("; ", behind) + ". Other replicas support " + this.newest;
 	}
 
 	/**

@@ -64,11 +64,11 @@ public final class WarmUp {
 		List<String> waits = new ArrayList<>();
 		for (Standby standby : this.group.newcomers()) {
 			if (!this.liveness.isInContact(standby.memberId())) {
-				waits.add("the standby at " + standby.address() + ", of which nothing is heard");
+				waits.add("the standby at " + standby.address() + ", which is not responding");
 			}
 			else if (!isWarm(standby)) {
-				waits.add("the standby at " + standby.address() + ", which lacks "
-						+ this.normalCase.lag(standby.memberId()) + " ops");
+				waits.add("the standby at " + standby.address() + ", which is "
+						+ this.normalCase.lag(standby.memberId()) + " ops behind");
 			}
 		}
 		return waits.isEmpty() ? null : String.join("; ", waits);
@@ -98,16 +98,17 @@ public final class WarmUp {
 			}
 		}
 		if (!silent.isEmpty() && this.state.nowNanos() - this.sinceNanos > SILENT_TIMEOUTS * timeoutNanos) {
-			return "Nothing is heard of the standby at " + TargetMembers.list(silent)
-					+ ". See that the process runs and that its links to the members are open, and ask again.";
+			return "There is no contact with the standby at " + TargetMembers.list(silent)
+					+ ". Check that it is running and connected to the members, then retry the request.";
 		}
 		if (lag < this.leastLag) {
 			this.leastLag = lag;
 			this.progressNanos = this.state.nowNanos();
 		}
 		if (!lagging.isEmpty() && this.state.nowNanos() - this.progressNanos > STALLED_TIMEOUTS * timeoutNanos) {
-			return "Standbys are behind and do not catch up: " + String.join(", ", lagging)
-					+ ". Wait until they say that they are up to date, or find out what slows them, and ask again.";
+			return "These standbys are behind and are not catching up: " + String.join(", ", lagging)
+					+ ". Wait until they report that they are up to date, or find out what slows them down, then "
+					+ "retry the request.";
 		}
 		return null;
 	}

@@ -68,8 +68,8 @@ public final class Log {
 
 	public Entry get(long opNumber) {
 		if (opNumber < firstOpNumber() || opNumber > this.opNumber) {
-			throw new IllegalArgumentException(
-					"No op " + opNumber + " in a log from " + firstOpNumber() + " to " + this.opNumber);
+			throw new IllegalArgumentException("Op " + opNumber + " is not in the log, which holds ops "
+					+ firstOpNumber() + " to " + this.opNumber);
 		}
 		return this.chunks.get(opNumber);
 	}
@@ -96,7 +96,7 @@ public final class Log {
 	public void append(Entry entry) {
 		if (!isFollowedBy(entry)) {
 			throw new IllegalStateException("The entry " + entry.viewstamp() + " does not follow " + this.lastViewstamp
-					+ ", or its time is not after that of the one before");
+					+ ", or its timestamp is not later than that of the previous entry");
 		}
 		Viewstamp last = this.lastViewstamp;
 		if (this.opNumber > begin().opNumber() && (last.view() != entry.view() || last.epoch() != entry.epoch())) {
@@ -150,7 +150,7 @@ public final class Log {
 	public void replaceAfter(long keep, Collection<Entry> suffix) {
 		if (keep < this.base.opNumber()) {
 			throw new IllegalArgumentException(
-					"The log is known from op " + firstOpNumber() + " on, so nothing can be replaced after op " + keep);
+					"Cannot replace the entries after op " + keep + " because the log starts at op " + firstOpNumber());
 		}
 		while (this.opNumber > keep) {
 			this.chunks.removeLast(this.opNumber);

@@ -87,7 +87,7 @@ final class ReadIndexes {
 		int from = question.header().from();
 		boolean isQuorum = from != this.state.self() && this.state.quorums().needed() <= 2;
 		if (!areKnown() || !this.state.isMember(from)) {
-			this.state.network().ignored(question, "the epoch of this primary ends, or the sender has no vote");
+			this.state.network().ignored(question, "this primary's epoch is ending, or the sender has no vote");
 		}
 		else if (isQuorum || (question.onLease() && this.lease.isHeld())) {
 			answer(question, current());
@@ -112,7 +112,8 @@ final class ReadIndexes {
 	void on(ConfirmViewOk message) {
 		int from = message.header().from();
 		if (message.round() != this.round || !this.state.isMember(from)) {
-			this.state.network().ignored(message, "it confirms the view for an earlier round, or has no vote");
+			this.state.network()
+				.ignored(message, "it confirms the view for an earlier round, or its sender has no vote");
 			return;
 		}
 		if (message.granted()) {

@@ -163,7 +163,7 @@ public final class Reads {
 
 	private void learn(ReadIndex answer) {
 		if (this.isAnswered || answer.round() != this.question) {
-			this.state.network().ignored(answer, "it answers an earlier question");
+			this.state.network().ignored(answer, "it responds to an earlier request");
 			return;
 		}
 		this.isAnswered = true;

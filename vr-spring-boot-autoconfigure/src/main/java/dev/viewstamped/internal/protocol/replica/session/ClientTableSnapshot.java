@@ -94,7 +94,7 @@ public record ClientTableSnapshot(List<SessionSnapshot> sessions) {
 	public static int readCount(DataInputStream in, int max) throws IOException {
 		int count = in.readInt();
 		if (count < 0 || count > max) {
-			throw new IOException("There cannot be " + count + " of what follows");
+			throw new IOException("Invalid element count " + count);
 		}
 		return count;
 	}
@@ -102,7 +102,7 @@ public record ClientTableSnapshot(List<SessionSnapshot> sessions) {
 	private static int readByte(DataInputStream in, int bound) throws IOException {
 		int value = in.readUnsignedByte();
 		if (value >= bound) {
-			throw new IOException("There is no outcome " + value);
+			throw new IOException("Unknown outcome code " + value);
 		}
 		return value;
 	}

@@ -20,8 +20,8 @@ public record SessionLimits(int maxSessions, int maxResultBytes) {
 
 	public SessionLimits {
 		if (maxSessions < 1 || maxResultBytes < 1) {
-			throw new IllegalArgumentException("The bounds of a session are not positive: " + maxSessions
-					+ " sessions, results of " + maxResultBytes + " bytes");
+			throw new IllegalArgumentException("Client session limits must be positive, but are " + maxSessions
+					+ " sessions and " + maxResultBytes + " bytes per result");
 		}
 	}
 
@@ -45,7 +45,7 @@ public record SessionLimits(int maxSessions, int maxResultBytes) {
 	public static SessionLimits decode(byte[] payload) {
 		if (payload.length != ENCODED_BYTES) {
 			throw new IllegalArgumentException(
-					"The bounds of a session have " + ENCODED_BYTES + " bytes, not " + payload.length);
+					"Encoded client session limits must have " + ENCODED_BYTES + " bytes, but have " + payload.length);
 		}
 		ByteBuffer buffer = ByteBuffer.wrap(payload);
 		return new SessionLimits(buffer.getInt(), buffer.getInt());

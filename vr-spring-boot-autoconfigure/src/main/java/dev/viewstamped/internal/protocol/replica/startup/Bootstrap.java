@@ -196,7 +196,7 @@ public final class Bootstrap {
 
 	public void on(HelloResponse message) {
 		if (this.state.status() != Status.RECOVERING || !message.nonce().equals(this.nonce)) {
-			this.state.network().ignored(message, "it answers an earlier question");
+			this.state.network().ignored(message, "it responds to an earlier request");
 			return;
 		}
 		int from = message.header().from();
@@ -222,7 +222,7 @@ public final class Bootstrap {
 		UUID group = message.header().groupId();
 		if (message.header().from() != this.coordinator || this.state.status() != Status.RECOVERING
 				|| !allMayForm(this.latest)) {
-			this.state.network().ignored(message, "this replica forms no group, or not with this sender");
+			this.state.network().ignored(message, "this replica is not bootstrapping a group with this sender");
 			return;
 		}
 		if (!group.equals(this.pending)) {
@@ -233,7 +233,8 @@ public final class Bootstrap {
 					&& message.tokens().get(index).equals(this.tokenGiven);
 			boolean askedAll = this.latest.size() == this.state.configuration().size() - 1;
 			if (!meant || !askedAll) {
-				this.state.network().ignored(message, "it is for an earlier process, or not all members have answered");
+				this.state.network()
+					.ignored(message, "it is addressed to an earlier process, or not all members have responded");
 				return;
 			}
 			this.pending = group;
@@ -256,7 +257,7 @@ public final class Bootstrap {
 			}
 		}
 		else {
-			this.state.network().ignored(message, "this replica does not propose that group any more");
+			this.state.network().ignored(message, "this replica no longer proposes that group");
 		}
 	}
 
@@ -265,7 +266,7 @@ public final class Bootstrap {
 			this.pending = null;
 		}
 		else {
-			this.state.network().ignored(message, "this replica has not consented to that group");
+			this.state.network().ignored(message, "this replica has not agreed to bootstrap that group");
 		}
 	}
 

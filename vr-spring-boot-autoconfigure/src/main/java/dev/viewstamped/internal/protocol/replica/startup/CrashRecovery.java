@@ -109,13 +109,13 @@ public final class CrashRecovery {
 
 	public void on(IncarnationResponse message) {
 		if (this.announced || !message.nonce().equals(this.nonce)) {
-			this.state.network().ignored(message, "it answers an earlier question");
+			this.state.network().ignored(message, "it responds to an earlier request");
 			return;
 		}
 		UUID group = message.header().groupId();
 		GroupLocation located = this.state.options().located();
 		if (located != null && !located.groupId().equals(group)) {
-			this.state.network().ignored(message, "it is of another group");
+			this.state.network().ignored(message, "it belongs to another group");
 			return;
 		}
 		this.incarnations.put(message.header().from(), message);
@@ -174,7 +174,7 @@ public final class CrashRecovery {
 			consider();
 		}
 		else {
-			this.state.network().ignored(message, "it answers an earlier question");
+			this.state.network().ignored(message, "it responds to an earlier request");
 		}
 	}
 

@@ -157,7 +157,7 @@ public final class CheckpointTransfer {
 		CheckpointOffer fetching = this.pages.isActive() ? this.wanted : null;
 		if ((target == null && !this.state.isBackup()) || (fetching != null && from != this.pages.source())
 				|| (fetching != null && offer.id().equals(fetching.id()))) {
-			this.state.network().ignored(message, "this replica needs no other checkpoint");
+			this.state.network().ignored(message, "this replica does not need another checkpoint");
 			return;
 		}
 		boolean fits = (target != null) ? offer.isOf(target) : offer.view() == this.state.view();

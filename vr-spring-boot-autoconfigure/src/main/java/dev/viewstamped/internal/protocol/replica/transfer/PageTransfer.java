@@ -194,7 +194,7 @@ final class PageTransfer {
 			work(current, () -> new Step(begun, begun.accept(message.pages(), message.rest())));
 		}
 		else {
-			this.state.network().ignored(message, "this replica does not wait for these pages");
+			this.state.network().ignored(message, "this replica is not waiting for these pages");
 		}
 	}
 

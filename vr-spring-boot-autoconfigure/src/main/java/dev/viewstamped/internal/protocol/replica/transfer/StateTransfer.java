@@ -197,7 +197,7 @@ public final class StateTransfer {
 			continueOrTake(current);
 		}
 		else {
-			this.state.network().ignored(newState, "it has nothing that follows what was fetched of the log");
+			this.state.network().ignored(newState, "it contains no entries that follow those already fetched");
 		}
 		return true;
 	}

@@ -77,11 +77,11 @@ public final class LeadershipTransfer {
 			return "Member " + this.state.self() + " is not the primary.";
 		}
 		if (this.state.participants().endsEpoch()) {
-			return "The group changes its members, and the primary with them: wait until the change is complete.";
+			return "A reconfiguration is in progress and may change the primary. Wait until it completes.";
 		}
 		if (candidate() == NOBODY) {
 			return "No backup is in contact with the primary, member " + this.state.self()
-					+ ": nobody can take its role. See that another member runs and is reached.";
+					+ ", so none can take over. Check that another member is running and reachable.";
 		}
 		if (!this.underWay) {
 			this.underWay = true;
@@ -102,8 +102,8 @@ public final class LeadershipTransfer {
 				&& this.releases.compare(backup, this.state.self()) < 0;
 		return !comesBack ? begin()
 				: "The other members run an older release than member " + this.state.self()
-						+ ", and would give the role back to it. To replace it by that release, stop it: "
-						+ "then one of them takes the role, and keeps it.";
+						+ " and would transfer the leadership back to it. To roll that member back, stop it. "
+						+ "Another member will then become the primary and remain so.";
 	}
 
 	/**

@@ -166,7 +166,7 @@ public final class ViewChange {
 			this.state.send(from, new StartViewChange(this.state.header(), true));
 		}
 		else if (view < this.state.view()) {
-			this.state.network().ignored(message, "this replica is normal in a later view");
+			this.state.network().ignored(message, "this replica is already in normal status in a later view");
 		}
 	}
 
@@ -176,7 +176,8 @@ public final class ViewChange {
 			enterView(view);
 		}
 		if (view != this.state.view() || this.state.primary() != this.state.self()) {
-			this.state.network().ignored(message, "this replica is in a later view, or not the primary of that one");
+			this.state.network()
+				.ignored(message, "this replica is in a later view, or is not the primary of that view");
 			return;
 		}
 		if (this.state.isPrimary()) {

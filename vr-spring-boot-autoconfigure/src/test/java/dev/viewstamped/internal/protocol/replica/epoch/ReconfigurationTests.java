@@ -169,7 +169,7 @@ class ReconfigurationTests {
 		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
 		GroupChange change = this.group.report(0).membership().change();
 		assertThat(change.phase()).isEqualTo(Phase.WARMING);
-		assertThat(change.waitingFor()).startsWith("the standby at h3:1, which lacks");
+		assertThat(change.waitingFor()).matches("the standby at h3:1, which is \\d+ ops behind");
 		assertThat(change.members()).extracting(MemberProgress::state)
 			.containsExactly("member", "member", "member", "warming");
 		this.group.write(3);
@@ -197,8 +197,8 @@ class ReconfigurationTests {
 		assertThat(this.group.latest(QueryRefused.class)).isNotNull();
 		OperatorReply other = this.group.change(0, 0, addresses(0, 1, 3));
 		assertThat(other.outcome()).isEqualTo(Outcome.CONFLICT);
-		assertThat(other.message()).isEqualTo("A change to the members h0:1,h1:1,h2:1,h3:1,h4:1 is under way: it is "
-				+ "in the log, and not yet known to be committed. Wait until it is complete.");
+		assertThat(other.message()).isEqualTo("A reconfiguration to the members h0:1,h1:1,h2:1,h3:1,h4:1 is in "
+				+ "progress: it is in the log but not yet known to be committed. Wait until it completes.");
 		this.group.heal();
 		assertThat(this.group.await(number).opNumber()).isEqualTo(end);
 	}
@@ -262,9 +262,8 @@ class ReconfigurationTests {
 		this.group.runUntil(() -> allIn(1, 0, 1, 2, 3, 4));
 		OperatorReply reply = this.group.change(0, 1, addresses(0, 1, 2));
 		assertThat(reply.outcome()).isEqualTo(Outcome.CONFLICT);
-		assertThat(reply.message())
-			.isEqualTo("The change to epoch 1 is not complete: it is not yet shown that a quorum "
-					+ "of h0:1,h1:1,h2:1,h3:1,h4:1 is normal. Wait until it is.");
+		assertThat(reply.message()).isEqualTo("The reconfiguration to epoch 1 is not complete: a quorum of "
+				+ "h0:1,h1:1,h2:1,h3:1,h4:1 has not yet confirmed normal status. Wait until it completes.");
 		assertThat(reply.change().phase()).isEqualTo(Phase.TRANSITIONING);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.report(0).membership().change().phase() == Phase.COMPLETE);

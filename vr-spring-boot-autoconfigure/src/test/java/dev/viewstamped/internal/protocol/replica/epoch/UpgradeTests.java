@@ -39,8 +39,8 @@ class UpgradeTests {
 				+ "Replace these by the newer release, and ask again.");
 		OperatorReply reply = ask(1);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(reply.message()).isEqualTo("The group stays with protocol 9: its primary, member 0, runs a release "
-				+ "that can do no more. Replace it by the newer release, and ask again.");
+		assertThat(reply.message()).isEqualTo("The group remains on protocol 9 because its primary, member 0, runs "
+				+ "a release that supports nothing newer. Upgrade that member and retry the request.");
 	}
 
 	@Test
@@ -73,8 +73,9 @@ class UpgradeTests {
 		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
 		OperatorReply reply = ask(1);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(reply.message()).isEqualTo("Nothing is heard of member 0 at h0:1, which could not come back with "
-				+ "an older release any more. See that it runs, and ask again.");
+		assertThat(reply.message()).isEqualTo("There is no contact with member 0 at h0:1. "
+				+ "After the upgrade, a replica with an older release cannot rejoin. "
+				+ "Check that all replicas are running and retry the request.");
 	}
 
 	@Test

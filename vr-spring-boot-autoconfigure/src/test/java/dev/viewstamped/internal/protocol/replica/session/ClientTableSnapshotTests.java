@@ -124,7 +124,7 @@ class ClientTableSnapshotTests {
 		Membership unknown = MEMBERSHIP.withVersions(new Versions(Versions.NEWEST_PROTOCOL + 1, 7));
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> ProtocolSection.decode(new ProtocolSection(17, 1234, HISTORY, unknown, nothing).encode()))
-			.withMessageContaining("this version reads protocol " + Versions.NEWEST_PROTOCOL);
+			.withMessageContaining("this version only supports up to protocol " + Versions.NEWEST_PROTOCOL);
 	}
 
 	@Test

@@ -76,9 +76,9 @@ class LeadershipTransferTests {
 		this.group.begin(0);
 		OperatorReply reply = this.group.command(0, OperatorCommand.HAND_OVER);
 		assertThat(reply.outcome()).isEqualTo(Outcome.CONFLICT);
-		assertThat(reply.message())
-			.isEqualTo("No backup has caught up with member 0 within the view-change timeout, or it is no longer the "
-					+ "primary. Ask again if the role is still to be handed over.");
+		assertThat(reply.message()).isEqualTo("No backup caught up with member 0 within the view-change timeout, or "
+				+ "that member is no longer the primary. Retry the request if you still want to transfer the "
+				+ "leadership.");
 		this.group.heal();
 		this.group.write(1);
 		assertThat(this.group.primary()).isZero();
@@ -89,8 +89,8 @@ class LeadershipTransferTests {
 		ChangingGroup alone = new ChangingGroup(1, Checkpointing.never()).formed();
 		OperatorReply reply = alone.command(0, OperatorCommand.HAND_OVER);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(reply.message()).isEqualTo("No backup is in contact with the primary, member 0: nobody can take its "
-				+ "role. See that another member runs and is reached.");
+		assertThat(reply.message()).isEqualTo("No backup is in contact with the primary, member 0, so none can take "
+				+ "over. Check that another member is running and reachable.");
 		alone.replica(0).handOver();
 		alone.write(1);
 	}

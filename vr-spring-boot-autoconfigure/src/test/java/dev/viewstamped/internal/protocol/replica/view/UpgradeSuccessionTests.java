@@ -92,9 +92,9 @@ class UpgradeSuccessionTests {
 		replace(2, "1.8");
 		OperatorReply reply = this.group.command(0, OperatorCommand.HAND_OVER);
 		assertThat(reply.outcome()).isNotEqualTo(Outcome.ACCEPTED);
-		assertThat(reply.message()).isEqualTo("The other members run an older release than member 0, and would give "
-				+ "the role back to it. To replace it by that release, stop it: then one of them takes the role, "
-				+ "and keeps it.");
+		assertThat(reply.message()).isEqualTo("The other members run an older release than member 0 and would "
+				+ "transfer the leadership back to it. To roll that member back, stop it. "
+				+ "Another member will then become the primary and remain so.");
 		this.group.replica(0).stopping();
 		this.group.replica(0).handOver();
 		this.group.run(10 * TIMEOUT_NANOS);
