@@ -47,10 +47,10 @@ class RefusedReconfigurationTests {
 
 	@Test
 	void addressOfNobodyIsInvalidWithTheCure() {
-		assertInvalid(addresses(0, 1, 9), "No process of the group is known at h9:1; there are no standbys. "
+		assertInvalid(addresses(0, 1, 9), "No member or standby is known at h9:1; there are no standbys. "
 				+ "Start a replica there that joins h0:1,h1:1,h2:1 and retry once it is a standby.");
 		this.group.warmStandbys(3);
-		assertInvalid(addresses(0, 1, 9), "No process of the group is known at h9:1; the standbys are at h3:1. "
+		assertInvalid(addresses(0, 1, 9), "No member or standby is known at h9:1; the standbys are at h3:1. "
 				+ "Start a replica there that joins h0:1,h1:1,h2:1 and retry once it is a standby.");
 	}
 
