@@ -1,18 +1,43 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.internal.protocol.state.StateMachine;
-import dev.viewstamped.internal.protocol.state.StateShares;
-import dev.viewstamped.internal.service.execution.ServiceStateMachine;
-import dev.viewstamped.internal.service.handler.HandlerRegistry;
-import dev.viewstamped.internal.service.handler.PayloadMapper;
-import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import java.time.Duration;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.LeaderLifecycle;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.EventExtension;
+import dev.viewstamped.internal.feature.leader.LeaderElection;
+import dev.viewstamped.internal.feature.lock.LockExtension;
+import dev.viewstamped.internal.feature.timer.TimerExtension;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.ReplicaGroupBuilder;
+import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.io.runtime.BootstrapGuard;
+import dev.viewstamped.internal.io.runtime.Departure;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.service.template.CommandObserver;
+import dev.viewstamped.internal.spring.config.GroupSettingsFactory;
 import dev.viewstamped.internal.spring.config.LocalHosts;
+import dev.viewstamped.internal.spring.config.OnReplicaCondition;
 import dev.viewstamped.internal.spring.config.PropertiesVrConnectionDetails;
+import dev.viewstamped.internal.spring.config.ShutdownTimeout;
 import dev.viewstamped.internal.spring.config.VrPropertiesCheck;
+import dev.viewstamped.internal.spring.context.DrainLifecycle;
 import dev.viewstamped.internal.spring.context.EagerBeansPostProcessor;
+import dev.viewstamped.internal.spring.context.GroupEventPublisher;
+import dev.viewstamped.internal.spring.context.GroupLifecycle;
+import dev.viewstamped.internal.spring.context.GroupReadyPublisher;
+import dev.viewstamped.internal.spring.context.HandlerDiscovery;
+import dev.viewstamped.internal.spring.context.LivenessReporter;
+import dev.viewstamped.internal.spring.web.ConnectionDrain;
 import dev.viewstamped.internal.spring.web.WebFluxCheck;
-import dev.viewstamped.internal.thread.GroupThreads;
 import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,33 +49,41 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
+import org.springframework.web.context.WebApplicationContext;
+import org.springframework.web.socket.WebSocketHandler;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the core beans of replicas and
- * clients: handler registry, replicated maps, state machine and connection details.
+ * {@link EnableAutoConfiguration Auto-configuration} for the replica group, in replica
+ * mode and in client mode. Builds the group from {@link VrProperties}, and exposes
+ * {@link ReplicatedState}, {@link VrOperations}, {@link ReplicatedLocks} and
+ * {@link GroupMonitor} as beans.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class)
-@ConditionalOnClass(JsonMapper.class)
+@ConditionalOnClass({ JsonMapper.class, WebSocketHandler.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(VrProperties.class)
 public final class VrAutoConfiguration {
 
-	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles) {
+	private final VrProperties properties;
+
+	private final ApplicationContext context;
+
+	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles, ApplicationContext context) {
 		new VrPropertiesCheck(properties).check(sslBundles.getIfAvailable());
+		this.properties = properties;
+		this.context = context;
 	}
 
 	@Bean
-	GroupThreads vrThreads() {
-		return new GroupThreads();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean(VrConnectionDetails.class)
-	PropertiesVrConnectionDetails vrConnectionDetails(VrProperties properties, Environment environment) {
-		return new PropertiesVrConnectionDetails(properties, environment, LocalHosts.hostName());
+	static EagerBeansPostProcessor vrEagerBeansPostProcessor() {
+		return new EagerBeansPostProcessor();
 	}
 
 	@Bean
@@ -60,37 +93,117 @@ public final class VrAutoConfiguration {
 	}
 
 	@Bean
-	static EagerBeansPostProcessor vrEagerBeansPostProcessor() {
-		return new EagerBeansPostProcessor();
+	@ConditionalOnMissingBean(VrConnectionDetails.class)
+	PropertiesVrConnectionDetails vrConnectionDetails(Environment environment) {
+		return new PropertiesVrConnectionDetails(this.properties, environment, LocalHosts.hostName());
+	}
+
+	@Bean
+	LivenessReporter vrLivenessReporter() {
+		return new LivenessReporter(this.context);
+	}
+
+	@Bean
+	ReplicaGroup vrReplicaGroup(VrConnectionDetails connectionDetails, LivenessReporter liveness,
+			ObjectProvider<SslBundles> sslBundles, ObjectProvider<BuildProperties> buildProperties,
+			ObjectProvider<HeapBudget> heap, ObjectProvider<BootstrapGuard> guards, ObjectProvider<Departure> departure,
+			ObjectProvider<CommandObserver> observers, ObjectProvider<GroupExtension.Factory> extensions) {
+		GroupSettings settings = new GroupSettingsFactory(this.properties, connectionDetails,
+				this.context.getEnvironment(), sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
+				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
+			.create(this.context instanceof WebApplicationContext);
+		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
+			.listening(this.context instanceof WebServerApplicationContext)
+			.guards(guards.orderedStream().toList())
+			.observers(observers.orderedStream().toList())
+			.onFatalError(liveness::report)
+			.extension(TimerExtension::new)
+			.extension(this::locks)
+			.extension(this::events)
+			.extension(this::leaderElection)
+			.extension((group) -> new GroupReadyPublisher(group, this.context));
+		departure.ifAvailable(builder::departure);
+		extensions.orderedStream().forEach(builder::extension);
+		return builder.build();
+	}
+
+	private LockExtension locks(ReplicaGroup group) {
+		Environment environment = this.context.getEnvironment();
+		Duration lease = this.properties.locks().lease();
+		String host = LocalHosts.hostName();
+		return new LockExtension(group, lease, () -> host + ":" + PropertiesVrConnectionDetails.serverPort(environment),
+				ShutdownTimeout.of(environment, lease));
+	}
+
+	private EventExtension events(ReplicaGroup group) {
+		// The outbox needs the group's own locks, even if the application replaces the
+		// bean
+		return new EventExtension(group, locksOf(group),
+				ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO));
+	}
+
+	private LeaderElection leaderElection(ReplicaGroup group) {
+		return new LeaderElection(() -> this.context.getBean(ReplicatedLocks.class),
+				() -> this.context.getBeanProvider(LeaderLifecycle.class).orderedStream().toList(),
+				this.properties.locks().lease(), ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO),
+				group.threads().numbered("leader"), group::isKilled);
+	}
+
+	private static ReplicatedLocks locksOf(ReplicaGroup group) {
+		return group.extension(LockExtension.class).orElseThrow().locks();
+	}
+
+	@Bean
+	ReplicatedState vrReplicatedState(ReplicaGroup group) {
+		return group.maps();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	ReplicatedMaps vrReplicatedMaps(PayloadMapper mapper) {
-		return new ReplicatedMaps(mapper);
+	VrOperations vrTemplate(ReplicaGroup group) {
+		return group.operations();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	static PayloadMapper vrPayloadMapper() {
-		return new PayloadMapper();
+	ReplicatedLocks vrLocks(ReplicaGroup group) {
+		return locksOf(group);
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
-	static HandlerRegistry vrHandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper,
-			Environment environment) {
-		return new HandlerRegistry(beanFactory, mapper, !"client".equalsIgnoreCase(environment.getProperty("vr.mode")));
+	GroupMonitor vrGroupMonitor(ReplicaGroup group) {
+		return group.monitor();
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(StateMachine.class)
-	ServiceStateMachine vrStateMachine(VrProperties properties, HandlerRegistry registry, PayloadMapper mapper,
-			ReplicatedMaps maps) {
-		VrProperties.Limits.StateShares shares = properties.limits().stateShares();
-		return new ServiceStateMachine(registry, mapper, maps,
-				Math.toIntExact(properties.limits().commandSize().toBytes()),
-				new StateShares(shares.sessions(), shares.outbox(), shares.timers()));
+	GroupEventPublisher vrGroupEventPublisher(ReplicaGroup group) {
+		return new GroupEventPublisher(group.monitor(), this.context);
+	}
+
+	@Bean(destroyMethod = "")
+	VrNode vrNode(ReplicaGroup group) {
+		return group.node();
+	}
+
+	@Bean
+	HandlerDiscovery vrHandlerDiscovery(ReplicaGroup group, ConfigurableListableBeanFactory beanFactory) {
+		return new HandlerDiscovery(group, beanFactory);
+	}
+
+	@Bean
+	GroupLifecycle vrServiceLifecycle(ReplicaGroup group) {
+		return new GroupLifecycle(group, Stage.SERVICE);
+	}
+
+	@Bean
+	@Conditional(OnReplicaCondition.class)
+	DrainLifecycle vrTrafficLifecycle(ReplicaGroup group, ObjectProvider<ConnectionDrain> connections) {
+		return new DrainLifecycle(group, this.context, connections.getIfAvailable());
+	}
+
+	@Bean
+	GroupLifecycle vrApplicationLifecycle(ReplicaGroup group) {
+		return new GroupLifecycle(group, Stage.APPLICATION);
 	}
 
 }

@@ -16,7 +16,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -25,14 +24,13 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdvice;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link VrEndpoint}.
  */
-@AutoConfiguration(after = { VrReplicaAutoConfiguration.class, VrClientAutoConfiguration.class })
+@AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(VrEndpoint.class)
 @ConditionalOnBean(VrNode.class)
 public final class VrEndpointAutoConfiguration {
 
 	@Bean
-	@ConditionalOnMissingBean
 	VrEndpoint vrEndpoint(VrNode node, ObjectProvider<VrConnectionDetails> connectionDetails,
 			ObjectProvider<GroupControllers> controllers, ObjectProvider<VrOperations> operations) {
 		VrConnectionDetails details = connectionDetails.getIfAvailable();

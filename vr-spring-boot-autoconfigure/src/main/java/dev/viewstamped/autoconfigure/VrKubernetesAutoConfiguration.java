@@ -1,20 +1,19 @@
 package dev.viewstamped.autoconfigure;
 
-import java.time.Duration;
 import java.util.Objects;
 
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
-import dev.viewstamped.internal.feature.kubernetes.ClusterReconciliation;
-import dev.viewstamped.internal.feature.kubernetes.HealthThresholds;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
+import dev.viewstamped.internal.feature.kubernetes.KubernetesExtension;
 import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
 import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.Departure;
-import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.io.runtime.GroupControllers;
+import dev.viewstamped.internal.spring.config.OnReplicaCondition;
 import dev.viewstamped.internal.spring.config.OnStatefulSetCondition;
 import dev.viewstamped.internal.spring.config.StatefulSetPod;
-import dev.viewstamped.internal.thread.GroupThreads;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -29,7 +28,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnCloudPlatfo
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
@@ -40,18 +38,14 @@ import org.springframework.util.StringUtils;
  * Kubernetes StatefulSet: the group follows the size of the set, outdated pods are
  * replaced one at a time, and a ConfigMap remembers that the group was formed.
  */
-@AutoConfiguration(after = VrReplicaAutoConfiguration.class)
+@AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass(KubernetesClient.class)
 @ConditionalOnCloudPlatform(CloudPlatform.KUBERNETES)
 @ConditionalOnBooleanProperty(name = "vr.kubernetes.enabled", matchIfMissing = true)
-@ConditionalOnBean(ReplicaRuntime.class)
-@Conditional(OnStatefulSetCondition.class)
+@ConditionalOnBean(ReplicaGroup.class)
+@Conditional({ OnReplicaCondition.class, OnStatefulSetCondition.class })
 @EnableConfigurationProperties(VrKubernetesProperties.class)
 public final class VrKubernetesAutoConfiguration {
-
-	private static final Duration ROUND_INTERVAL = Duration.ofSeconds(1);
-
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
 	private static final int REQUEST_TIMEOUT_MILLIS = 5000;
 
@@ -81,23 +75,18 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
-	ClusterReconciliation vrClusterReconciliation(VrNode node, KubernetesCluster cluster, BootstrapMarker marker,
+	GroupExtension.Factory vrKubernetesExtension(KubernetesCluster cluster, BootstrapMarker marker,
 			VrProperties properties, Environment environment) {
-		HealthThresholds tolerance = new HealthThresholds(properties.timing().viewChangeTimeout().toNanos(),
-				properties.pipeline().maxRequests(), PATIENCE.toNanos());
-		return new ClusterReconciliation(node, cluster, marker, addresses(environment), tolerance, System::nanoTime);
+		return (group) -> new KubernetesExtension(group, cluster, marker, addresses(environment),
+				properties.pipeline().maxRequests());
 	}
 
 	@Bean
-	PeriodicTask vrReconciliationTask(ClusterReconciliation reconciliation, GroupThreads threads) {
-		return new PeriodicTask("kubernetes", SmartLifecycle.DEFAULT_PHASE, ROUND_INTERVAL, () -> {
-			reconciliation.round();
-			return true;
-		}, threads);
+	GroupControllers vrKubernetesControllers(ReplicaGroup group) {
+		return group.extension(KubernetesExtension.class).orElseThrow().controllers();
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
 	Departure vrPodDeparture(KubernetesCluster cluster, Environment environment) {
 		return new PodDeparture(cluster, pod(environment).name(), System::nanoTime);
 	}

@@ -2,11 +2,10 @@ package dev.viewstamped.autoconfigure;
 
 import java.time.Clock;
 
-import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.session.SessionEventPublisher;
 import dev.viewstamped.internal.feature.session.SessionRequestFilter;
 import dev.viewstamped.internal.feature.session.SessionStore;
+import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import jakarta.servlet.DispatcherType;
@@ -29,7 +28,6 @@ import org.springframework.boot.session.autoconfigure.SessionProperties;
 import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -52,7 +50,7 @@ import org.springframework.util.function.SingletonSupplier;
  * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
  * stores HTTP sessions in the replica group, unless the application has one.
  */
-@AutoConfiguration(before = SessionAutoConfiguration.class, after = VrTemplateAutoConfiguration.class,
+@AutoConfiguration(before = SessionAutoConfiguration.class, after = VrAutoConfiguration.class,
 		afterName = { "org.springframework.boot.session.data.redis.autoconfigure.SessionDataRedisAutoConfiguration",
 				"org.springframework.boot.session.jdbc.autoconfigure.JdbcSessionAutoConfiguration" })
 @ConditionalOnWebApplication(type = Type.SERVLET)
@@ -64,8 +62,8 @@ import org.springframework.util.function.SingletonSupplier;
 public final class VrSessionAutoConfiguration {
 
 	@Bean
-	SessionStore vrSessionStore(ReplicatedState state) {
-		return new SessionStore(state);
+	GroupExtension.Factory vrSessionExtension() {
+		return (group) -> new SessionStore(group.maps());
 	}
 
 	/**
@@ -86,12 +84,6 @@ public final class VrSessionAutoConfiguration {
 			.to(repository::setDefaultMaxInactiveInterval));
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(repository));
 		return repository;
-	}
-
-	@Bean
-	SessionEventPublisher vrSessionEventPublisher(ReplicatedSessionRepository repository,
-			ApplicationEventPublisher publisher) {
-		return new SessionEventPublisher(repository, publisher);
 	}
 
 	@Bean

@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.io.transport.ReservedThreadsProtocol;
 import dev.viewstamped.internal.io.transport.TomcatUpgradeStrategy;
+import dev.viewstamped.internal.spring.config.OnReplicaCondition;
 import dev.viewstamped.internal.spring.config.SecretCheck;
 import dev.viewstamped.internal.spring.web.ConnectionDrain;
 import dev.viewstamped.internal.spring.web.LocalConnections;
@@ -32,6 +34,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.HandlerMapping;
@@ -46,11 +49,12 @@ import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler
  * {@link EnableAutoConfiguration Auto-configuration} for the WebSocket endpoints on which
  * a replica accepts the links of other members and of clients.
  */
-@AutoConfiguration(after = VrReplicaAutoConfiguration.class)
+@AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass({ WebSocketHandler.class, HandlerMapping.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @ConditionalOnWebApplication(type = Type.SERVLET)
-@ConditionalOnBean(ReplicaRuntime.class)
+@ConditionalOnBean(ReplicaGroup.class)
+@Conditional(OnReplicaCondition.class)
 public final class VrWebSocketAutoConfiguration {
 
 	private static final Log logger = LogFactory.getLog(VrWebSocketAutoConfiguration.class);
@@ -63,7 +67,8 @@ public final class VrWebSocketAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "vrHandlerMapping")
-	SimpleUrlHandlerMapping vrHandlerMapping(VrProperties properties, ReplicaRuntime runtime) {
+	SimpleUrlHandlerMapping vrHandlerMapping(VrProperties properties, ReplicaGroup group) {
+		ReplicaRuntime runtime = group.replica();
 		Transport transport = properties.transport();
 		if (transport.secret() == null) {
 			logger.warn("'vr.transport.secret' is not set: "

@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.feature.leader.LeaderElection;
-import dev.viewstamped.internal.feature.lock.LocalLockRequests;
-import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -109,13 +109,13 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * The node of a member.
+	 * Return the status of the group, as one member sees it.
 	 * @param memberId the member
-	 * @return its node
+	 * @return the status
 	 * @throws IllegalStateException if the member is not running
 	 */
-	public VrNode node(int memberId) {
-		return replica(memberId).getBean(VrNode.class);
+	public GroupStatus status(int memberId) {
+		return replica(memberId).getBean(GroupMonitor.class).status();
 	}
 
 	/**
@@ -151,14 +151,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		ConfigurableApplicationContext context = this.contexts.get(memberId);
 		if (context != null) {
 			context.getBeanProvider(KillableLifecycleProcessor.class).ifAvailable(KillableLifecycleProcessor::kill);
-			context.getBeanProvider(LeaderElection.class).ifAvailable(LeaderElection::detachBeans);
-			context.getBeanProvider(ReplicaRuntime.class).ifAvailable((runtime) -> {
-				runtime.transport().close();
-				// From here on, calls fail immediately instead of waiting for the group
-				runtime.close();
-			});
-			context.getBeanProvider(LeaderElection.class).ifAvailable(LeaderElection::stop);
-			context.getBeanProvider(LocalLockRequests.class).ifAvailable((claims) -> claims.stop(Duration.ZERO));
+			context.getBeanProvider(ReplicaGroup.class).ifAvailable(ReplicaGroup::kill);
 			this.contexts.close(memberId);
 		}
 	}

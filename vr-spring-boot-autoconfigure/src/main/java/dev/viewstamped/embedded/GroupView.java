@@ -2,12 +2,13 @@ package dev.viewstamped.embedded;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -42,15 +43,19 @@ record GroupView(List<NodeReport> reports) {
 	 * @return the replica that serves as primary in the latest view, if there is one
 	 */
 	@Nullable ReplicaReport primary() {
-		ReplicaReport latest = null;
+		long latestView = this.reports.stream()
+			.map(NodeReport::replica)
+			.filter(Objects::nonNull)
+			.mapToLong(ReplicaReport::view)
+			.max()
+			.orElse(0);
 		for (NodeReport report : this.reports) {
 			ReplicaReport replica = report.replica();
-			if (replica != null && (latest == null || replica.view() > latest.view()
-					|| (replica.view() == latest.view() && replica.role() == Role.PRIMARY))) {
-				latest = replica;
+			if (replica != null && replica.view() == latestView && report.status().isPrimary()) {
+				return replica;
 			}
 		}
-		return (latest != null && latest.role() == Role.PRIMARY && latest.available()) ? latest : null;
+		return null;
 	}
 
 	/**

@@ -78,7 +78,7 @@ public final class ReplicatedSession implements Session {
 	/**
 	 * Create a session of what the group has.
 	 */
-	public ReplicatedSession(ReplicatedSessionRepository repository, String id, FoundSession found) {
+	ReplicatedSession(ReplicatedSessionRepository repository, String id, FoundSession found) {
 		this.repository = repository;
 		this.key = found.session();
 		this.createdAt = found.createdAt();

@@ -9,6 +9,7 @@ import java.util.Objects;
 
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.session.AttributeSerializer;
 import dev.viewstamped.internal.feature.session.DeleteSession;
@@ -16,17 +17,22 @@ import dev.viewstamped.internal.feature.session.ExpireSession;
 import dev.viewstamped.internal.feature.session.FindSession;
 import dev.viewstamped.internal.feature.session.FindSessionsOfUser;
 import dev.viewstamped.internal.feature.session.FoundSession;
+import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
 import dev.viewstamped.internal.feature.session.SessionAttribute;
 import dev.viewstamped.internal.feature.session.SessionRequest;
-import dev.viewstamped.internal.feature.session.SessionStore;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.FlushMode;
 import org.springframework.session.MapSession;
 import org.springframework.session.SaveMode;
 import org.springframework.session.SessionIdGenerator;
+import org.springframework.session.events.SessionCreatedEvent;
+import org.springframework.session.events.SessionDeletedEvent;
+import org.springframework.session.events.SessionExpiredEvent;
 
 /**
  * Spring Session {@link FindByIndexNameSessionRepository repository} that stores HTTP
@@ -39,7 +45,8 @@ import org.springframework.session.SessionIdGenerator;
  * <p>
  * Methods throw what {@link VrOperations} throws.
  */
-public final class ReplicatedSessionRepository implements FindByIndexNameSessionRepository<ReplicatedSession> {
+public final class ReplicatedSessionRepository
+		implements FindByIndexNameSessionRepository<ReplicatedSession>, ApplicationEventPublisherAware {
 
 	private final VrOperations vr;
 
@@ -55,13 +62,16 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 
 	private SaveMode saveMode = SaveMode.ON_GET_ATTRIBUTE;
 
+	private ApplicationEventPublisher publisher = (event) -> {
+	};
+
 	/**
-	 * Create a repository.
-	 * @param vr sends commands and queries to the group, whose copies have a
-	 * {@link SessionStore}
+	 * Create a repository. The replicas of the group must have the auto-configured
+	 * repository, which provides the storage.
+	 * @param vr sends commands and queries to the group
 	 * @param serializer converts attributes from {@code Object} to {@code byte[]} and
 	 * back
-	 * @param idGenerator makes ids that nobody can guess
+	 * @param idGenerator generates unguessable session IDs
 	 * @param clock the clock that sets the times of sessions
 	 */
 	public ReplicatedSessionRepository(VrOperations vr, ConversionService serializer, SessionIdGenerator idGenerator,
@@ -98,6 +108,11 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 	 */
 	public void setSaveMode(SaveMode saveMode) {
 		this.saveMode = saveMode;
+	}
+
+	@Override
+	public void setApplicationEventPublisher(ApplicationEventPublisher publisher) {
+		this.publisher = publisher;
 	}
 
 	@Override
@@ -158,6 +173,20 @@ public final class ReplicatedSessionRepository implements FindByIndexNameSession
 			}
 		}
 		return sessions;
+	}
+
+	/**
+	 * Publish Spring Session's event on every instance, because any instance may hold
+	 * resources for the session.
+	 */
+	@ReplicatedEventListener
+	void on(ReplicatedSessionEvent event) {
+		ReplicatedSession session = new ReplicatedSession(this, event.id(), event.session());
+		this.publisher.publishEvent(switch (event.kind()) {
+			case CREATED -> new SessionCreatedEvent(this, session);
+			case DELETED -> new SessionDeletedEvent(this, session);
+			case EXPIRED -> new SessionExpiredEvent(this, session);
+		});
 	}
 
 	/**

@@ -37,8 +37,7 @@ class FailedStartTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ VrAutoConfiguration.class, VrReplicaAutoConfiguration.class,
-			VrClientAutoConfiguration.class })
+	@ImportAutoConfiguration({ VrAutoConfiguration.class })
 	static class Application {
 
 	}

@@ -39,8 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class GroupReadyEventTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrReplicaAutoConfiguration.class,
-				VrTemplateAutoConfiguration.class))
+		.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 		.withBean(Doubler.class);
 
 	@Test

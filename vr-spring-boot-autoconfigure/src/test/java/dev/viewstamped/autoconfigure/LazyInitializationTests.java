@@ -2,6 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class LazyInitializationTests {
 				assertThat(context.getBeanFactory().getSingletonNames())
 					.contains("vrConnectionDetails", ByField.class.getName())
 					.doesNotContain("unrelated");
-				ReplicatedMaps maps = context.getBean(ReplicatedMaps.class);
+				ReplicatedMaps maps = context.getBean(ReplicaGroup.class).maps();
 				assertThat(new String[] { "constructor", "setter", "method" })
 					.allSatisfy((name) -> assertThat(maps.find(name)).as(name).isNotNull());
 			});

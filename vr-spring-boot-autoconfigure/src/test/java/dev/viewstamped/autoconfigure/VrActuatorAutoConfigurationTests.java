@@ -272,7 +272,7 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration(exclude = { VrReplicaAutoConfiguration.class, VrTemplateAutoConfiguration.class })
+	@EnableAutoConfiguration(exclude = VrAutoConfiguration.class)
 	static class FakeNodeApplication {
 
 		@Bean

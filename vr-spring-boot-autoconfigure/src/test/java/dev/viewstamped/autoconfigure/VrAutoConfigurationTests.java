@@ -4,16 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
-import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.service.common.StartupException;
-import dev.viewstamped.internal.service.execution.ServiceStateMachine;
-import dev.viewstamped.internal.service.handler.HandlerRegistry;
-import dev.viewstamped.internal.service.handler.PayloadMapper;
-import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.spring.config.LocalHosts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,9 +38,9 @@ class VrAutoConfigurationTests {
 	void runHasBeans() {
 		this.contextRunner.run((context) -> assertThat(context).hasSingleBean(VrConnectionDetails.class)
 			.hasSingleBean(ReplicatedState.class)
-			.hasSingleBean(PayloadMapper.class)
-			.hasSingleBean(HandlerRegistry.class)
-			.hasSingleBean(ServiceStateMachine.class));
+			.hasSingleBean(VrOperations.class)
+			.hasSingleBean(ReplicatedLocks.class)
+			.hasSingleBean(GroupMonitor.class));
 	}
 
 	@Test
@@ -63,18 +61,15 @@ class VrAutoConfigurationTests {
 	@Test
 	void runWithBeansOfTheApplicationBacksOff() {
 		VrConnectionDetails connectionDetails = () -> List.of("a:1");
-		StateMachine stateMachine = mock(StateMachine.class);
-		PayloadMapper mapper = new PayloadMapper();
-		ReplicatedMaps maps = new ReplicatedMaps();
+		VrOperations operations = mock(VrOperations.class);
+		ReplicatedLocks locks = mock(ReplicatedLocks.class);
 		this.contextRunner.withBean(VrConnectionDetails.class, () -> connectionDetails)
-			.withBean(StateMachine.class, () -> stateMachine)
-			.withBean(PayloadMapper.class, () -> mapper)
-			.withBean(ReplicatedMaps.class, () -> maps)
+			.withBean(VrOperations.class, () -> operations)
+			.withBean(ReplicatedLocks.class, () -> locks)
 			.run((context) -> {
 				assertThat(context.getBean(VrConnectionDetails.class)).isSameAs(connectionDetails);
-				assertThat(context.getBean(StateMachine.class)).isSameAs(stateMachine);
-				assertThat(context.getBean(PayloadMapper.class)).isSameAs(mapper);
-				assertThat(context.getBean(ReplicatedState.class)).isSameAs(maps);
+				assertThat(context.getBean(VrOperations.class)).isSameAs(operations);
+				assertThat(context.getBean(ReplicatedLocks.class)).isSameAs(locks);
 			});
 	}
 

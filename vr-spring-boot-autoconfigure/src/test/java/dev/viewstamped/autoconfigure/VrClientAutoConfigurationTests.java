@@ -5,14 +5,13 @@ import java.util.List;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.io.runtime.ClientRuntime;
-import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.service.common.StartupException;
-import dev.viewstamped.internal.spring.context.NodeLifecycle;
+import dev.viewstamped.internal.spring.context.DrainLifecycle;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,27 +24,22 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
 @ExtendWith(OutputCaptureExtension.class)
 class VrClientAutoConfigurationTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, VrAutoConfiguration.class,
-				VrReplicaAutoConfiguration.class, VrClientAutoConfiguration.class, VrWebSocketAutoConfiguration.class,
-				VrTemplateAutoConfiguration.class))
+				VrWebSocketAutoConfiguration.class))
 		.withPropertyValues("vr.mode=client");
 
 	@Test
 	void runHasClientAndTemplateButNoReplica() {
 		this.contextRunner.withPropertyValues("vr.members=localhost:1,localhost:2", "vr.group=g").run((context) -> {
-			assertThat(context).hasSingleBean(ClientRuntime.class)
-				.hasSingleBean(VrClient.class)
-				.hasSingleBean(VrOperations.class)
-				.hasSingleBean(NodeLifecycle.class)
-				.doesNotHaveBean(ReplicaRuntime.class)
+			assertThat(context).hasSingleBean(VrOperations.class)
+				.doesNotHaveBean(DrainLifecycle.class)
 				.doesNotHaveBean(SimpleUrlHandlerMapping.class);
-			assertThat(context.getBean(ClientRuntime.class).isRunning()).isTrue();
+			assertThat(context.getBean(ReplicaGroup.class).isRunning(Stage.SERVICE)).isTrue();
 			VrNode node = context.getBean(VrNode.class);
 			assertThat(node.report().replica()).isNull();
 			assertThat(node.report().group()).isEqualTo("g");
@@ -95,15 +89,7 @@ class VrClientAutoConfigurationTests {
 	@Test
 	void runWithConnectionDetailsOfTheApplicationNeedsNoMembers() {
 		this.contextRunner.withBean(VrConnectionDetails.class, () -> () -> List.of("localhost:0"))
-			.run((context) -> assertThat(context).hasSingleBean(ClientRuntime.class));
-	}
-
-	@Test
-	void runWithClientOfTheApplicationBacksOff() {
-		this.contextRunner.withBean(VrClient.class, () -> mock(VrClient.class))
-			.run((context) -> assertThat(context).doesNotHaveBean(ClientRuntime.class)
-				.doesNotHaveBean(NodeLifecycle.class)
-				.hasSingleBean(VrOperations.class));
+			.run((context) -> assertThat(context).hasSingleBean(VrOperations.class));
 	}
 
 	@Test

@@ -7,11 +7,11 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.feature.kubernetes.Api;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
-import dev.viewstamped.internal.feature.kubernetes.ClusterReconciliation;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.io.runtime.ControllerReport;
 import dev.viewstamped.internal.io.runtime.Departure;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
-import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.spring.actuate.VrEndpoint;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -38,7 +38,6 @@ class VrKubernetesAutoConfigurationTests {
 
 	private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, VrAutoConfiguration.class,
-				VrReplicaAutoConfiguration.class, VrClientAutoConfiguration.class, VrTemplateAutoConfiguration.class,
 				EndpointAutoConfiguration.class, VrEndpointAutoConfiguration.class,
 				VrKubernetesAutoConfiguration.class))
 		.withBean(KubernetesClient.class, this.api::client)
@@ -55,10 +54,10 @@ class VrKubernetesAutoConfigurationTests {
 	void podOfAStatefulSetReconciles() {
 		this.api.createMarker(Map.of());
 		this.runner.withPropertyValues(KUBERNETES).run((context) -> {
-			assertThat(context).hasSingleBean(ClusterReconciliation.class)
+			assertThat(context).hasSingleBean(GroupControllers.class)
 				.hasSingleBean(BootstrapMarker.class)
 				.hasSingleBean(Departure.class);
-			assertThat(context.getBean("vrReconciliationTask", PeriodicTask.class).isRunning()).isTrue();
+			assertThat(context.getBean(ReplicaGroup.class).isRunning(Stage.APPLICATION)).isTrue();
 			assertThat(context.getBean(VrEndpoint.class).node()).asInstanceOf(InstanceOfAssertFactories.MAP)
 				.containsKey("controllers");
 			assertThat(context.getBean(GroupControllers.class).reports()).extracting(ControllerReport::name)
@@ -68,15 +67,15 @@ class VrKubernetesAutoConfigurationTests {
 
 	@Test
 	void podElsewhereDoesNot() {
-		this.runner.run((context) -> assertThat(context).hasSingleBean(ReplicaRuntime.class)
-			.doesNotHaveBean(ClusterReconciliation.class));
+		this.runner.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
+			.doesNotHaveBean(GroupControllers.class));
 	}
 
 	@Test
 	void podThatMustNotUseTheApiDoesNot() {
 		this.runner.withPropertyValues(KUBERNETES, "vr.kubernetes.enabled=false")
-			.run((context) -> assertThat(context).hasSingleBean(ReplicaRuntime.class)
-				.doesNotHaveBean(ClusterReconciliation.class)
+			.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
+				.doesNotHaveBean(GroupControllers.class)
 				.doesNotHaveBean(BootstrapMarker.class));
 	}
 
@@ -84,14 +83,14 @@ class VrKubernetesAutoConfigurationTests {
 	void podWithoutTheClientLibraryDoesNot() {
 		this.runner.withPropertyValues(KUBERNETES)
 			.withClassLoader(new FilteredClassLoader("io.fabric8"))
-			.run((context) -> assertThat(context).doesNotHaveBean(ClusterReconciliation.class));
+			.run((context) -> assertThat(context).doesNotHaveBean(GroupControllers.class));
 	}
 
 	@Test
 	void podWhoseMembersAreNoPodsDoesNot() {
 		this.runner.withPropertyValues(KUBERNETES, "vr.members=localhost:9001,localhost:9002,localhost:9003")
-			.run((context) -> assertThat(context).hasSingleBean(ReplicaRuntime.class)
-				.doesNotHaveBean(ClusterReconciliation.class));
+			.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
+				.doesNotHaveBean(GroupControllers.class));
 	}
 
 	@Test
@@ -100,7 +99,7 @@ class VrKubernetesAutoConfigurationTests {
 		this.runner.withPropertyValues(KUBERNETES).run((context) -> {
 			BootstrapMarker marker = context.getBean(BootstrapMarker.class);
 			assertThat(marker.mayForm()).isFalse();
-			assertThat(context).hasSingleBean(ReplicaRuntime.class);
+			assertThat(context).hasSingleBean(ReplicaGroup.class);
 		});
 	}
 

@@ -186,7 +186,7 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration(exclude = { VrReplicaAutoConfiguration.class, VrTemplateAutoConfiguration.class })
+	@EnableAutoConfiguration(exclude = VrAutoConfiguration.class)
 	static class OperatedApplication {
 
 		@Bean

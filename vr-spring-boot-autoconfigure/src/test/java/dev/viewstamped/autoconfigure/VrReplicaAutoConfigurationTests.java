@@ -14,21 +14,20 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.io.runtime.ClientRuntime;
-import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.service.common.StartupException;
-import dev.viewstamped.internal.spring.context.NodeLifecycle;
+import dev.viewstamped.internal.spring.context.DrainLifecycle;
+import dev.viewstamped.internal.spring.context.GroupLifecycle;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -54,15 +53,13 @@ import org.springframework.web.socket.WebSocketHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.mockito.Mockito.mock;
 
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class VrReplicaAutoConfigurationTests {
 
 	private static final AutoConfigurations AUTO_CONFIGURATIONS = AutoConfigurations.of(SslAutoConfiguration.class,
-			VrAutoConfiguration.class, VrReplicaAutoConfiguration.class, VrClientAutoConfiguration.class,
-			VrWebSocketAutoConfiguration.class, VrTemplateAutoConfiguration.class);
+			VrAutoConfiguration.class, VrWebSocketAutoConfiguration.class);
 
 	private static final String THREE = "vr.members=localhost:9001,localhost:9002,localhost:9003";
 
@@ -77,11 +74,7 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void runHasReplicaEndpointsAndTemplate(CapturedOutput output) {
 		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "spring.application.name=config").run((context) -> {
-			assertThat(context).hasSingleBean(ReplicaRuntime.class)
-				.hasSingleBean(VrClient.class)
-				.hasSingleBean(VrNode.class)
-				.hasSingleBean(VrOperations.class)
-				.hasBean("vrReplicaLifecycle");
+			assertThat(context).hasSingleBean(VrNode.class).hasSingleBean(VrOperations.class);
 			assertThat(context.getBean(VrNode.class).report().group()).isEqualTo("config");
 			ReplicaReport replica = Objects.requireNonNull(context.getBean(VrNode.class).report().replica());
 			assertThat(replica.memberId()).isEqualTo(1);
@@ -137,7 +130,7 @@ class VrReplicaAutoConfigurationTests {
 			assertThat(vr.execute(new Add(2))).isEqualTo(2);
 			assertThat(vr.execute(new Add(3))).isEqualTo(5);
 			assertThat(context).doesNotHaveBean(SimpleUrlHandlerMapping.class);
-			assertThat(context.getBean(ReplicaRuntime.class).isRunning()).isTrue();
+			assertThat(context.getBean(ReplicaGroup.class).replica().isRunning()).isTrue();
 		});
 		assertThat(output).contains("'vr.members' is not set, so this replica forms a group of one");
 	}
@@ -145,7 +138,7 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void lifecycleStopsAfterTheWebServerHasAnsweredAndRunsWhileTestsPause() {
 		this.plainRunner.run((context) -> {
-			NodeLifecycle lifecycle = context.getBean("vrReplicaLifecycle", NodeLifecycle.class);
+			GroupLifecycle lifecycle = context.getBean("vrServiceLifecycle", GroupLifecycle.class);
 			assertThat(lifecycle.getPhase()).isLessThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
 				.isGreaterThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
 			assertThat(lifecycle.isPauseable()).isFalse();
@@ -158,7 +151,7 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void drainStopsBeforeTheWebServerRefusesRequests() {
 		this.plainRunner.run((context) -> {
-			NodeLifecycle lifecycle = context.getBean("vrDrainLifecycle", NodeLifecycle.class);
+			GroupLifecycle lifecycle = context.getBean(DrainLifecycle.class);
 			assertThat(lifecycle.getPhase()).isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
 				.isLessThan(SmartLifecycle.DEFAULT_PHASE);
 			assertThat(lifecycle.isPauseable()).isFalse();
@@ -251,13 +244,6 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithStateMachineOfTheApplicationNeedsNoHandler() {
-		new ApplicationContextRunner().withConfiguration(AUTO_CONFIGURATIONS)
-			.withBean(StateMachine.class, () -> mock(StateMachine.class))
-			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(ReplicaRuntime.class));
-	}
-
-	@Test
 	void runWithBadAddressNamesThatProperty() {
 		this.webRunner.withPropertyValues("vr.address=nowhere")
 			.run(failure("Property 'vr.address' has the value 'nowhere': the value is not a valid member address"));
@@ -280,10 +266,9 @@ class VrReplicaAutoConfigurationTests {
 		this.webRunner.withPropertyValues("vr.mode=nonsense", "vr.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed());
 		this.plainRunner.withPropertyValues("vr.mode=Replica")
-			.run((context) -> assertThat(context).hasSingleBean(ReplicaRuntime.class));
+			.run((context) -> assertThat(context.getBean(ReplicaGroup.class).hasReplica()).isTrue());
 		this.plainRunner.withPropertyValues("vr.mode=Client", "vr.members=localhost:1")
-			.run((context) -> assertThat(context).hasSingleBean(ClientRuntime.class)
-				.doesNotHaveBean(ReplicaRuntime.class));
+			.run((context) -> assertThat(context.getBean(ReplicaGroup.class).hasReplica()).isFalse());
 	}
 
 	@Test
@@ -314,21 +299,6 @@ class VrReplicaAutoConfigurationTests {
 		this.webRunner.withBean(VrConnectionDetails.class, () -> List::of)
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.hasMessageContaining("a group needs at least one member"));
-	}
-
-	@Test
-	void runWithClientAndOperationsOfTheApplicationBacksOff() {
-		VrClient client = mock(VrClient.class);
-		VrOperations operations = mock(VrOperations.class);
-		this.webRunner.withBean(VrClient.class, () -> client)
-			.withBean(VrOperations.class, () -> operations)
-			.run((context) -> {
-				assertThat(context).doesNotHaveBean(ReplicaRuntime.class)
-					.doesNotHaveBean(NodeLifecycle.class)
-					.doesNotHaveBean(SimpleUrlHandlerMapping.class);
-				assertThat(context.getBean(VrClient.class)).isSameAs(client);
-				assertThat(context.getBean(VrOperations.class)).isSameAs(operations);
-			});
 	}
 
 	@Test

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Map;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +32,7 @@ class VrSessionAutoConfigurationTests {
 
 	private final WebApplicationContextRunner contextRunner = new WebApplicationContextRunner()
 		.withConfiguration(CONFIGURATIONS)
-		.withBean(VrOperations.class, () -> mock(VrOperations.class))
-		.withBean(ReplicatedMaps.class);
+		.withBean(VrOperations.class, () -> mock(VrOperations.class));
 
 	@Test
 	void runKeepsSessionsInTheGroup() {

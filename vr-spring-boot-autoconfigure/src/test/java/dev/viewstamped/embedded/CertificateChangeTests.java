@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.KeyStores;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,8 @@ class CertificateChangeTests {
 			cluster.kill(backup);
 			cluster.restart(backup);
 			cluster.awaitReady();
-			assertThat(cluster.node(backup).report().links()).allMatch(ConnectionReport::connected);
+			assertThat(cluster.replica(backup).getBean(VrNode.class).report().links())
+				.allMatch(ConnectionReport::connected);
 		}
 	}
 

@@ -24,6 +24,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.model.Digest;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -167,7 +168,7 @@ class ChangedApplicationTests {
 
 	private static Set<Digest> digests(EmbeddedVrCluster cluster) {
 		return IntStream.range(0, cluster.size())
-			.mapToObj((copy) -> Objects.requireNonNull(cluster.node(copy).report().replica()))
+			.mapToObj((copy) -> Objects.requireNonNull(cluster.replica(copy).getBean(VrNode.class).report().replica()))
 			.map((replica) -> Objects.requireNonNull(replica.figures().checkpoints().digest()))
 			.collect(Collectors.toSet());
 	}

@@ -16,6 +16,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.io.storage.StorageException;
 import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -65,7 +67,7 @@ class DurableGroupTests {
 			cluster.start();
 			assertThat(operations(cluster, 2).query(new Find("k49"), ReadOptions.linearizable())).contains("v299");
 			assertThat(operations(cluster, 0).execute(new Put("k0", "later"))).isEqualTo("v250");
-			ReplicaReport replica = Objects.requireNonNull(cluster.node(0).report().replica());
+			ReplicaReport replica = Objects.requireNonNull(cluster.replica(0).getBean(VrNode.class).report().replica());
 			assertThat(replica.membership().formedGroup()).isFalse();
 			assertThat(replica.opNumber()).isGreaterThan(300);
 		}
@@ -83,8 +85,9 @@ class DurableGroupTests {
 			cluster.awaitReady();
 			operations(cluster, lost).execute(new Put("a", "2"));
 			assertThat(operations(cluster, lost).query(new Find("a"), ReadOptions.linearizable())).contains("2");
-			assertThat(Objects.requireNonNull(cluster.node(lost).report().replica()).membership().formedGroup())
-				.isFalse();
+			assertThat(Objects.requireNonNull(cluster.replica(lost).getBean(VrNode.class).report().replica())
+				.membership()
+				.formedGroup()).isFalse();
 		}
 	}
 
@@ -132,7 +135,7 @@ class DurableGroupTests {
 	}
 
 	private static StorageReport storage(EmbeddedVrCluster cluster) {
-		return Objects.requireNonNull(cluster.node(1).report().storage());
+		return Objects.requireNonNull(cluster.replica(1).getBean(VrNode.class).report().storage());
 	}
 
 	private static VrOperations operations(EmbeddedVrCluster cluster, int memberId) {

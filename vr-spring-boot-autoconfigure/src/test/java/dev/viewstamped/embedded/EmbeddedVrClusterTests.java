@@ -29,11 +29,13 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -109,7 +111,7 @@ class EmbeddedVrClusterTests {
 	}
 
 	private static ReplicaReport report(EmbeddedVrCluster cluster, int memberId) {
-		ReplicaReport report = cluster.node(memberId).report().replica();
+		ReplicaReport report = cluster.replica(memberId).getBean(VrNode.class).report().replica();
 		return Objects.requireNonNull(report);
 	}
 

@@ -63,7 +63,7 @@ class NewCommandTests {
 			assertThat(operations(cluster, copy).query(new Half(), ReadOptions.linearizable())).isEqualTo(1);
 			assertThat(operations(cluster, (copy + 1) % cluster.size()).execute(new Add(1))).isEqualTo(3);
 			cluster.awaitReady();
-			assertNeedsNoUpgrade(cluster.node(copy));
+			assertNeedsNoUpgrade(cluster.replica(copy).getBean(VrNode.class));
 		}
 	}
 

@@ -7,7 +7,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.GroupCondition;
@@ -18,19 +17,14 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.state.HandlerResult;
-import dev.viewstamped.internal.protocol.state.Invocation;
-import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.protocol.state.StateMachine;
-import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
-import dev.viewstamped.internal.service.handler.HandlerRegistry;
-import dev.viewstamped.internal.service.handler.PayloadMapper;
-import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -45,6 +39,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -82,7 +77,8 @@ class RepairTests {
 				operations(cluster, 0).execute(new Stamp());
 				return report(cluster, WRONG).status() == Status.STOPPED;
 			});
-			GroupCondition condition = Objects.requireNonNull(cluster.node(WRONG).report().condition());
+			GroupCondition condition = Objects
+				.requireNonNull(cluster.replica(WRONG).getBean(VrNode.class).report().condition());
 			assertThat(condition.code()).isEqualTo(Code.DIVERGED);
 			assertThat(condition.message()).containsPattern("after op \\d+ has digest [0-9a-f]{64}")
 				.contains("POST /actuator/vr/repair");
@@ -92,7 +88,6 @@ class RepairTests {
 			assertThat(report(cluster, WRONG).figures().checkpoints().divergences()).isPositive();
 			assertThatException().isThrownBy(() -> operations(cluster, WRONG).execute(new Stamp()));
 			operations(cluster, 1).execute(new Stamp());
-			cluster.replica(WRONG).getBean(FaultyMemory.class).mended.set(true);
 
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(202);
 			cluster.awaitReady();
@@ -101,14 +96,14 @@ class RepairTests {
 			Awaitility.await()
 				.atMost(PATIENCE)
 				.until(() -> operations(cluster, WRONG).query(new Latest(), ReadOptions.stale()) == latest);
-			assertThat(cluster.node(WRONG).report().condition()).isNull();
+			assertThat(cluster.replica(WRONG).getBean(VrNode.class).report().condition()).isNull();
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(409);
 			assertThat(output).contains("Member 2 of group 'vr' is being repaired: it discards its state up to op ");
 		}
 	}
 
 	private static ReplicaReport report(EmbeddedVrCluster cluster, int memberId) {
-		return Objects.requireNonNull(cluster.node(memberId).report().replica());
+		return Objects.requireNonNull(cluster.replica(memberId).getBean(VrNode.class).report().replica());
 	}
 
 	private static VrOperations operations(EmbeddedVrCluster cluster, int memberId) {
@@ -131,58 +126,28 @@ class RepairTests {
 	}
 
 	/**
-	 * The service, in memory that turns up something that nobody has written.
+	 * Corrupts the applied state of one replica once, as faulty memory would.
 	 */
-	static class FaultyMemory implements StateMachine {
+	static class FaultyMemory implements ChangeListener<String, Long> {
 
-		private final AtomicBoolean mended = new AtomicBoolean();
+		private final StateMaps applied;
 
-		private final ServiceStateMachine service;
+		private boolean corrupted;
 
-		FaultyMemory(ServiceStateMachine service, boolean faulty) {
-			this.service = service;
-			this.mended.set(!faulty);
+		FaultyMemory(ServiceStateMachine service) {
+			this.applied = (StateMaps) Objects.requireNonNull(ReflectionTestUtils.getField(service, "applied"));
 		}
 
 		@Override
-		public Snapshot snapshot() {
-			Snapshot snapshot = this.service.snapshot();
-			return this.mended.get() ? snapshot : snapshot.with("faulty", new byte[1]);
+		public void changed(Change<String, Long> change) {
+			if (!this.corrupted) {
+				this.corrupted = true;
+				this.applied.map("faulty").put(new byte[1], new byte[1]);
+			}
 		}
 
 		@Override
-		public void restore(long opNumber, Snapshot snapshot) {
-			this.service.restore(opNumber, snapshot);
-		}
-
-		@Override
-		public boolean knows(byte[] command) {
-			return this.service.knows(command);
-		}
-
-		@Override
-		public HandlerResult execute(Invocation invocation, byte[] command) {
-			return this.service.execute(invocation, command);
-		}
-
-		@Override
-		public void appended(long opNumber, byte[] payload) {
-			this.service.appended(opNumber, payload);
-		}
-
-		@Override
-		public void forgetAppended() {
-			this.service.forgetAppended();
-		}
-
-		@Override
-		public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
-			return this.service.apply(viewstamp, timestampNanos, payload);
-		}
-
-		@Override
-		public byte[] query(byte[] query) {
-			return this.service.query(query);
+		public void restored() {
 		}
 
 	}
@@ -215,15 +180,12 @@ class RepairTests {
 	static class FaultyApplication {
 
 		@Bean
-		FaultyMemory stateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps,
-				@Value("${vr.member-id}") int memberId) {
-			return new FaultyMemory(new ServiceStateMachine(registry, mapper, maps, 1 << 20, StateShares.DEFAULT),
-					memberId == WRONG);
-		}
-
-		@Bean
-		Stamps stamps(ReplicatedState state) {
-			return new Stamps(state);
+		Stamps stamps(ReplicatedState state, ReplicaGroup group, @Value("${vr.member-id}") int memberId) {
+			Stamps stamps = new Stamps(state);
+			if (memberId == WRONG) {
+				group.service().changes().listen(stamps.stamps, new FaultyMemory(group.service()));
+			}
+			return stamps;
 		}
 
 	}

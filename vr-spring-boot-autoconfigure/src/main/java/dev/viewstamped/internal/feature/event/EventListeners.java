@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.EventsMissed;
-import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
@@ -22,30 +21,25 @@ import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.EventPublisher;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.handler.BeanMethod;
+import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.Order;
 
 /**
  * Registry of {@link ReplicatedEventListener} methods, and the threads that call them.
- * The methods are found and checked once all singletons exist, and before the replica
- * starts, so that they miss nothing. Without any there are no threads.
+ * The methods are registered before the replica starts, so that they miss no event.
+ * Without listeners there are no threads.
  */
-public final class EventListeners implements SmartInitializingSingleton {
+final class EventListeners {
 
 	private static final Log logger = LogFactory.getLog(EventListeners.class);
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
-	private final ConfigurableListableBeanFactory beanFactory;
 
 	private final ReplicatedMaps maps;
 
@@ -75,27 +69,18 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 	private @Nullable Thread remote;
 
-	private volatile boolean running;
-
 	private boolean detached;
 
 	/**
-	 * Create a registry that is empty until the singletons of the bean factory exist.
-	 * @param beanFactory the beans
-	 * @param maps the replicated maps
-	 * @param service publishes events
-	 * @param recent has what listeners are told of
-	 * @param outbox keeps events for one copy; {@code null} if there is no replica in
-	 * this process
-	 * @param operations sends commands and queries
-	 * @param locks keeps two replicas from delivering to the same outbox listener
-	 * @param primary whether the replica of this process is the primary
-	 * @param threads creates the threads
+	 * Create an empty registry.
+	 * @param recent buffers the changes for the listeners
+	 * @param outbox stores the events that are delivered to one instance, or {@code null}
+	 * in client mode
+	 * @param locks prevents two replicas from delivering to the same outbox listener
+	 * @param primary whether the local replica is the primary
 	 */
-	public EventListeners(ConfigurableListableBeanFactory beanFactory, ReplicatedMaps maps, ServiceStateMachine service,
-			RecentChanges recent, @Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks,
-			BooleanSupplier primary, GroupThreads threads) {
-		this.beanFactory = beanFactory;
+	EventListeners(ReplicatedMaps maps, ServiceStateMachine service, RecentChanges recent, @Nullable Outbox outbox,
+			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, GroupThreads threads) {
 		this.maps = maps;
 		this.service = service;
 		this.recent = recent;
@@ -110,9 +95,8 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * Find and check all listeners.
 	 * @throws StartupException if a marked method cannot be a listener
 	 */
-	@Override
-	public void afterSingletonsInstantiated() {
-		BeanMethod.find(this.beanFactory, ReplicatedEventListener.class, "an event listener")
+	void register(List<CandidateBean> beans) {
+		BeanMethod.find(beans, ReplicatedEventListener.class, "an event listener")
 			.stream()
 			.map(ListenerMethod::new)
 			.forEach(this::add);
@@ -202,21 +186,23 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 			@Override
 			public void restored() {
-				EventListeners.this.deliveries.values().forEach(OutboxDelivery::wake);
+				wakeDeliveries();
 			}
 
 		});
 	}
 
 	/**
+	 * Make the outbox listeners check for pending events.
+	 */
+	void wakeDeliveries() {
+		this.deliveries.values().forEach(OutboxDelivery::wake);
+	}
+
+	/**
 	 * Warn of events that are kept for a listener that an earlier release had.
 	 */
-	@EventListener
-	@Order
-	void checkOutbox(GroupReadyEvent event) {
-		if (this.outbox == null) {
-			return;
-		}
+	void checkOutbox() {
 		try {
 			List<String> unknown = new ArrayList<>(this.operations.query(new FindListeners(), ReadOptions.stale()));
 			unknown.removeAll(this.deliveries.keySet());
@@ -236,15 +222,14 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * How many changes beans were too slow for.
 	 * @return the number since the start, each counted for each bean
 	 */
-	public long missed() {
+	long missed() {
 		return this.missed.sum();
 	}
 
 	/**
 	 * Begin to call listeners.
 	 */
-	public void start() {
-		this.running = true;
+	void start() {
 		if (!this.subscribers.isEmpty()) {
 			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring(),
 					this.groupThreads);
@@ -266,19 +251,18 @@ public final class EventListeners implements SmartInitializingSingleton {
 
 	/**
 	 * Report whether the local replica has stopped following the group, because it was
-	 * removed or has failed. Listeners are then notified by {@link EventsMissed}. To be
-	 * called periodically by a single thread.
+	 * removed or has failed. Listeners then receive {@link EventsMissed}. Calls must not
+	 * overlap.
 	 * @param detachedNow whether the replica no longer applies the group's commands
-	 * @return {@code false} if there is no listener to notify
 	 */
-	public boolean replicaDetached(boolean detachedNow) {
+	void replicaDetached(boolean detachedNow) {
 		if (detachedNow && !this.detached && !this.subscribers.isEmpty()) {
 			logger.warn("The local replica no longer follows its group, so the @ReplicatedEventListener methods of "
 					+ this.subscribers.keySet() + " receive no further events");
 			this.subscribers.values().forEach(Subscriber::detach);
 		}
 		this.detached = detachedNow;
-		return !this.subscribers.isEmpty();
+
 	}
 
 	/**
@@ -286,7 +270,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 	 * run on every instance are interrupted after a few seconds.
 	 * @param outboxTimeout how long to wait before outbox listeners are interrupted
 	 */
-	public void stop(Duration outboxTimeout) {
+	void stop(Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);
 		if (this.remote != null) {
 			this.remote.interrupt();
@@ -298,7 +282,7 @@ public final class EventListeners implements SmartInitializingSingleton {
 		for (Thread thread : this.threads) {
 			join(thread, outboxTimeout.minusNanos(System.nanoTime() - beginNanos));
 		}
-		this.running = false;
+
 	}
 
 	private static void join(Thread thread, Duration timeout) {
@@ -309,14 +293,6 @@ public final class EventListeners implements SmartInitializingSingleton {
 			Thread.currentThread().interrupt();
 		}
 		thread.interrupt();
-	}
-
-	/**
-	 * Whether listeners are called.
-	 * @return {@code true} between start and stop
-	 */
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

@@ -60,7 +60,7 @@ final class ListenerMethod {
 		this.annotation = found;
 		method.checkSynchronous();
 		checkParameters(method.method());
-		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.beanType());
+		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.owner().type());
 		this.eventClass = this.type.toClass();
 		checkAnnotation();
 		MethodHandle handle = method.bind();
@@ -116,7 +116,7 @@ final class ListenerMethod {
 	}
 
 	String beanName() {
-		return this.method.beanName();
+		return this.method.owner().name();
 	}
 
 	/**
@@ -132,7 +132,7 @@ final class ListenerMethod {
 
 	String id() {
 		return !this.annotation.id().isEmpty() ? this.annotation.id()
-				: this.method.beanType().getSimpleName() + "." + this.method.method().getName();
+				: this.method.owner().type().getSimpleName() + "." + this.method.method().getName();
 	}
 
 	/**

@@ -21,7 +21,7 @@ import dev.viewstamped.internal.service.execution.EventPublisher;
  * Transactional outbox in the replicated state: keeps published events until they are
  * acknowledged, for at-least-once delivery to a listener on one instance.
  */
-public final class Outbox {
+final class Outbox {
 
 	private static final int MOST_AT_ONCE = 100;
 
@@ -34,7 +34,7 @@ public final class Outbox {
 	 * Create the outbox.
 	 * @param state the replicated state
 	 */
-	public Outbox(ReplicatedState state) {
+	Outbox(ReplicatedState state) {
 		this.events = state.map("vr.outbox", Key.class, Kept.class);
 	}
 

@@ -38,7 +38,10 @@ final class OutboxDelivery implements Runnable {
 
 	private static final Log logger = LogFactory.getLog(OutboxDelivery.class);
 
-	/** How often to look whether this replica has become the primary. */
+	/**
+	 * How soon the primary checks again, in case it could not read the events or take the
+	 * lock.
+	 */
 	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
 	private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -123,8 +126,9 @@ final class OutboxDelivery implements Runnable {
 		try {
 			while (!this.stopped) {
 				this.news = false;
-				if (!this.primary.getAsBoolean() || !deliverPending()) {
-					this.signal.await(() -> this.news || this.stopped, IDLE_NANOS);
+				boolean leading = this.primary.getAsBoolean();
+				if (!leading || !deliverPending()) {
+					this.signal.await(() -> this.news || this.stopped, leading ? IDLE_NANOS : Long.MAX_VALUE);
 				}
 			}
 		}

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Buffers the recent committed changes to watched maps, and serves them to local
  * listeners and to client-only applications that poll for them.
  */
-public final class RecentChanges {
+final class RecentChanges {
 
 	/** Some seconds of a busy group. */
 	private static final int MOST_CHANGES = 1 << 16;
@@ -51,7 +51,7 @@ public final class RecentChanges {
 	 * @param maxBytes the bound of the buffered keys and values
 	 * @param nanoTime a monotonic clock
 	 */
-	public RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
+	RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
 		this.ring = new ChangeRing(MOST_CHANGES, maxBytes);
 		this.nanoTime = nanoTime;
 		this.sharedUntilNanos = nanoTime.getAsLong();

@@ -19,7 +19,7 @@ import dev.viewstamped.internal.service.execution.InternalCommandContext;
  * Clients renew their subscriptions, and each replica lets them expire by its own clock.
  * The list has at most one entry for each map of the application.
  */
-public final class RemoteSubscriptions {
+final class RemoteSubscriptions {
 
 	private final ReplicatedMap<String, Boolean> maps;
 
@@ -31,7 +31,7 @@ public final class RemoteSubscriptions {
 	 * @param feed tells what the replica of this process applies
 	 * @param recent keeps the changes
 	 */
-	public RemoteSubscriptions(ReplicatedState state, ChangeFeed feed, RecentChanges recent) {
+	RemoteSubscriptions(ReplicatedState state, ChangeFeed feed, RecentChanges recent) {
 		ReplicatedMap<String, Boolean> subscribed = state.map("vr.subscriptions", String.class, Boolean.class);
 		this.maps = subscribed;
 		this.recent = recent;

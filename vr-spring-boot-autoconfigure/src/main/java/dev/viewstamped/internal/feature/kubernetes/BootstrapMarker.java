@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.kubernetes;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
+import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -86,11 +87,13 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * Have the marker say that the group was formed, once it can serve.
-	 * @param report the replica; {@code null} if there is none
-	 * @return what keeps it from that, or {@link ReconcilerAction#REST}
+	 * Record in the marker that the group was bootstrapped, once the group can serve.
+	 * @param node the report of the local node
+	 * @return the reason why the marker cannot be updated, or
+	 * {@link ReconcilerAction#REST}
 	 */
-	ReconcilerAction advance(@Nullable ReplicaReport report) {
+	ReconcilerAction advance(NodeReport node) {
+		ReplicaReport report = node.replica();
 		if (this.settled || report == null) {
 			return ReconcilerAction.REST;
 		}
@@ -111,7 +114,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 									+ " was formed, but this is group " + groupId
 									+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
 		}
-		return MembershipView.isLeader(report) ? remember(marker, groupId) : ReconcilerAction.REST;
+		return node.status().isPrimary() ? remember(marker, groupId) : ReconcilerAction.REST;
 	}
 
 	private ReconcilerAction withoutGroup(@Nullable Condition condition) {

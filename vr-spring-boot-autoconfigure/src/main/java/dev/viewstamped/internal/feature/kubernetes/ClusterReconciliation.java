@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.io.runtime.ControllerReport;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
+import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
@@ -81,11 +82,11 @@ public final class ClusterReconciliation implements GroupControllers {
 		}
 		ReconcilerStatus current = this.membershipStatus;
 		try {
-			ReplicaReport replica = this.node.report().replica();
+			ReplicaReport replica = ifPrimary(this.node.report());
 			ObservedStatefulSet set = null;
-			if (MembershipView.isLeader(replica)) {
+			if (replica != null) {
 				set = this.cluster.read();
-				replica = this.node.report().replica();
+				replica = ifPrimary(this.node.report());
 			}
 			if (!take(this.membership.reconcile(set, replica, this.nanoTime.getAsLong()), set, current)) {
 				current = this.rolloutStatus;
@@ -98,13 +99,17 @@ public final class ClusterReconciliation implements GroupControllers {
 		}
 	}
 
+	static @Nullable ReplicaReport ifPrimary(NodeReport report) {
+		return report.status().isPrimary() ? report.replica() : null;
+	}
+
 	private void pause() {
 		this.notBeforeNanos = this.nanoTime.getAsLong() + PAUSE_AFTER_REFUSAL.toNanos();
 	}
 
 	private void advanceMarker() {
 		try {
-			this.markerStatus.found(this.marker.advance(this.node.report().replica()));
+			this.markerStatus.found(this.marker.advance(this.node.report()));
 		}
 		catch (RuntimeException ex) {
 			this.markerStatus.failed("api-error", "The marker cannot be read or written: " + ex.getMessage());

@@ -6,7 +6,6 @@ import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +23,7 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	 * quorum
 	 */
 	static @Nullable MembershipView of(@Nullable ReplicaReport report, HealthThresholds tolerance) {
-		return (report != null && isLeader(report)) ? new MembershipView(report, tolerance) : null;
-	}
-
-	/**
-	 * Whether a replica is a primary in contact with a quorum.
-	 */
-	static boolean isLeader(@Nullable ReplicaReport report) {
-		return report != null && report.role() == Role.PRIMARY && report.available();
+		return (report != null) ? new MembershipView(report, tolerance) : null;
 	}
 
 	long epoch() {

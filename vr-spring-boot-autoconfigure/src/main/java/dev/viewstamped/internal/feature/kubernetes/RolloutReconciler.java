@@ -24,9 +24,9 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 	private static final int SMALLEST = 3;
 
 	/**
-	 * Find the next step, from what is now and not from what has happened.
-	 * @param set the StatefulSet; {@code null} if there is none
-	 * @param report the replica of this pod; {@code null} if there is none
+	 * Determine the next step from the current state alone, regardless of earlier steps.
+	 * @param set the StatefulSet, or {@code null} if there is none
+	 * @param report the replica of this pod, or {@code null} unless it is the primary
 	 */
 	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report) {
 		MembershipView leader = MembershipView.of(report, this.tolerance);

@@ -6,78 +6,110 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
-import org.springframework.context.SmartLifecycle;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.Stage;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 /**
- * Application-level leader election by distributed locks: runs a candidate for each role
- * of this instance's {@link LeaderLifecycle} beans. An instance that stops gives its
- * roles away first, while all that its beans use still works.
+ * Application-level leader election by distributed locks. Runs one candidate for each
+ * role of this instance's {@link LeaderLifecycle} beans. A stopping instance resigns
+ * first, while everything that those beans use still works.
  */
-public final class LeaderElection implements SmartLifecycle {
+public final class LeaderElection implements GroupExtension {
 
-	private final ReplicatedLocks locks;
+	private static final Log logger = LogFactory.getLog(LeaderElection.class);
+
+	private final Supplier<ReplicatedLocks> locks;
+
+	private final Supplier<List<LeaderLifecycle>> beans;
 
 	private final Duration lease;
 
-	private final Map<String, List<LeaderLifecycle>> roles = new LinkedHashMap<>();
+	private final Duration stopTimeout;
 
 	private final ThreadFactory threads;
 
-	private volatile boolean detached;
+	private final BooleanSupplier killed;
 
 	private volatile List<Candidate> candidates = List.of();
 
 	/**
-	 * Create an election.
-	 * @param locks grants leadership
+	 * Create an election. The suppliers are called when it starts, because their results
+	 * depend on the group.
+	 * @param locks supplies the locks that grant leadership
+	 * @param beans supplies the beans that a leader starts, in that order
 	 * @param lease how long the locks of a process last unless it renews them
-	 * @param beans what a leader starts, in this order
-	 * @param threads creates the threads for roles and for calls of beans
+	 * @param stopTimeout how long a stop waits for the beans
+	 * @param threads creates the threads of the candidates and of the beans
+	 * @param killed whether the group was killed, after which no bean is started or
+	 * stopped
 	 */
-	public LeaderElection(ReplicatedLocks locks, Duration lease, List<LeaderLifecycle> beans, ThreadFactory threads) {
+	public LeaderElection(Supplier<ReplicatedLocks> locks, Supplier<List<LeaderLifecycle>> beans, Duration lease,
+			Duration stopTimeout, ThreadFactory threads, BooleanSupplier killed) {
 		this.locks = locks;
+		this.beans = beans;
 		this.lease = lease;
+		this.stopTimeout = stopTimeout;
 		this.threads = threads;
-		beans.forEach((bean) -> this.roles.computeIfAbsent(bean.role(), (role) -> new ArrayList<>())
-			.add(new DetachableLeader(bean, () -> this.detached)));
+		this.killed = killed;
 	}
 
-	/**
-	 * Never start or stop a bean again, in order to simulate a crash.
-	 */
-	public void detachBeans() {
-		this.detached = true;
+	@Override
+	public Stage stage() {
+		return Stage.APPLICATION;
 	}
 
 	@Override
 	public void start() {
-		List<Candidate> candidates = new ArrayList<>();
-		this.roles
-			.forEach((role, beans) -> candidates.add(new Candidate(role, beans, this.locks, this.lease, this.threads)));
-		this.candidates = candidates;
-		candidates.forEach((candidate) -> this.threads.newThread(candidate).start());
-	}
-
-	@Override
-	public void stop(Runnable callback) {
-		CompletableFuture<?>[] ends = this.candidates.stream().map(Candidate::stop).toArray(CompletableFuture[]::new);
-		this.candidates = List.of();
-		CompletableFuture.allOf(ends).thenRun(callback);
+		Map<String, List<LeaderLifecycle>> roles = new LinkedHashMap<>();
+		for (LeaderLifecycle bean : this.beans.get()) {
+			roles.computeIfAbsent(bean.role(), (role) -> new ArrayList<>())
+				.add(new DetachableLeader(bean, this.killed));
+		}
+		this.candidates = roles.entrySet()
+			.stream()
+			.map((role) -> new Candidate(role.getKey(), role.getValue(), this.locks.get(), this.lease, this.threads))
+			.toList();
+		this.candidates.forEach((candidate) -> this.threads.newThread(candidate).start());
 	}
 
 	@Override
 	public void stop() {
-		stop(() -> {
-		});
+		try {
+			resign().get(this.stopTimeout.toNanos(), TimeUnit.NANOSECONDS);
+		}
+		catch (TimeoutException | ExecutionException ex) {
+			logger.warn("The leader beans did not stop within " + this.stopTimeout.toMillis()
+					+ " ms. The shutdown continues without them");
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	@Override
-	public boolean isRunning() {
-		return !this.candidates.isEmpty();
+	public void kill() {
+		resign();
+	}
+
+	/**
+	 * Stop all candidates without waiting for them.
+	 * @return a future that completes when all beans have stopped and all roles are free
+	 */
+	CompletableFuture<Void> resign() {
+		CompletableFuture<?>[] ends = this.candidates.stream().map(Candidate::stop).toArray(CompletableFuture[]::new);
+		this.candidates = List.of();
+		return CompletableFuture.allOf(ends);
 	}
 
 }

@@ -8,12 +8,12 @@ package dev.viewstamped.internal.feature.session;
  * @param id the session's id
  * @param session the session; as it was, if it has ended
  */
-record ReplicatedSessionEvent(Kind kind, String id, FoundSession session) {
+public record ReplicatedSessionEvent(Kind kind, String id, FoundSession session) {
 
 	/**
 	 * What has happened.
 	 */
-	enum Kind {
+	public enum Kind {
 
 		CREATED,
 

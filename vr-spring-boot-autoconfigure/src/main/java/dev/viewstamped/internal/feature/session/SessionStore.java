@@ -17,8 +17,10 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent.Kind;
+import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 /**
@@ -26,7 +28,7 @@ import org.springframework.util.Assert;
  * delete and expire them in replicated maps. The group alone decides when a session has
  * ended, in replicated time, so that a copy whose clock is wrong logs nobody out.
  */
-public final class SessionStore {
+public final class SessionStore implements GroupExtension {
 
 	/** So that one log entry can say what there was in a session that has ended. */
 	private static final int MOST_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
@@ -70,6 +72,11 @@ public final class SessionStore {
 	 */
 	public long evictions() {
 		return this.evictions.get();
+	}
+
+	@Override
+	public List<Object> handlers() {
+		return List.of(this);
 	}
 
 	@ReplicatedCommand("vr.session.save")

@@ -27,7 +27,7 @@ import dev.viewstamped.internal.thread.GroupThreads;
  * Runtime of an application without a replica: a client of the group with its links and
  * its event loop. Safe for use by any thread.
  */
-public final class ClientRuntime implements VrNode {
+public final class ClientRuntime implements NodeRuntime {
 
 	private static final OperatorReply REFUSAL = new OperatorReply(new UUID(0, 0), 0, Outcome.INVALID,
 			"This application is only a client of the group. Send the request to the endpoint of a member", 0,
@@ -72,10 +72,7 @@ public final class ClientRuntime implements VrNode {
 		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall);
 	}
 
-	/**
-	 * Begin to dial the members.
-	 * @throws IllegalStateException if it was started before
-	 */
+	@Override
 	public synchronized void start() {
 		if (this.started) {
 			throw new IllegalStateException(
@@ -86,10 +83,7 @@ public final class ClientRuntime implements VrNode {
 		this.loop.start();
 	}
 
-	/**
-	 * Fail the calls that are pending, and close the links.
-	 * @param timeout how long to wait for what runs on the loop
-	 */
+	@Override
 	public synchronized void stop(Duration timeout) {
 		if (!this.loop.stop(timeout) || !this.started) {
 			this.transport.close();
@@ -113,10 +107,7 @@ public final class ClientRuntime implements VrNode {
 		return this.status;
 	}
 
-	/**
-	 * Return the client through which this application calls the group.
-	 * @return the client
-	 */
+	@Override
 	public VrClient client() {
 		return this.client;
 	}

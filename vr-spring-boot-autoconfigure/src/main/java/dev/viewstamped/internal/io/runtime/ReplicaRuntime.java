@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * group. Safe for use by any thread. It is started once: its state is that of one
  * process.
  */
-public final class ReplicaRuntime implements VrNode, AutoCloseable {
+public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -56,8 +56,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 
 	private final StatusPublisher status;
 
-	private volatile Runnable whenWornOut = () -> {
-	};
+	private final Runnable onFatalError;
 
 	private boolean started;
 
@@ -78,12 +77,15 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 	 * for use by several threads
 	 * @param join how to ask the group for a place; {@code null} if this process does not
 	 * @param threads creates the threads
+	 * @param onFatalError called on the loop, possibly more than once, when the replica
+	 * has stopped for a reason that only a restart of the process fixes
 	 * @throws dev.viewstamped.internal.io.storage.StorageException if what is on disk
 	 * cannot be used
 	 */
 	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,
 			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
-			RandomGenerator random, @Nullable JoinSettings join, GroupThreads threads) {
+			RandomGenerator random, @Nullable JoinSettings join, GroupThreads threads, Runnable onFatalError) {
+		this.onFatalError = onFatalError;
 		int memberId = transportSettings.memberId();
 		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
 		this.nanoTime = time::monotonicNanos;
@@ -144,17 +146,8 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		this.status.publish(report);
 		ReplicaReport replica = report.replica();
 		if (replica != null && ReplicaReports.isMendedByRestart(replica)) {
-			this.whenWornOut.run();
+			this.onFatalError.run();
 		}
-	}
-
-	/**
-	 * Say what to do when the replica has stopped for a reason that a restart of this
-	 * process mends, and nothing else.
-	 * @param action called on the loop, perhaps more than once
-	 */
-	public void whenWornOut(Runnable action) {
-		this.whenWornOut = action;
 	}
 
 	private void requestStop() {
@@ -191,10 +184,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		return this.transport;
 	}
 
-	/**
-	 * Begin to dial the other members and to run the replica.
-	 * @throws IllegalStateException if it was started before
-	 */
+	@Override
 	public synchronized void start() {
 		if (this.started) {
 			throw new IllegalStateException("A stopped replica cannot be restarted because its connections and "
@@ -239,6 +229,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 	 * @param timeout how long to wait for what runs on the loop, and after it how long
 	 * the disk may take for a shorter start
 	 */
+	@Override
 	public synchronized void stop(Duration timeout) {
 		boolean ended = this.loop.stop(timeout);
 		if (!ended || !this.started) {
@@ -276,10 +267,7 @@ public final class ReplicaRuntime implements VrNode, AutoCloseable {
 		return this.status;
 	}
 
-	/**
-	 * Return the client through which this application calls the group.
-	 * @return the client
-	 */
+	@Override
 	public VrClient client() {
 		return this.client;
 	}

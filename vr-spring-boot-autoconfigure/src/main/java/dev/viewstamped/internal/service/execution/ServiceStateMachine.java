@@ -95,22 +95,16 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	/**
 	 * Create a service.
 	 * @param registry the handlers
-	 * @param mapper writes and reads commands, queries and results
+	 * @param mapper encodes and decodes commands, queries and results
 	 * @param maps the replicated maps of the handlers
-	 * @param maxReplyBytes size of the largest result of a command
-	 * @param shares the parts of the state quota that features may take
+	 * @param maxReplyBytes the maximum size of a command's result
+	 * @param shares the parts of the state quota that features may use
+	 * @param nanoTime the clock that measures how long handlers take
+	 * @param onFatalError called on any thread when the process should be restarted,
+	 * because a handler ran out of memory or because timed-out handlers ignore interrupts
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			StateShares shares) {
-		this(registry, mapper, maps, maxReplyBytes, shares, System::nanoTime);
-	}
-
-	/**
-	 * Create a service with a clock.
-	 * @param nanoTime the clock that says how long handlers take
-	 */
-	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			StateShares shares, LongSupplier nanoTime) {
+			StateShares shares, LongSupplier nanoTime, Runnable onFatalError) {
 		this.shares = shares;
 		this.maxReplyBytes = maxReplyBytes;
 		this.registry = registry;
@@ -118,20 +112,10 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 		this.maps = maps;
 		this.events = new EventPublisher(maps, mapper);
 		this.nanoTime = nanoTime;
-		this.failures = new HandlerFailures(mapper);
+		this.failures = new HandlerFailures(mapper, onFatalError);
 		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes);
 		this.failedTimers = new FailedTimers(mapper);
 		this.changes.listen(this.timers.map(), this.failedTimers);
-	}
-
-	/**
-	 * Say what to do when this process should be restarted: a command has run out of
-	 * memory, after which nobody knows which threads still work; or commands that take
-	 * too long do not end when they are interrupted.
-	 * @param action called on any thread
-	 */
-	public void whenWornOut(Runnable action) {
-		this.failures.whenWornOut(action);
 	}
 
 	/**
@@ -139,9 +123,9 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	 * aborted. The command is interrupted when it exceeds the limit, and the process is
 	 * reported as broken when it exceeds twice the limit.
 	 * <p>
-	 * To be called on a dedicated thread, {@value #CHECKS_PER_TIME_LIMIT} times per time
-	 * limit with a fixed delay. Time is measured in calls, so that a pause of the process
-	 * counts as a single interval, however long it is.
+	 * To be called on one thread other than the loop, {@value #CHECKS_PER_TIME_LIMIT}
+	 * times per time limit with a fixed delay. Time is measured in calls, so that a pause
+	 * of the process counts as a single interval, however long it is.
 	 */
 	public void watch() {
 		CommandExecution current = this.onLoop;

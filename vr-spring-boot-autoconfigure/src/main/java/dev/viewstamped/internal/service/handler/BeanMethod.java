@@ -18,13 +18,8 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.service.common.StartupException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -35,63 +30,36 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * An annotated handler or listener method of a Spring bean, with the means to discover
- * such methods and bind them for invocation.
+ * An annotated handler or listener method of a bean, with the means to discover such
+ * methods and bind them for invocation.
  *
- * @param beanFactory where the bean is
- * @param beanName name of the bean
- * @param beanType its class, without a proxy
+ * @param owner the bean
  * @param method the method
- * @param role what the annotation makes of it, such as "a handler"
+ * @param role the role that the annotation gives the method, such as "a handler"
  */
-public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String beanName, Class<?> beanType, Method method,
-		String role) {
+public record BeanMethod(CandidateBean owner, Method method, String role) {
 
 	private static final Log logger = LogFactory.getLog(BeanMethod.class);
-
-	private static final String SPRING_PACKAGES = "org.springframework.";
 
 	/** The annotations for which Spring runs a method on another thread. */
 	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
 
 	/**
-	 * Find the methods with an annotation, in the order of beans and then of signatures.
-	 * @param beanFactory the beans, all of whose singletons exist
-	 * @param annotation the annotation, on a method or on what it overrides
-	 * @param role what it makes of a method, such as "a handler"
+	 * Find the methods that have an annotation, ordered by bean and then by signature.
+	 * @param beans the beans to search
+	 * @param annotation the annotation, which may also be on an overridden method
+	 * @param role the role that the annotation gives a method, such as "a handler"
 	 * @return the methods
 	 */
-	public static List<BeanMethod> find(ConfigurableListableBeanFactory beanFactory,
-			Class<? extends Annotation> annotation, String role) {
-		return Arrays.stream(beanFactory.getBeanNamesForType(Object.class)).flatMap((beanName) -> {
-			Class<?> beanType = typeToSearch(beanFactory, beanName);
-			return (beanType != null && AnnotationUtils.isCandidateClass(beanType, annotation))
-					? annotatedMethods(beanType, annotation).stream()
-						.sorted(Comparator.comparing(Method::toGenericString))
-						.map((method) -> new BeanMethod(beanFactory, beanName, beanType, method, role))
-					: null;
-		}).toList();
-	}
-
-	private static @Nullable Class<?> typeToSearch(ConfigurableListableBeanFactory beanFactory, String beanName) {
-		// The bean behind a scoped proxy is looked at under its own name
-		boolean scopedProxy = beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName));
-		try {
-			return scopedProxy ? null : withoutSpring(AutoProxyUtils.determineTargetClass(beanFactory, beanName));
-		}
-		catch (BeansException | LinkageError ex) {
-			// A lazy bean that nobody may ever ask for
-			logger.debug("Cannot determine the type of bean '" + beanName + "'", ex);
-			return null;
-		}
-	}
-
-	/**
-	 * Most beans are Spring's own, and to look at all their methods took 3 % of a start.
-	 */
-	private static @Nullable Class<?> withoutSpring(@Nullable Class<?> beanType) {
-		return (beanType != null && beanType.getName().startsWith(SPRING_PACKAGES)) ? null : beanType;
+	public static List<BeanMethod> find(List<CandidateBean> beans, Class<? extends Annotation> annotation,
+			String role) {
+		return beans.stream()
+			.filter((bean) -> AnnotationUtils.isCandidateClass(bean.type(), annotation))
+			.flatMap((bean) -> annotatedMethods(bean.type(), annotation).stream()
+				.sorted(Comparator.comparing(Method::toGenericString))
+				.map((method) -> new BeanMethod(bean, method, role)))
+			.toList();
 	}
 
 	private static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
@@ -111,7 +79,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 	 * @return the bean, perhaps with a proxy around it
 	 */
 	Object bean() {
-		return this.beanFactory.getBean(this.beanName);
+		return this.owner.instance().get();
 	}
 
 	/**
@@ -120,7 +88,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 	 * @throws StartupException if it cannot be called
 	 */
 	public MethodHandle bind() {
-		if (!this.beanFactory.isSingleton(this.beanName)) {
+		if (!this.owner.singleton().getAsBoolean()) {
 			throw invalid("its bean is not a singleton, but all calls must reach the same instance",
 					"Make the bean a singleton by removing its scope");
 		}
@@ -145,7 +113,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 	 */
 	public void checkSynchronous() {
 		for (String annotation : ASYNC_ANNOTATIONS) {
-			if (Stream.of(this.method, this.beanType)
+			if (Stream.of(this.method, this.owner.type())
 				.anyMatch((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY)
 					.isPresent(annotation))) {
 				String name = "@" + ClassUtils.getShortName(annotation);
@@ -185,7 +153,7 @@ public record BeanMethod(ConfigurableListableBeanFactory beanFactory, String bea
 			.map(Class::getSimpleName)
 			.collect(Collectors.joining(", "));
 		return "%s.%s(%s) of bean '%s'".formatted(this.method.getDeclaringClass().getName(), this.method.getName(),
-				parameters, this.beanName);
+				parameters, this.owner.name());
 	}
 
 }

@@ -84,8 +84,8 @@ public final class Handler {
 		return this.name;
 	}
 
-	String beanName() {
-		return this.method.beanName();
+	CandidateBean bean() {
+		return this.method.owner();
 	}
 
 	StartupException invalid(String reason, String action) {

@@ -18,16 +18,12 @@ public final class HandlerFailures {
 	/** Made while there is memory. */
 	private final byte[] unknown;
 
-	private volatile Runnable whenWornOut = () -> {
-	};
+	private final Runnable onFatalError;
 
-	public HandlerFailures(PayloadMapper mapper) {
+	public HandlerFailures(PayloadMapper mapper, Runnable onFatalError) {
+		this.onFatalError = onFatalError;
 		this.mapper = mapper;
 		this.unknown = mapper.encodeFailure("failure", "The handler failed, and no details are available");
-	}
-
-	public void whenWornOut(Runnable action) {
-		this.whenWornOut = action;
 	}
 
 	/**
@@ -35,7 +31,7 @@ public final class HandlerFailures {
 	 */
 	public void wornOut() {
 		try {
-			this.whenWornOut.run();
+			this.onFatalError.run();
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("Failed to report that this process should be restarted", ex);

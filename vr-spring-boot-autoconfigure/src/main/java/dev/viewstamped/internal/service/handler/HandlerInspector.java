@@ -85,7 +85,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	}
 
 	private Class<?> messageClass() {
-		return ResolvableType.forMethodParameter(method(), 0, this.bean.beanType()).toClass();
+		return ResolvableType.forMethodParameter(method(), 0, this.bean.owner().type()).toClass();
 	}
 
 	private ResolvableType resultOf(Class<?> messageClass) {
@@ -94,7 +94,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 
 	private void checkReturnType(MessageType type) {
 		ResolvableType result = resultOf(type.messageClass());
-		ResolvableType returned = ResolvableType.forMethodReturnType(method(), this.bean.beanType());
+		ResolvableType returned = ResolvableType.forMethodReturnType(method(), this.bean.owner().type());
 		boolean matches = (returned.toClass() == void.class) ? hasOneValue(type.result().type().getRawClass())
 				: result.isAssignableFrom(boxed(returned));
 		if (!matches) {

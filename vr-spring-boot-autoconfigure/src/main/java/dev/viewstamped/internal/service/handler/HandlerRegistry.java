@@ -8,22 +8,17 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.service.common.StartupException;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-
 /**
- * Registry of the beans' methods that handle commands and queries. Found and checked once
- * all singletons exist and before anything with a life cycle starts; the same ever after.
+ * Registry of the methods that handle commands and queries. They are registered once,
+ * before the group starts.
  * <p>
- * Each handler also answers to the simple class name of its command or query, unless two
- * handlers could be meant: an application without handlers knows no other name.
+ * A handler can also be addressed by the simple class name of its command or query,
+ * unless that name is ambiguous. A client without handlers knows no other name.
  */
-public final class HandlerRegistry implements SmartInitializingSingleton {
+public final class HandlerRegistry {
 
 	/** Names of this library's commands and queries begin with it. */
 	static final String OWN_PREFIX = "vr.";
-
-	private final ConfigurableListableBeanFactory beanFactory;
 
 	private final PayloadMapper mapper;
 
@@ -34,34 +29,23 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 	private volatile HandlerTable queries = HandlerTable.EMPTY;
 
 	/**
-	 * Create a registry for a process without a replica.
-	 * @param beanFactory the beans
-	 * @param mapper writes and reads commands, queries and results
-	 */
-	public HandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper) {
-		this(beanFactory, mapper, false);
-	}
-
-	/**
-	 * Create a registry that is empty until the singletons of the bean factory exist.
-	 * @param beanFactory the beans
-	 * @param mapper writes and reads commands, queries and results
+	 * Create an empty registry.
+	 * @param mapper encodes and decodes commands, queries and results
 	 * @param hasReplica whether this process has a replica, and therefore all handlers
 	 */
-	public HandlerRegistry(ConfigurableListableBeanFactory beanFactory, PayloadMapper mapper, boolean hasReplica) {
+	public HandlerRegistry(PayloadMapper mapper, boolean hasReplica) {
 		this.hasReplica = hasReplica;
-		this.beanFactory = beanFactory;
 		this.mapper = mapper;
 	}
 
 	/**
-	 * Find and check all handlers.
-	 * @throws StartupException if a marked method cannot be a handler
+	 * Find and validate all handlers.
+	 * @param beans the beans to search
+	 * @throws StartupException if an annotated method cannot be a handler
 	 */
-	@Override
-	public void afterSingletonsInstantiated() {
-		this.commands = new HandlerTable(HandlerKind.COMMAND, find(HandlerKind.COMMAND));
-		this.queries = new HandlerTable(HandlerKind.QUERY, find(HandlerKind.QUERY));
+	public void register(List<CandidateBean> beans) {
+		this.commands = new HandlerTable(HandlerKind.COMMAND, find(beans, HandlerKind.COMMAND));
+		this.queries = new HandlerTable(HandlerKind.QUERY, find(beans, HandlerKind.QUERY));
 	}
 
 	/**
@@ -69,8 +53,8 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 	 * @throws StartupException if there is some
 	 */
 	public void checkState() {
-		for (String beanName : this.commands.beanNames()) {
-			new StateInspector(beanName).inspect(this.beanFactory.getBean(beanName));
+		for (CandidateBean bean : this.commands.beans()) {
+			new StateInspector(bean.name()).inspect(bean.instance().get());
 		}
 	}
 
@@ -147,8 +131,8 @@ public final class HandlerRegistry implements SmartInitializingSingleton {
 		return this.queries.handlerNamed(name);
 	}
 
-	private List<Handler> find(HandlerKind kind) {
-		return BeanMethod.find(this.beanFactory, kind.annotation(), "a handler")
+	private List<Handler> find(List<CandidateBean> beans, HandlerKind kind) {
+		return BeanMethod.find(beans, kind.annotation(), "a handler")
 			.stream()
 			.map((method) -> createHandler(method, kind))
 			.toList();

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.handler;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,10 +82,13 @@ final class HandlerTable {
 		return this.names;
 	}
 
-	Set<String> beanNames() {
-		Set<String> beanNames = new TreeSet<>();
-		this.byType.values().forEach((handler) -> beanNames.add(handler.beanName()));
-		return beanNames;
+	List<CandidateBean> beans() {
+		return this.byType.values()
+			.stream()
+			.map(Handler::bean)
+			.distinct()
+			.sorted(Comparator.comparing(CandidateBean::name))
+			.toList();
 	}
 
 	@Nullable Handler handlerNamed(@Nullable String name) {

@@ -2,34 +2,49 @@ package dev.viewstamped.internal.spring.actuate;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.service.template.CommandObserver;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
  * Records the client-side latency of commands and queries in Micrometer timers, tagged by
  * name and outcome. There are as many commands as the application has classes of them.
  */
-public class CommandTimers implements CommandObserver {
+public class CommandTimers implements CommandObserver, SmartInitializingSingleton {
 
-	private final MeterRegistry registry;
+	private final Supplier<MeterRegistry> registrySupplier;
+
+	private volatile @Nullable MeterRegistry registry;
 
 	private final Map<Key, Timer> timers = new ConcurrentHashMap<>();
 
 	/**
-	 * Create an observer.
-	 * @param registry where the timers are
+	 * Create an observer that starts to record once all singletons exist. The group
+	 * depends on its observers, and the registry may depend on beans that use the group.
+	 * @param registry supplies the registry
 	 */
-	public CommandTimers(MeterRegistry registry) {
-		this.registry = registry;
+	public CommandTimers(Supplier<MeterRegistry> registry) {
+		this.registrySupplier = registry;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.registry = this.registrySupplier.get();
 	}
 
 	@Override
 	public void completed(String command, String outcome, long nanos) {
-		this.timers.computeIfAbsent(new Key(command, outcome), this::register).record(nanos, TimeUnit.NANOSECONDS);
+		if (this.registry != null) {
+			this.timers.computeIfAbsent(new Key(command, outcome), this::register).record(nanos, TimeUnit.NANOSECONDS);
+		}
 	}
 
 	private Timer register(Key key) {
@@ -37,7 +52,7 @@ public class CommandTimers implements CommandObserver {
 			.description("Duration of commands and queries, from the call to its outcome")
 			.tags("command", key.command(), "outcome", key.outcome())
 			.minimumExpectedValue(Duration.ofNanos(1000))
-			.register(this.registry);
+			.register(Objects.requireNonNull(this.registry));
 	}
 
 	private record Key(String command, String outcome) {

@@ -24,7 +24,7 @@ public final class LocalHosts {
 	 * The names and addresses, in lower case. Asks no name server for the names of the
 	 * addresses.
 	 */
-	public static Set<String> find() {
+	static Set<String> find() {
 		Set<String> hosts = new TreeSet<>();
 		hosts.add(LOCALHOST);
 		hosts.add("::1");

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.service.common.StartupException;
  * @param host the host, in lower case, an IPv6 address without its brackets
  * @param port the port; 0 if it is not known yet
  */
-public record MemberEntry(String text, String host, int port) {
+record MemberEntry(String text, String host, int port) {
 
 	private static final Pattern FORM = Pattern
 		.compile("(?:wss?://)?(?:\\[(?<v6>[0-9A-Fa-f:.]+)]|(?<name>[A-Za-z0-9._-]+)):(?<port>\\d{1,5})(?<path>/\\S*)?");
@@ -30,7 +30,7 @@ public record MemberEntry(String text, String host, int port) {
 		return this.port == other.port && this.host.equals(other.host);
 	}
 
-	public String hostAndPort() {
+	String hostAndPort() {
 		return hostText() + ":" + this.port;
 	}
 
@@ -81,7 +81,7 @@ public record MemberEntry(String text, String host, int port) {
 	 * Read a member list, in which every member has a place of its own.
 	 * @param unknownPorts whether ports may be 0
 	 */
-	public static List<MemberEntry> parseAll(String property, List<String> texts, boolean unknownPorts) {
+	static List<MemberEntry> parseAll(String property, List<String> texts, boolean unknownPorts) {
 		List<MemberEntry> entries = new ArrayList<>();
 		for (String text : texts) {
 			MemberEntry entry = parse(property, text, unknownPorts);

@@ -48,7 +48,7 @@ import org.springframework.util.unit.DataSize;
 /**
  * Converts {@link VrProperties} to the options of replica, client, storage and transport.
  */
-public class NodeSettings {
+class NodeSettings {
 
 	private static final Log logger = LogFactory.getLog(NodeSettings.class);
 
@@ -102,7 +102,7 @@ public class NodeSettings {
 
 	private final HeapBudget heap;
 
-	public NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
+	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
 			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
 		this.heap = heap;
 		this.properties = properties;
@@ -116,11 +116,11 @@ public class NodeSettings {
 	 * Whether the member list is that of the properties.
 	 * @return {@code false} if the application has connection details of its own
 	 */
-	public boolean fromProperties() {
+	boolean fromProperties() {
 		return this.connectionDetails instanceof PropertiesVrConnectionDetails;
 	}
 
-	public List<MemberEntry> members() {
+	List<MemberEntry> members() {
 		String source = VrConnectionDetails.class.getSimpleName();
 		if (fromProperties()) {
 			source = this.properties.members().isEmpty() ? "vr.address" : "vr.members";
@@ -134,7 +134,7 @@ public class NodeSettings {
 		return MemberEntry.parseAll(source, members, unknownPorts);
 	}
 
-	public int memberId(List<MemberEntry> members, Set<String> localHosts) {
+	int memberId(List<MemberEntry> members, Set<String> localHosts) {
 		return new MemberIdResolver(this.environment, localHosts).resolve(members, this.properties.memberId(),
 				this.properties.address());
 	}
@@ -143,7 +143,7 @@ public class NodeSettings {
 	 * Warn if this machine's entry in the member list has a port on which this
 	 * application does not listen. Something between may forward it, so it is no error.
 	 */
-	public void warnOfOtherPort(MemberEntry own, int memberId) {
+	void warnOfOtherPort(MemberEntry own, int memberId) {
 		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
 		if (this.properties.address() == null && own.port() > 0 && serverPort > 0 && own.port() != serverPort) {
 			logger.warn("Member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on port "
@@ -152,7 +152,7 @@ public class NodeSettings {
 		}
 	}
 
-	public MemberAddresses addresses() {
+	MemberAddresses addresses() {
 		return addresses(this.connectionDetails);
 	}
 
@@ -163,21 +163,21 @@ public class NodeSettings {
 	/**
 	 * Whether this replica asks a running group for a place.
 	 */
-	public boolean joins() {
+	boolean joins() {
 		return !this.properties.join().isEmpty();
 	}
 
 	/**
 	 * The addresses of a first configuration that this replica knows nothing of.
 	 */
-	public MemberAddresses noAddresses() {
+	MemberAddresses noAddresses() {
 		return addresses(List::of);
 	}
 
 	/**
 	 * How this replica asks a running group for a place.
 	 */
-	public JoinSettings join() {
+	JoinSettings join() {
 		List<MemberEntry> seeds = MemberEntry.parseAll("vr.join", this.properties.join(), false);
 		return new JoinSettings(
 				new JoinAddress(this.properties.address(), seeds, this.environment, LocalHosts::hostName),
@@ -198,11 +198,11 @@ public class NodeSettings {
 	 * Settings of a replica that has no place in its group yet.
 	 * @return the settings, in which the configuration is nothing but this process
 	 */
-	public ReplicaOptions newReplica(UUID boot) {
+	ReplicaOptions newReplica(UUID boot) {
 		return replica(List.of(new Member(0, join().address().get())), 0, boot, false);
 	}
 
-	public ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID boot) {
+	ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID boot) {
 		List<Member> members = new ArrayList<>();
 		for (MemberEntry entry : entries) {
 			members.add(new Member(members.size(), entry.hostAndPort()));
@@ -279,7 +279,7 @@ public class NodeSettings {
 	 * Where the replica keeps its promises.
 	 * @return the settings; {@code null} in memory mode
 	 */
-	public @Nullable StorageSettings storage() {
+	@Nullable StorageSettings storage() {
 		if (this.properties.storage().mode() == StorageMode.MEMORY) {
 			return null;
 		}
@@ -287,14 +287,14 @@ public class NodeSettings {
 		return new StorageSettings(group(), () -> FileDirectory.open(path), DurableOptions.defaults());
 	}
 
-	public ClientOptions client() {
+	ClientOptions client() {
 		long viewChangeTimeoutNanos = this.properties.timing().viewChangeTimeout().toNanos();
 		return new ClientOptions(this.properties.client().window(), this.properties.pipeline().maxRequests(),
 				commandBytes(), viewChangeTimeoutNanos / RETRIES_PER_VIEW_CHANGE_TIMEOUT, ACKNOWLEDGE_AFTER.toNanos(),
 				viewChangeTimeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
 	}
 
-	public TransportSettings transport(int memberId, int memberCount, UUID boot) {
+	TransportSettings transport(int memberId, int memberCount, UUID boot) {
 		Duration viewChangeTimeout = this.properties.timing().viewChangeTimeout();
 		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
 				: SHORTEST_IO_TIMEOUT;

@@ -29,7 +29,7 @@ public final class SecretCheck {
 	/**
 	 * Check the members that this application will have links with.
 	 */
-	public static void check(Transport transport, List<MemberEntry> others) {
+	static void check(Transport transport, List<MemberEntry> others) {
 		if (!isLocalOnly(transport)) {
 			return;
 		}

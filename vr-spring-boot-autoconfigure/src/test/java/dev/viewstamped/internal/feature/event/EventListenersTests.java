@@ -27,6 +27,7 @@ import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import dev.viewstamped.internal.service.execution.EncodedChange;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
@@ -60,8 +61,9 @@ class EventListenersTests {
 
 	private final PayloadMapper mapper = new PayloadMapper();
 
-	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.beans, this.mapper),
-			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT);
+	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
+			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, System::nanoTime, () -> {
+			});
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
 			System::nanoTime);
@@ -72,7 +74,7 @@ class EventListenersTests {
 
 	private volatile boolean primary;
 
-	private final EventListeners listeners = new EventListeners(this.beans, this.maps, this.service, this.recent,
+	private final EventListeners listeners = new EventListeners(this.maps, this.service, this.recent,
 			new Outbox(this.maps), this.operations, this.locks, () -> this.primary, new GroupThreads());
 
 	@AfterEach
@@ -156,6 +158,7 @@ class EventListenersTests {
 			throw new CommandRejectedException("The state is full", Reason.STATE_FULL);
 		});
 		this.primary = true;
+		this.listeners.wakeDeliveries();
 		start(new Mailer());
 		attempts.acquire(3);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("The state is full"))).singleElement()
@@ -189,7 +192,7 @@ class EventListenersTests {
 		for (int i = 0; i < listening.length; i++) {
 			this.beans.registerSingleton("bean" + i, listening[i]);
 		}
-		this.listeners.afterSingletonsInstantiated();
+		this.listeners.register(CandidateBean.allIn(this.beans));
 		this.listeners.start();
 	}
 

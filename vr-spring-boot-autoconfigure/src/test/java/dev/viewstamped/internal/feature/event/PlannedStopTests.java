@@ -17,8 +17,9 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
-import dev.viewstamped.internal.feature.lock.LocalLockRequests;
-import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -82,7 +83,10 @@ class PlannedStopTests {
 	void leadershipTransferDoesNotReorderEvents() throws InterruptedException {
 		int primary = cluster.primary();
 		beginPayment(primary);
-		cluster.node(primary).operate(OperatorCommand.HAND_OVER, 0, List.of(), PATIENCE).join();
+		cluster.replica(primary)
+			.getBean(VrNode.class)
+			.operate(OperatorCommand.HAND_OVER, 0, List.of(), PATIENCE)
+			.join();
 		finishPaymentAfterFailover(primary);
 	}
 
@@ -92,13 +96,13 @@ class PlannedStopTests {
 		int primary = cluster.primary();
 		ConfigurableApplicationContext stopping = cluster.replica(primary);
 		LockProvider other = cluster.replica((primary + 1) % 3).getBean(LockProvider.class);
-		LocalLockRequests claims = stopping.getBean(LocalLockRequests.class);
+		ReplicaGroup group = stopping.getBean(ReplicaGroup.class);
 		SimpleLock job = stopping.getBean(LockProvider.class).lock(job()).orElseThrow();
 		beginPayment(primary);
 		CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(primary),
 				(task) -> new Thread(task).start());
 		finishPaymentAfterFailover(primary);
-		Awaitility.await().atMost(PATIENCE).until(() -> !claims.isRunning());
+		Awaitility.await().atMost(PATIENCE).until(() -> !group.isRunning(Stage.SERVICE));
 		Awaitility.await().during(LEASE.plusSeconds(1)).atMost(PATIENCE).until(() -> !stopped.isDone());
 		job.unlock();
 		stopped.get();
@@ -116,7 +120,7 @@ class PlannedStopTests {
 	}
 
 	private static void finishPaymentAfterFailover(int primary) throws InterruptedException {
-		ReplicaRuntime other = cluster.replica((primary + 1) % 3).getBean(ReplicaRuntime.class);
+		VrNode other = cluster.replica((primary + 1) % 3).getBean(VrNode.class);
 		Awaitility.await().atMost(PATIENCE).until(() -> other.report().primary() != primary);
 		assertThat(calls.poll(1, TimeUnit.SECONDS)).as("call while the listener is running").isNull();
 		payments.release();

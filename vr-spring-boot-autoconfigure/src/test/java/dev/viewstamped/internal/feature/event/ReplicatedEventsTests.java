@@ -23,6 +23,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -94,7 +95,8 @@ class ReplicatedEventsTests {
 		int primary = cluster.primary();
 		await(() -> {
 			cluster.replica(primary).getBean(VrOperations.class).execute(new Take("item-0", 0));
-			ReplicaReport report = Objects.requireNonNull(cluster.node(primary).report().replica());
+			ReplicaReport report = Objects
+				.requireNonNull(cluster.replica(primary).getBean(VrNode.class).report().replica());
 			assertThat(report.figures().firstOpNumber()).isGreaterThan(1);
 		});
 	}

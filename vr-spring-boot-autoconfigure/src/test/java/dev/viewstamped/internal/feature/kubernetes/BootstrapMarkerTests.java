@@ -41,7 +41,7 @@ class BootstrapMarkerTests {
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
 		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
-		assertWaits(marker.advance(lost.report()), "marker-refuses", "restart the pod (no answer)");
+		assertWaits(marker.advance(lost.node()), "marker-refuses", "restart the pod (no answer)");
 	}
 
 	@Test
@@ -49,7 +49,7 @@ class BootstrapMarkerTests {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		BootstrapMarker marker = marker(store);
 		assertThat(marker.admitsTraffic(Groups.of(3).report())).isFalse();
-		assertThat(marker.advance(Groups.of(3).report())).isEqualTo(ReconcilerAction.REST);
+		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.REST);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 		assertThat(marker.admitsTraffic(Groups.of(3).report())).isTrue();
 	}
@@ -58,17 +58,17 @@ class BootstrapMarkerTests {
 	void advanceAtABackupWaitsUntilThePrimaryHasRememberedIt() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		BootstrapMarker marker = marker(store);
-		marker.advance(Groups.of(3).backup().report());
+		marker.advance(Groups.of(3).backup().node());
 		assertThat(marker.admitsTraffic(Groups.of(3).backup().report())).isFalse();
 		store.marker = new Marker(State.FORMED, GROUP, "2");
-		marker.advance(Groups.of(3).backup().report());
+		marker.advance(Groups.of(3).backup().node());
 		assertThat(marker.admitsTraffic(Groups.of(3).backup().report())).isTrue();
 	}
 
 	@Test
 	void advanceWithoutQuorumDoesNotRemember() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
-		marker(store).advance(Groups.of(3).silent(1).silent(2).report());
+		marker(store).advance(Groups.of(3).silent(1).silent(2).node());
 		assertThat(store.marker).isEqualTo(new Marker(State.NEW, "", "1"));
 	}
 
@@ -77,15 +77,15 @@ class BootstrapMarkerTests {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		store.conflicts = 1;
 		BootstrapMarker marker = marker(store);
-		assertWaits(marker.advance(Groups.of(3).report()), "marker-conflict", "retrying");
-		assertThat(marker.advance(Groups.of(3).report())).isEqualTo(ReconcilerAction.REST);
+		assertWaits(marker.advance(Groups.of(3).node()), "marker-conflict", "retrying");
+		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.REST);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}
 
 	@Test
 	void advanceWhenMarkerNamesAnotherGroupWaitsForTheOperator() {
 		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, "another", "1"));
-		assertWaits(marker(store).advance(Groups.of(3).report()), "marker-mismatch", "group another");
+		assertWaits(marker(store).advance(Groups.of(3).node()), "marker-mismatch", "group another");
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, "another", "1"));
 	}
 
@@ -96,7 +96,7 @@ class BootstrapMarkerTests {
 		group.formed = false;
 		BootstrapMarker marker = marker(store);
 		assertThat(marker.admitsTraffic(group.report())).isTrue();
-		marker.advance(group.report());
+		marker.advance(group.node());
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}
 
@@ -106,9 +106,9 @@ class BootstrapMarkerTests {
 		marker.mayForm();
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
-		assertThat(marker.advance(lost.report())).isEqualTo(ReconcilerAction.REST);
+		assertThat(marker.advance(lost.node())).isEqualTo(ReconcilerAction.REST);
 		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
-		assertWaits(marker.advance(lost.report()), "marker-refuses", "set the marker's state to NEW");
+		assertWaits(marker.advance(lost.node()), "marker-refuses", "set the marker's state to NEW");
 	}
 
 	private static BootstrapMarker marker(FakeCluster store) {

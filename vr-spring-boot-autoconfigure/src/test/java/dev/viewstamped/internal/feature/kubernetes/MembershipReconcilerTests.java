@@ -161,7 +161,7 @@ class MembershipReconcilerTests {
 	}
 
 	private ReconcilerAction reconcile(Sets set, Groups group, long nowNanos) {
-		return this.reconciler.reconcile(set.set(), group.report(), nowNanos);
+		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()), nowNanos);
 	}
 
 	static void assertWaits(ReconcilerAction step, String code, String message) {

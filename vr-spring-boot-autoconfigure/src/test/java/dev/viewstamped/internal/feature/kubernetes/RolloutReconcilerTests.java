@@ -112,7 +112,7 @@ class RolloutReconcilerTests {
 	}
 
 	private ReconcilerAction reconcile(Sets set, Groups group) {
-		return this.reconciler.reconcile(set.set(), group.report());
+		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()));
 	}
 
 	private static void assertEvicts(ReconcilerAction step, int ordinal) {

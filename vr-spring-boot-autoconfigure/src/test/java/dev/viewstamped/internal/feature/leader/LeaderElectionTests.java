@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.leader;
 
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,13 +30,14 @@ class LeaderElectionTests {
 	private final LeaderElection second = copy(new Bean("a2"), new Bean("b2"));
 
 	private LeaderElection copy(LeaderLifecycle... beans) {
-		return new LeaderElection(this.locks, MemoryLocks.LEASE, List.of(beans), Thread::new);
+		return new LeaderElection(() -> this.locks, () -> List.of(beans), MemoryLocks.LEASE, Duration.ofSeconds(30),
+				Thread::new, () -> false);
 	}
 
 	@AfterEach
 	void stop() {
-		this.first.stop();
-		this.second.stop();
+		this.first.resign();
+		this.second.resign();
 	}
 
 	private void assertNext(String... expected) throws InterruptedException {
@@ -49,12 +51,11 @@ class LeaderElectionTests {
 		this.first.start();
 		assertNext("a1 starts with 1", "b1 starts with 1");
 		this.second.start();
-		this.first.stop(() -> this.events.add("first has stopped"));
+		this.first.resign().thenRun(() -> this.events.add("first has stopped"));
 		assertNext("b1 stops", "a1 stops");
 		assertThat(List.of(this.events.take(), this.events.take(), this.events.take()))
 			.containsSubsequence("a2 starts with 2", "b2 starts with 2")
 			.contains("first has stopped");
-		assertThat(this.first.isRunning()).isFalse();
 	}
 
 	@Test
@@ -89,7 +90,7 @@ class LeaderElectionTests {
 		assertNext("a0 starts with 1", "b0 stops", "a0 stops");
 		this.second.start();
 		assertNext("a2 starts with 2", "b2 starts with 2");
-		failing.stop();
+		failing.resign();
 	}
 
 	@Test
@@ -103,7 +104,7 @@ class LeaderElectionTests {
 		});
 		working.start();
 		assertNext("works");
-		working.stop();
+		working.resign();
 		assertNext("a0 stops");
 	}
 
@@ -120,7 +121,7 @@ class LeaderElectionTests {
 		assertNext("a0 starts with 1");
 		this.locks.cutOff();
 		assertNext("a0 stops");
-		working.stop();
+		working.resign();
 	}
 
 	@Test
@@ -128,7 +129,7 @@ class LeaderElectionTests {
 		LeaderElection working = copy(new Blocking("a0"), new Blocking("b0"));
 		working.start();
 		assertNext("a0 starts with 1", "b0 starts with 1");
-		working.stop(() -> this.events.add("stopped"));
+		working.resign().thenRun(() -> this.events.add("stopped"));
 		assertNext("b0 stops", "a0 stops", "stopped");
 	}
 
@@ -139,7 +140,7 @@ class LeaderElectionTests {
 		assertNext("a0 starts with 1");
 		this.locks.cutOff();
 		assertNext("a0 stops");
-		working.stop();
+		working.resign();
 	}
 
 	@Test
@@ -154,7 +155,7 @@ class LeaderElectionTests {
 		});
 		slow.start();
 		assertNext("a0 starts with 1");
-		slow.stop(() -> this.events.add("stopped"));
+		slow.resign().thenRun(() -> this.events.add("stopped"));
 		assertNext("a0 stops");
 		assertThat(this.locks.isFree(ROLE)).isFalse();
 		initialized.release();
@@ -172,7 +173,7 @@ class LeaderElectionTests {
 		});
 		slow.start();
 		assertNext("a0 starts with 1", "b0 starts with 1");
-		slow.stop(() -> this.events.add("stopped"));
+		slow.resign().thenRun(() -> this.events.add("stopped"));
 		assertNext("a0 stops");
 		assertThat(this.locks.isFree(ROLE)).isFalse();
 		closed.release();

@@ -60,6 +60,9 @@ class DurableRuntimeTests {
 
 	private final GroupThreads threads = new GroupThreads();
 
+	private volatile Runnable onFatalError = () -> {
+	};
+
 	private final AtomicBoolean broken = new AtomicBoolean();
 
 	@Test
@@ -87,7 +90,7 @@ class DurableRuntimeTests {
 	void diskThatFailsStopsTheReplicaForGood() throws Exception {
 		try (ReplicaRuntime runtime = runtime()) {
 			AtomicBoolean wornOut = new AtomicBoolean();
-			runtime.whenWornOut(() -> wornOut.set(true));
+			this.onFatalError = () -> wornOut.set(true);
 			runtime.start();
 			assertThat(submit(runtime, "a")).isEqualTo("a");
 			this.broken.set(true);
@@ -190,7 +193,8 @@ class DurableRuntimeTests {
 		StorageSettings opener = new StorageSettings("test",
 				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken), DurableOptions.defaults());
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, this.threads);
+				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, this.threads,
+				() -> this.onFatalError.run());
 	}
 
 	/**

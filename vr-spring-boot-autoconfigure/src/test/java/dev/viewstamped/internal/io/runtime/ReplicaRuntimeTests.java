@@ -68,6 +68,9 @@ class ReplicaRuntimeTests {
 
 	private final Appender service = new Appender();
 
+	private volatile Runnable onFatalError = () -> {
+	};
+
 	private final ReplicaRuntime runtime = runtime(this.service, new GroupThreads());
 
 	@AfterEach
@@ -181,7 +184,7 @@ class ReplicaRuntimeTests {
 	@Test
 	void errorOfTheServiceStopsTheReplica(CapturedOutput output) {
 		AtomicBoolean wornOut = new AtomicBoolean();
-		this.runtime.whenWornOut(() -> wornOut.set(true));
+		this.onFatalError = () -> wornOut.set(true);
 		this.runtime.start();
 		CompletableFuture<Reply> reply = this.runtime.client().submit(bytes("error"), TIMEOUT);
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
@@ -199,9 +202,9 @@ class ReplicaRuntimeTests {
 
 	@Test
 	void listenerThatFailsLeavesNoCallPending() {
-		this.runtime.whenWornOut(() -> {
+		this.onFatalError = () -> {
 			throw new IllegalStateException("The listener is broken");
-		});
+		};
 		this.runtime.start();
 		assertThat(this.runtime.client().submit(bytes("error"), Duration.ofHours(1))).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class);
@@ -299,7 +302,7 @@ class ReplicaRuntimeTests {
 				Checkpointing.never());
 	}
 
-	private static ReplicaRuntime runtime(StateMachine service, GroupThreads threads) {
+	private ReplicaRuntime runtime(StateMachine service, GroupThreads threads) {
 		SecureRandom random = new SecureRandom();
 		Duration timeout = Duration.ofSeconds(30);
 		ReplicaOptions options = options();
@@ -308,7 +311,7 @@ class ReplicaRuntimeTests {
 		TransportSettings transport = new TransportSettings("test", 0, options.boot(), 1, null, null, null, 1 << 20,
 				1 << 20, timeout);
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, null, new SystemTime(Clock.systemUTC()), random, null, threads);
+				service, null, new SystemTime(Clock.systemUTC()), random, null, threads, () -> this.onFatalError.run());
 	}
 
 }

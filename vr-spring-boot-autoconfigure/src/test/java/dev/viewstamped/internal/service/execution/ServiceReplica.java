@@ -1,9 +1,11 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -18,6 +20,7 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.MessageType;
@@ -25,7 +28,6 @@ import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 /**
  * One copy of a service with a bean of its own, without a replica: a test is the
@@ -57,6 +59,9 @@ public final class ServiceReplica {
 	/** Added to the time of commands, which is a microsecond for each op-number. */
 	public long clockOffsetNanos;
 
+	/** How often the service has asked for a restart of the process. */
+	public final AtomicInteger fatalErrors = new AtomicInteger();
+
 	/**
 	 * Create a copy.
 	 * @param release creates the bean with the handlers
@@ -75,15 +80,15 @@ public final class ServiceReplica {
 	}
 
 	private ServiceReplica(LongSupplier nanoTime, Function<ServiceReplica, List<Object>> release) {
-		DefaultListableBeanFactory factory = new DefaultListableBeanFactory();
-		this.registry = new HandlerRegistry(factory, this.mapper);
+
+		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
-				nanoTime);
-		List<Object> beans = release.apply(this);
-		for (int i = 0; i < beans.size(); i++) {
-			factory.registerSingleton((i == 0) ? "bean" : "bean" + i, beans.get(i));
+				nanoTime, this.fatalErrors::incrementAndGet);
+		List<CandidateBean> beans = new ArrayList<>();
+		for (Object bean : release.apply(this)) {
+			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));
 		}
-		this.registry.afterSingletonsInstantiated();
+		this.registry.register(beans);
 	}
 
 	/**

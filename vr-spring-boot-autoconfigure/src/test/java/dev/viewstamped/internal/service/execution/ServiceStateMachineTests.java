@@ -85,10 +85,9 @@ class ServiceStateMachineTests {
 
 	@Test
 	void commandThatHasRunOutOfMemoryHasTheProcessReplaced() {
-		boolean[] told = new boolean[1];
-		this.copy.service().whenWornOut(() -> told[0] = true);
+
 		assertFails(new Fail("memory"), "out-of-memory", "The command 'Fail' ran out of memory");
-		assertThat(told[0]).isTrue();
+		assertThat(this.copy.fatalErrors).hasValue(1);
 	}
 
 	@Test
@@ -199,9 +198,9 @@ class ServiceStateMachineTests {
 	 */
 	@Test
 	void commandOnTheLoopIsInterruptedOnlyAfterAllChecksOfItsTimeLimit() {
-		AtomicInteger fatalErrors = new AtomicInteger();
+		AtomicInteger fatalErrors = this.copy.fatalErrors;
 		List<Integer> interruptedAt = new ArrayList<>();
-		this.copy.service().whenWornOut(fatalErrors::incrementAndGet);
+
 		learnThatPutIsQuick();
 		this.store.duringPut = () -> {
 			for (int check = 0; check <= 40; check++) {

@@ -96,7 +96,7 @@ class HandlerInspectorTests {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		beans.registerBeanDefinition("store", BeanDefinitionBuilder.rootBeanDefinition(beanType).getBeanDefinition());
 		Throwable failure = catchThrowable(
-				new HandlerRegistry(beans, new PayloadMapper())::afterSingletonsInstantiated);
+				() -> new HandlerRegistry(new PayloadMapper(), false).register(CandidateBean.allIn(beans)));
 		assertThat(failure).isInstanceOf(StartupException.class)
 			.hasMessage("Method " + beanType.getName() + "." + method + " of bean 'store' cannot be a handler: "
 					+ reason + ". " + action + ".");

@@ -34,12 +34,12 @@ class HandlerRegistryTests {
 
 	private final DefaultListableBeanFactory beanFactory = new DefaultListableBeanFactory();
 
-	private final HandlerRegistry registry = new HandlerRegistry(this.beanFactory, new PayloadMapper());
+	private final HandlerRegistry registry = new HandlerRegistry(new PayloadMapper(), false);
 
 	@Test
 	void handlersAreFoundByNameAndBySimpleClassName() {
 		register("store", Store.class);
-		this.registry.afterSingletonsInstantiated();
+		discover();
 		assertThat(this.registry.commandNames()).containsExactly("Count", "store.clear", "store.put");
 		assertThat(this.registry.queryNames()).containsExactly("Find");
 		assertThat(this.registry.nameOf(Put.class)).isEqualTo("store.put");
@@ -57,7 +57,7 @@ class HandlerRegistryTests {
 	void simpleClassNameWhenAmbiguousFindsNothing() {
 		register("first", Store.class);
 		register("second", OtherPutHandler.class);
-		this.registry.afterSingletonsInstantiated();
+		discover();
 		assertThat(this.registry.command("Put")).isNull();
 		assertThat(this.registry.nameOf(Other.Put.class)).isEqualTo("other.put");
 	}
@@ -66,7 +66,7 @@ class HandlerRegistryTests {
 	void simpleClassNameThatIsTheNameOfAnotherHandlerIsWarnedOf(CapturedOutput output) {
 		register("store", Store.class);
 		register("tick", NamedLikePut.class);
-		this.registry.afterSingletonsInstantiated();
+		discover();
 		assertThat(output).contains("The command name 'Put' of " + PACKAGE
 				+ "NamedLikePut.tick(Tick) of bean 'tick' is also the simple name of the class that " + PACKAGE
 				+ "Store.put(Put) of bean 'store' handles");
@@ -76,14 +76,14 @@ class HandlerRegistryTests {
 	void lazyBeansAreFound() {
 		BeanDefinition definition = register("store", Store.class);
 		definition.setLazyInit(true);
-		this.registry.afterSingletonsInstantiated();
+		discover();
 		assertThat(this.registry.command("store.put")).isNotNull();
 	}
 
 	@Test
 	void genericBaseClassesAreResolved() {
 		register("put", PutFromBase.class);
-		this.registry.afterSingletonsInstantiated();
+		discover();
 		assertThat(this.registry.commandNames()).containsExactly("Put");
 	}
 
@@ -92,7 +92,7 @@ class HandlerRegistryTests {
 		ProxyFactory proxyFactory = new ProxyFactory(new Store());
 		proxyFactory.setProxyTargetClass(true);
 		this.beanFactory.registerSingleton("store", proxyFactory.getProxy());
-		this.registry.afterSingletonsInstantiated();
+		discover();
 		Handler handler = Objects.requireNonNull(this.registry.command("store.put"));
 		assertThat(handler.invoke(new Put("a"), null)).isEqualTo("put a");
 	}
@@ -145,8 +145,12 @@ class HandlerRegistryTests {
 				+ "but all calls must reach the same instance. Make the bean a singleton by removing its scope.");
 	}
 
+	private void discover() {
+		this.registry.register(CandidateBean.allIn(this.beanFactory));
+	}
+
 	private StartupException failure() {
-		return catchThrowableOfType(StartupException.class, this.registry::afterSingletonsInstantiated);
+		return catchThrowableOfType(StartupException.class, this::discover);
 	}
 
 	private BeanDefinition register(String name, Class<?> type) {

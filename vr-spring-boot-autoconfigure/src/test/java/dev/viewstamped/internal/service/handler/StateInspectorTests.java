@@ -78,13 +78,13 @@ class StateInspectorTests {
 	@Test
 	void onlyBeansThatHandleCommandsAreChecked() {
 		DefaultListableBeanFactory beanFactory = new DefaultListableBeanFactory();
-		HandlerRegistry registry = new HandlerRegistry(beanFactory, new PayloadMapper());
+		HandlerRegistry registry = new HandlerRegistry(new PayloadMapper(), false);
 		beanFactory.registerSingleton("queries", new CachingQueries());
 		beanFactory.registerSingleton("other", new Counter());
-		registry.afterSingletonsInstantiated();
+		registry.register(CandidateBean.allIn(beanFactory));
 		assertThatNoException().isThrownBy(registry::checkState);
 		beanFactory.registerSingleton("commands", new CountingCommands());
-		registry.afterSingletonsInstantiated();
+		registry.register(CandidateBean.allIn(beanFactory));
 		assertThatExceptionOfType(StartupException.class).isThrownBy(registry::checkState)
 			.withMessageContaining("'commands'");
 	}

@@ -20,11 +20,11 @@ import dev.viewstamped.Query;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.service.execution.LocalService;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -56,7 +55,7 @@ class VrTemplateTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	/** Without handlers, as in a client. */
-	private final HandlerRegistry registry = new HandlerRegistry(new DefaultListableBeanFactory(), this.mapper);
+	private final HandlerRegistry registry = new HandlerRegistry(this.mapper, false);
 
 	private final AtomicBoolean handling = new AtomicBoolean();
 

@@ -122,7 +122,8 @@ class VrMeterBinderTests {
 
 	@Test
 	void requestsAreTimedByCommandAndOutcome() {
-		CommandTimers timers = new CommandTimers(this.registry);
+		CommandTimers timers = new CommandTimers(() -> this.registry);
+		timers.afterSingletonsInstantiated();
 		timers.completed("config.put", "success", 1_000_000);
 		timers.completed("config.put", "success", 3_000_000);
 		timers.completed("config.put", "rejected", 1_000);

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class VrPropertiesCheckTests {
 
-	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+	private final WebApplicationContextRunner contextRunner = new WebApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, VrAutoConfiguration.class));
 
 	@Test
@@ -71,9 +71,10 @@ class VrPropertiesCheckTests {
 					"Property 'vr.address' has the value 'here:0': the port is not between 1 and 65535"));
 	}
 
-	private ApplicationContextRunner run(String... properties) {
+	private WebApplicationContextRunner run(String... properties) {
 		List<String> all = new ArrayList<>(Arrays.asList(properties));
 		all.add("vr.join=a:1,b:2");
+		all.add("vr.transport.trusted-network=true");
 		return this.contextRunner.withPropertyValues(all.toArray(String[]::new));
 	}
 

@@ -50,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
-class ReplicaGroupTests {
+class ThreeApplicationsTests {
 
 	private static final int SIZE = 3;
 

@@ -2,40 +2,39 @@ package dev.viewstamped.internal.spring.context;
 
 import java.util.List;
 
-import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.service.handler.CandidateBean;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 
 /**
- * Fails the start of a replica whose beans have state that would not be replicated, and
- * warns if the application has no handlers. Comes after the registry has found the
- * handlers, because its bean is defined later, and before anything with a life cycle
- * starts.
+ * Registers the application's beans with the group once all singletons exist, which is
+ * before any lifecycle starts. Warns if a replica has no handlers.
  */
-public class HandlersCheck implements SmartInitializingSingleton {
+public final class HandlerDiscovery implements SmartInitializingSingleton {
 
-	private static final Log logger = LogFactory.getLog(HandlersCheck.class);
+	private static final Log logger = LogFactory.getLog(HandlerDiscovery.class);
 
-	private final HandlerRegistry registry;
+	private final ReplicaGroup group;
 
-	private final BeanFactory beanFactory;
+	private final ConfigurableListableBeanFactory beanFactory;
 
-	public HandlersCheck(HandlerRegistry registry, BeanFactory beanFactory) {
-		this.registry = registry;
+	public HandlerDiscovery(ReplicaGroup group, ConfigurableListableBeanFactory beanFactory) {
+		this.group = group;
 		this.beanFactory = beanFactory;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		if (this.registry.isEmpty()) {
+		this.group.register(CandidateBean.allIn(this.beanFactory));
+		if (this.group.hasReplica() && this.group.handlers().isEmpty()) {
 			boolean known = AutoConfigurationPackages.has(this.beanFactory);
 			warn(known ? AutoConfigurationPackages.get(this.beanFactory) : List.of());
 		}
-		this.registry.checkState();
 	}
 
 	private static void warn(List<String> scannedPackages) {

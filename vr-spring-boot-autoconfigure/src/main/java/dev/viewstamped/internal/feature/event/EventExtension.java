@@ -1,0 +1,115 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.GroupEvent;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.service.execution.ChangeFeed;
+import dev.viewstamped.internal.service.handler.CandidateBean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds {@link ReplicatedEventListener} methods to a group. Listeners may use locks, so
+ * add this extension after the one that provides them.
+ */
+public final class EventExtension implements GroupExtension {
+
+	private final ReplicaGroup group;
+
+	private final List<Object> handlers = new ArrayList<>();
+
+	private final EventListeners listeners;
+
+	private final Duration stopTimeout;
+
+	private boolean outboxChecked;
+
+	/**
+	 * Create the extension.
+	 * @param group the group
+	 * @param locks prevents two replicas from delivering to the same outbox listener
+	 * @param stopTimeout how long a stop waits for outbox listeners that are running
+	 */
+	public EventExtension(ReplicaGroup group, ReplicatedLocks locks, Duration stopTimeout) {
+		ChangeFeed changes = group.service().changes();
+		RecentChanges recent = new RecentChanges(group.maps(), changes, group.settings().heap().changeBufferBytes(),
+				System::nanoTime);
+		this.handlers.add(recent);
+		this.handlers.add(new RemoteSubscriptions(group.maps(), changes, recent));
+		Outbox outbox = group.hasReplica() ? new Outbox(group.maps()) : null;
+		this.listeners = new EventListeners(group.maps(), group.service(), recent, outbox, group.operations(), locks,
+				() -> group.monitor().status().isPrimary(), group.threads());
+		this.group = group;
+		this.stopTimeout = stopTimeout;
+		if (outbox != null) {
+			this.handlers.add(outbox);
+			group.monitor().addListener(this::statusChanged);
+		}
+	}
+
+	private void statusChanged(GroupEvent event) {
+		if (!this.group.isRunning(Stage.SERVICE) || this.group.isKilled()) {
+			return;
+		}
+		this.listeners.replicaDetached(isDetached(this.group.node().report().replica()));
+		if (event instanceof GroupEvent.RoleChanged) {
+			this.listeners.wakeDeliveries();
+		}
+		if (event instanceof GroupEvent.AvailabilityChanged && event.current().available() && !this.outboxChecked) {
+			this.outboxChecked = true;
+			this.listeners.checkOutbox();
+		}
+	}
+
+	/**
+	 * A removed replica applies no further commands, even while its status is still
+	 * {@code transitioning}. The later change to {@code retired} causes no event.
+	 */
+	private static boolean isDetached(@Nullable ReplicaReport replica) {
+		if (replica == null) {
+			return false;
+		}
+		Condition condition = replica.condition();
+		return replica.status() == Status.RETIRED || replica.status() == Status.STOPPED
+				|| condition instanceof Condition.Retired || (condition != null && condition.code() == Code.SUPERSEDED);
+	}
+
+	/**
+	 * Return how many changes listeners missed because they were too slow.
+	 * @return the number of changes, counted once for each bean
+	 */
+	public long missed() {
+		return this.listeners.missed();
+	}
+
+	@Override
+	public List<Object> handlers() {
+		return this.handlers;
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		this.listeners.register(beans);
+	}
+
+	@Override
+	public void start() {
+		this.listeners.start();
+	}
+
+	@Override
+	public void stop() {
+		this.listeners.stop(this.stopTimeout);
+	}
+
+}

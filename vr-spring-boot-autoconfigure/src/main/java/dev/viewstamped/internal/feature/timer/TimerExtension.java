@@ -1,0 +1,65 @@
+package dev.viewstamped.internal.feature.timer;
+
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds timers to a group: runs the {@link TimerDispatcher} of the local replica. It does
+ * nothing in client mode.
+ */
+public final class TimerExtension implements GroupExtension {
+
+	private static final Log logger = LogFactory.getLog(TimerExtension.class);
+
+	private final @Nullable Thread thread;
+
+	public TimerExtension(ReplicaGroup group) {
+		this.thread = group.hasReplica() ? dispatcherThread(group) : null;
+	}
+
+	private static Thread dispatcherThread(ReplicaGroup group) {
+		ReplicaRuntime replica = group.replica();
+		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
+				() -> group.monitor().status().isPrimary(),
+				() -> group.time().wallClockNanos() + replica.report().clockCorrectionNanos());
+		group.service().whenTimersChange(dispatcher);
+		return group.threads().newThread("timers", () -> dispatch(dispatcher));
+	}
+
+	private static void dispatch(TimerDispatcher dispatcher) {
+		try {
+			while (true) {
+				try {
+					dispatcher.run();
+				}
+				catch (RuntimeException ex) {
+					logger.error("Failed to dispatch due timers. Retrying", ex);
+				}
+				// Limits how often frequent changes of the timers wake this thread
+				Thread.sleep(1);
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("The timer dispatcher stops with its group");
+		}
+	}
+
+	@Override
+	public void start() {
+		if (this.thread != null) {
+			this.thread.start();
+		}
+	}
+
+	@Override
+	public void stop() {
+		if (this.thread != null) {
+			this.thread.interrupt();
+		}
+	}
+
+}

@@ -1,0 +1,45 @@
+package dev.viewstamped.internal.group;
+
+import java.time.Duration;
+
+import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.io.runtime.JoinSettings;
+import dev.viewstamped.internal.io.runtime.StorageSettings;
+import dev.viewstamped.internal.io.transport.MemberAddresses;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings with which this process takes part in a group, as a replica or as a
+ * client.
+ *
+ * @param client the options of the client, which a replica has as well
+ * @param transport the settings of the connections
+ * @param addresses the addresses of the members of the first configuration
+ * @param requestTimeout how long a call waits before its outcome is unknown
+ * @param viewChangeTimeout how long the primary may be silent before it is suspected
+ * @param shares the parts of the state quota that features may use
+ * @param heap the part of the heap that this group may use
+ * @param replica the settings of the local replica, or {@code null} in client mode
+ */
+public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
+		Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, HeapBudget heap,
+		@Nullable LocalReplica replica) {
+
+	/**
+	 * The settings that only a replica has.
+	 *
+	 * @param options the options of the protocol
+	 * @param storage the settings of the disk, or {@code null} in memory mode
+	 * @param join how the replica joins a running group, or {@code null} if it never does
+	 * @param drainTimeout how long a stop waits until the other members no longer need
+	 * this replica
+	 */
+	public record LocalReplica(ReplicaOptions options, @Nullable StorageSettings storage, @Nullable JoinSettings join,
+			Duration drainTimeout) {
+	}
+
+}

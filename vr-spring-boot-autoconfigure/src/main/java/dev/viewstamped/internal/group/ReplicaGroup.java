@@ -1,0 +1,324 @@
+package dev.viewstamped.internal.group;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.io.runtime.ClientRuntime;
+import dev.viewstamped.internal.io.runtime.Departure;
+import dev.viewstamped.internal.io.runtime.NodeRuntime;
+import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.io.runtime.SystemTime;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.handler.CandidateBean;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.template.CommandObserver;
+import dev.viewstamped.internal.service.template.VrTemplate;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * This process's part in one replica group: a replica or a client, with the maps,
+ * handlers and extensions that belong to it. It needs no application context:
+ *
+ * <pre class="code">
+ * try (ReplicaGroup group = ReplicaGroup.builder(settings).extension(TimerExtension::new).build()) {
+ *     group.register(List.of(CandidateBean.of("orders", new Orders(group.maps()))));
+ *     group.start();
+ *     group.operations().execute(new PlaceOrder(...));
+ * }
+ * </pre>
+ *
+ * {@link #start(Stage)} and {@link #stop(Stage)} define the order in which the parts
+ * start and stop. One thread at a time may control the lifecycle, and a group that was
+ * stopped cannot start again.
+ */
+public final class ReplicaGroup implements AutoCloseable {
+
+	private static final Log logger = LogFactory.getLog(ReplicaGroup.class);
+
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+	private final GroupSettings settings;
+
+	private final Departure departure;
+
+	private final GroupThreads threads = new GroupThreads();
+
+	private final Time time = new SystemTime(Clock.systemUTC());
+
+	private final ReplicatedMaps maps;
+
+	private final HandlerRegistry handlers;
+
+	private final ServiceStateMachine service;
+
+	private final NodeRuntime runtime;
+
+	private final VrTemplate template;
+
+	private final List<GroupExtension> extensions = new ArrayList<>();
+
+	private final Set<Stage> running = ConcurrentHashMap.newKeySet();
+
+	private boolean registered;
+
+	private @Nullable Future<?> commandWatch;
+
+	private volatile boolean killed;
+
+	ReplicaGroup(GroupSettings settings, UnaryOperator<ReplicaOptions> guards, CommandObserver observer,
+			Departure departure, Runnable onFatalError) {
+		this.settings = settings;
+		this.departure = departure;
+		LocalReplica replica = settings.replica();
+		int maxCommandBytes = settings.transport().maxCommandBytes();
+		PayloadMapper mapper = new PayloadMapper();
+		this.maps = new ReplicatedMaps(mapper);
+		this.handlers = new HandlerRegistry(mapper, replica != null);
+		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),
+				System::nanoTime, () -> {
+					replica().handOver();
+					onFatalError.run();
+				});
+		this.runtime = (replica != null)
+				? new ReplicaRuntime(guards.apply(replica.options()), settings.client(), settings.transport(),
+						settings.addresses(), this.service, replica.storage(), this.time, new SecureRandom(),
+						replica.join(), this.threads, onFatalError)
+				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
+						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
+		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service,
+				settings.requestTimeout(), maxCommandBytes, observer);
+	}
+
+	/**
+	 * Create a builder.
+	 * @param settings the settings of the group
+	 * @return the builder
+	 */
+	public static ReplicaGroupBuilder builder(GroupSettings settings) {
+		return new ReplicaGroupBuilder(settings);
+	}
+
+	void add(GroupExtension.Factory factory) {
+		this.extensions.add(factory.create(this));
+	}
+
+	/**
+	 * Find and validate the handlers and event listeners of the application. This is a
+	 * separate step because their beans need the group's maps in order to be created.
+	 * @param beans the application's beans
+	 * @throws StartupException if a handler or a listener is invalid
+	 */
+	public void register(List<CandidateBean> beans) {
+		Assert.state(!this.registered, "The beans of this group are already registered");
+		List<CandidateBean> all = new ArrayList<>(beans);
+		for (GroupExtension extension : this.extensions) {
+			extension.handlers()
+				.forEach((handler) -> all.add(CandidateBean.of("vr" + handler.getClass().getSimpleName(), handler)));
+		}
+		this.handlers.register(all);
+		if (hasReplica()) {
+			this.handlers.checkState();
+		}
+		this.extensions.forEach((extension) -> extension.register(beans));
+		this.registered = true;
+	}
+
+	/**
+	 * Start all stages.
+	 */
+	public void start() {
+		List.of(Stage.values()).forEach(this::start);
+	}
+
+	/**
+	 * Start one stage, unless it is running.
+	 * @param stage the stage, whose predecessors must be running
+	 */
+	public void start(Stage stage) {
+		Assert.state(this.registered, "Call register() before starting the group");
+		if (!this.running.add(stage)) {
+			return;
+		}
+		if (stage == Stage.SERVICE) {
+			watchCommands();
+			this.runtime.start();
+		}
+		extensionsOf(stage).forEach(GroupExtension::start);
+	}
+
+	/**
+	 * Stop all stages.
+	 */
+	public void stop() {
+		reversed(List.of(Stage.values())).forEach(this::stop);
+	}
+
+	/**
+	 * Stop one stage, if it is running.
+	 * @param stage the stage, whose successors must be stopped
+	 */
+	public void stop(Stage stage) {
+		if (!this.running.remove(stage)) {
+			return;
+		}
+		reversed(extensionsOf(stage)).forEach(ReplicaGroup::stopExtension);
+		LocalReplica replica = this.settings.replica();
+		if (stage == Stage.TRAFFIC && replica != null) {
+			replica().drain(replica.drainTimeout(), this.departure);
+		}
+		if (stage == Stage.SERVICE) {
+			this.runtime.stop(STOP_TIMEOUT);
+			// The watch stops last, because the runtime waits for a running command
+			if (this.commandWatch != null) {
+				this.commandWatch.cancel(false);
+			}
+		}
+	}
+
+	/**
+	 * Stop as a crash would. The group sends no further message, so it neither transfers
+	 * the primary role nor releases locks.
+	 */
+	public void kill() {
+		this.killed = true;
+		if (hasReplica()) {
+			replica().transport().close();
+		}
+		// From here on, calls fail immediately instead of waiting for the group
+		this.runtime.stop(STOP_TIMEOUT);
+		reversed(this.extensions).forEach(GroupExtension::kill);
+		stop();
+	}
+
+	/**
+	 * Stop the group if it is running, and release its threads and its directory.
+	 */
+	@Override
+	public void close() {
+		stop();
+		this.runtime.stop(STOP_TIMEOUT);
+		this.threads.close();
+	}
+
+	private void watchCommands() {
+		LocalReplica replica = this.settings.replica();
+		if (replica != null) {
+			long intervalNanos = replica.options().limits().commandTimeoutNanos()
+					/ ServiceStateMachine.CHECKS_PER_TIME_LIMIT;
+			this.commandWatch = this.threads.repeat(
+					Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNanos))), this.service::watch);
+		}
+	}
+
+	private static void stopExtension(GroupExtension extension) {
+		try {
+			extension.stop();
+		}
+		catch (RuntimeException ex) {
+			logger.warn("Failed to stop " + extension.getClass().getSimpleName() + ". The shutdown continues", ex);
+		}
+	}
+
+	private List<GroupExtension> extensionsOf(Stage stage) {
+		return this.extensions.stream().filter((extension) -> extension.stage() == stage).toList();
+	}
+
+	private static <T> List<T> reversed(List<T> list) {
+		List<T> reversed = new ArrayList<>(list);
+		Collections.reverse(reversed);
+		return reversed;
+	}
+
+	public boolean isRunning(Stage stage) {
+		return this.running.contains(stage);
+	}
+
+	public boolean isKilled() {
+		return this.killed;
+	}
+
+	public boolean hasReplica() {
+		return this.settings.replica() != null;
+	}
+
+	/**
+	 * Return the runtime of the local replica.
+	 * @return the runtime
+	 * @throws IllegalStateException in client mode
+	 */
+	public ReplicaRuntime replica() {
+		Assert.state(hasReplica(), "This process is only a client of the group");
+		return (ReplicaRuntime) this.runtime;
+	}
+
+	/**
+	 * Find an extension by its class.
+	 * @param <E> the type of the extension
+	 * @param type the class of the extension
+	 * @return the extension, if the group has it
+	 */
+	public <E extends GroupExtension> Optional<E> extension(Class<E> type) {
+		return this.extensions.stream().filter(type::isInstance).map(type::cast).findFirst();
+	}
+
+	public GroupSettings settings() {
+		return this.settings;
+	}
+
+	public ReplicatedMaps maps() {
+		return this.maps;
+	}
+
+	public HandlerRegistry handlers() {
+		return this.handlers;
+	}
+
+	public ServiceStateMachine service() {
+		return this.service;
+	}
+
+	public VrOperations operations() {
+		return this.template;
+	}
+
+	public VrNode node() {
+		return this.runtime;
+	}
+
+	public GroupMonitor monitor() {
+		return this.runtime.monitor();
+	}
+
+	public GroupThreads threads() {
+		return this.threads;
+	}
+
+	public Time time() {
+		return this.time;
+	}
+
+}

@@ -1,0 +1,22 @@
+package dev.viewstamped.internal.group;
+
+/**
+ * The stages of a running {@link ReplicaGroup}. They start in this order and stop in the
+ * reverse order. An application starts and stops its own components, such as its web
+ * server, between them.
+ */
+public enum Stage {
+
+	/** The replica or client runs, along with the features that callers depend on. */
+	SERVICE,
+
+	/**
+	 * The other members may rely on the local replica. Stopping this stage drains the
+	 * replica.
+	 */
+	TRAFFIC,
+
+	/** The whole application runs, so extensions may act on its behalf. */
+	APPLICATION
+
+}
