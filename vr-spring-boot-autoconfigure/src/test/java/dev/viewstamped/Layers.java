@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class Layers {
 
 	/** The values, messages and state that the protocol works with. */
-	public static final List<List<String>> DATA = below("internal.protocol.", "model", "message state");
+	public static final List<List<String>> DATA = below("internal.protocol.", "model", "message", "codec", "state");
 
 	/** The parts of a replica. */
 	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session", "core",

@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.Inside;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
@@ -109,6 +108,11 @@ final class UpgradeChecker {
 			long first = Math.max(inside.baseOpNumber(), Math.min(process.lookedAt, inside.opNumber())) + 1;
 			for (long op = first; op <= inside.opNumber(); op++) {
 				Entry entry = inside.entry(op);
+				if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.RECONFIGURE) {
+					int format = entry.payload()[0];
+					check(format <= this.agreed.protocol(), "S17-FORMAT-AGREED",
+							"op %d has format %d, but the group has only agreed on %s", op, format, this.agreed);
+				}
 				if (entry.operation() == Operation.UPGRADE && entry.view() == report.view()
 						&& entry.epoch() == report.configuration().epoch() && this.seen.add(entry.viewstamp())) {
 					appended(process, report, entry);

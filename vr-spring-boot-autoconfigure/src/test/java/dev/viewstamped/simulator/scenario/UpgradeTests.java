@@ -1,12 +1,11 @@
 package dev.viewstamped.simulator.scenario;
 
-import org.junit.jupiter.api.Test;
-
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.simulator.Cluster;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Test;
 
 /**
  * A group whose members are replaced by those of a newer release, one after the other,
@@ -73,6 +72,14 @@ class UpgradeTests {
 	void goingOnWithoutAStandbyIsCaught() {
 		NaiveRule.replace("liveness.silentNanos(standby.memberId()) <= goneNanos", "false")
 			.isCaughtBy(getClass(), "standbyIsWaitedFor", "ALL-CAN");
+	}
+
+	@Test
+	void writingAnEntryThatOlderMembersCannotReadIsCaught() {
+		NaiveRule
+			.replace("displaced).encode(this.state.participants().membership().versions().protocol())",
+					"displaced).encode(12)")
+			.isCaughtBy(getClass(), "standbyIsWaitedFor", "FORMAT-AGREED");
 	}
 
 	@Test

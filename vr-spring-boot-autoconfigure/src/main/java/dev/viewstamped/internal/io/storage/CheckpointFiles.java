@@ -2,6 +2,7 @@ package dev.viewstamped.internal.io.storage;
 
 import java.io.IOException;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 
@@ -61,10 +62,10 @@ final class CheckpointFiles {
 	 * Read a checkpoint.
 	 * @param file the file
 	 * @return the checkpoint
-	 * @throws MalformedRecordException if the file is missing or damaged
+	 * @throws MalformedDataException if the file is missing or damaged
 	 * @throws StorageException if it is not, and another version has written it
 	 */
-	Checkpoint read(CheckpointFile file) throws MalformedRecordException {
+	Checkpoint read(CheckpointFile file) throws MalformedDataException {
 		try {
 			if (this.directory.size(file.fileName()) < 0) {
 				throw new IOException("The file is missing");
@@ -72,7 +73,7 @@ final class CheckpointFiles {
 			return Checkpoint.read(file.id().digest(), SequentialInput.open(this.directory, file.fileName()));
 		}
 		catch (IOException ex) {
-			throw new MalformedRecordException("'%s' cannot be read: %s".formatted(file.fileName(), ex.getMessage()));
+			throw new MalformedDataException("'%s' cannot be read: %s".formatted(file.fileName(), ex.getMessage()));
 		}
 		catch (IllegalStateException ex) {
 			throw new StorageException(

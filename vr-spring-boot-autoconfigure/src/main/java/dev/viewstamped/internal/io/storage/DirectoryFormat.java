@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.io.storage;
 
 import dev.viewstamped.internal.protocol.model.Versions;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ enum DirectoryFormat {
 	/** Has fencing tokens that are derived from the replicated time. */
 	FORMAT_4(4, 11, "0.2.0"),
 
-	/** Belongs to protocol 12. */
+	/** Encodes checkpoints and membership entries with varints. */
 	FORMAT_5(5, 12, "0.2.0");
 
 	private final int number;

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +37,12 @@ final class JournalScan {
 	/**
 	 * Read all segments from one on.
 	 * @param first number of the first
-	 * @throws IOException if they cannot be read, a {@link MalformedRecordException} if
+	 * @throws IOException if they cannot be read, a {@link MalformedDataException} if
 	 * they are damaged
 	 */
 	void read(long first) throws IOException {
 		if (this.mark.generation() > this.generation) {
-			throw new MalformedRecordException("The superblock is older than the journal");
+			throw new MalformedDataException("The superblock is older than the journal");
 		}
 		List<SegmentHeader> headers = headers(first);
 		for (int i = 0; i < headers.size(); i++) {
@@ -152,8 +152,8 @@ final class JournalScan {
 		this.segments.add(new Segment(segment, end, maxOpNumber));
 	}
 
-	private static MalformedRecordException damaged(long segment, long position) {
-		return new MalformedRecordException(
+	private static MalformedDataException damaged(long segment, long position) {
+		return new MalformedDataException(
 				"'%s' is damaged at position %s".formatted(SegmentHeader.fileName(segment), position));
 	}
 

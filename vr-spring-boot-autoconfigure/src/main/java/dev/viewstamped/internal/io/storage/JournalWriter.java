@@ -3,9 +3,10 @@ package dev.viewstamped.internal.io.storage;
 import java.io.IOException;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.protocol.state.ByteWriter;
 
 /**
  * Appends checksummed records to the active journal segment through a reusable buffer,
@@ -89,14 +90,14 @@ final class JournalWriter {
 
 	void append(Entry entry) throws IOException {
 		begin(RecordType.ENTRY);
-		Values.write(this.buffer, entry);
+		ModelCodec.write(this.buffer, entry);
 		end();
 		this.maxOpNumber = Math.max(this.maxOpNumber, entry.opNumber());
 	}
 
 	void promise(PersistentState promises) throws IOException {
 		begin(RecordType.PROMISES);
-		Values.write(this.buffer, promises);
+		PersistentStateCodec.write(this.buffer, promises);
 		end();
 	}
 

@@ -3,9 +3,11 @@ package dev.viewstamped.internal.io.storage;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,14 +87,14 @@ final class LogReplay {
 	 * @param record the record
 	 * @param position where it begins
 	 * @return op-number of the entry that it holds, 0 if it holds none
-	 * @throws MalformedRecordException if it is none, or does not go with those before
+	 * @throws MalformedDataException if it is none, or does not go with those before
 	 */
-	long apply(SegmentReader.Found record, long position) throws MalformedRecordException {
+	long apply(SegmentReader.Found record, long position) throws MalformedDataException {
 		ByteReader body = record.body();
 		long opNumber = 0;
 		switch (record.type()) {
 			case ENTRY -> {
-				Entry entry = withoutObsoletePayload(Values.readEntry(body));
+				Entry entry = withoutObsoletePayload(ModelCodec.readEntry(body));
 				opNumber = entry.opNumber();
 				if (this.replacement != null) {
 					this.replacement.suffix.add(entry);
@@ -102,7 +104,7 @@ final class LogReplay {
 				}
 			}
 			case PROMISES -> {
-				PersistentState read = Values.readPromises(body);
+				PersistentState read = PersistentStateCodec.read(body);
 				if (this.replacement != null) {
 					this.replacement.promises = read;
 				}
@@ -113,7 +115,7 @@ final class LogReplay {
 			case COMMIT -> this.commitNumber = Math.max(this.commitNumber, body.readNumber());
 			case REPLACE_BEGIN -> {
 				if (this.replacement != null) {
-					throw new MalformedRecordException("A log replacement starts inside another replacement");
+					throw new MalformedDataException("A log replacement starts inside another replacement");
 				}
 				this.replacement = new Replacement(position, body.readNumber());
 			}
@@ -131,10 +133,10 @@ final class LogReplay {
 				entry.client(), entry.session(), entry.requestNumber(), entry.acknowledged(), NO_PAYLOAD);
 	}
 
-	private void replace() throws MalformedRecordException {
+	private void replace() throws MalformedDataException {
 		Replacement complete = this.replacement;
 		if (complete == null || complete.promises == null) {
-			throw new MalformedRecordException("The journal contains the end of a log replacement that has no start");
+			throw new MalformedDataException("The journal contains the end of a log replacement that has no start");
 		}
 		this.replacement = null;
 		truncate(complete.keep);
@@ -149,10 +151,10 @@ final class LogReplay {
 		this.commitNumber = Math.max(this.commitNumber, read.commitNumber());
 	}
 
-	private void append(Entry entry) throws MalformedRecordException {
+	private void append(Entry entry) throws MalformedDataException {
 		truncate(entry.opNumber() - 1);
 		if (!this.entries.isEmpty() && entry.opNumber() != lastOpNumber() + 1) {
-			throw new MalformedRecordException("Op %s cannot follow op %s".formatted(entry.opNumber(), lastOpNumber()));
+			throw new MalformedDataException("Op %s cannot follow op %s".formatted(entry.opNumber(), lastOpNumber()));
 		}
 		this.entries.add(entry);
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.io.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,15 +99,14 @@ final class StateLoader {
 	}
 
 	private StoredState state(Superblock found, JournalScan scan, @Nullable Checkpoint checkpoint)
-			throws MalformedRecordException {
+			throws MalformedDataException {
 		List<Entry> entries = scan.entries();
 		PersistentState promises = scan.promises();
 		long first = entries.isEmpty() ? found.journalBase() + 1 : entries.get(0).opNumber();
 		long last = entries.isEmpty() ? found.journalBase() : entries.get(entries.size() - 1).opNumber();
 		if (promises == null || first > found.journalBase() + 1 || last < found.latestOpNumber()) {
-			throw new MalformedRecordException(
-					"The journal contains entries %s to %s, but at least %s to %s are required".formatted(first, last,
-							found.journalBase() + 1, found.latestOpNumber()));
+			throw new MalformedDataException("The journal contains entries %s to %s, but at least %s to %s are required"
+				.formatted(first, last, found.journalBase() + 1, found.latestOpNumber()));
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		List<Entry> suffix = entries.stream().filter((entry) -> entry.opNumber() > base).toList();
@@ -129,20 +128,20 @@ final class StateLoader {
 
 	}
 
-	private Checkpoints readCheckpoints(Superblock found) throws MalformedRecordException {
+	private Checkpoints readCheckpoints(Superblock found) throws MalformedDataException {
 		List<CheckpointFile> readable = new ArrayList<>(found.checkpoints());
 		for (CheckpointFile file : found.checkpoints()) {
 			try {
 				return new Checkpoints(this.checkpointFiles.read(file), readable);
 			}
-			catch (MalformedRecordException ex) {
+			catch (MalformedDataException ex) {
 				readable.remove(file);
 				this.messages.accept(
 						"A checkpoint in %s cannot be used: %s".formatted(this.directory.location(), ex.getMessage()));
 			}
 		}
 		if (found.journalBase() > 0) {
-			throw new MalformedRecordException("No checkpoint can be read");
+			throw new MalformedDataException("No checkpoint can be read");
 		}
 		return new Checkpoints(null, readable);
 	}

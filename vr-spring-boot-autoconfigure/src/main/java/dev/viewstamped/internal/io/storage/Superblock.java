@@ -1,13 +1,13 @@
 package dev.viewstamped.internal.io.storage;
 
-import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.model.CheckpointId;
-import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.protocol.state.ByteWriter;
 
 /**
  * Root metadata record of a storage directory: which group and replica it belongs to, and
@@ -49,8 +49,6 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 
 	private static final List<State> STATES = List.of(State.values());
 
-	private static final int MIN_CHECKPOINT_BYTES = 32;
-
 	Superblock {
 		checkpoints = List.copyOf(checkpoints);
 	}
@@ -89,40 +87,26 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 		out.writeNumber(this.generation);
 		out.writeNumber(this.firstSegment);
 		out.writeNumber(this.journalBase);
-		out.writeNumber(this.checkpoints.size());
-		for (CheckpointFile file : this.checkpoints) {
-			Viewstamp viewstamp = file.id().viewstamp();
-			out.writeNumber(viewstamp.epoch());
-			out.writeNumber(viewstamp.view());
-			out.writeNumber(viewstamp.opNumber());
-			Digest digest = file.id().digest();
-			out.writeLong(digest.first());
-			out.writeLong(digest.second());
-			out.writeLong(digest.third());
-			out.writeLong(digest.fourth());
-			out.writeNumber(file.generation());
-			out.writeNumber(file.bytes());
-			out.writeNumber(file.writtenAtMillis());
-		}
+		out.writeList(this.checkpoints, (to, file) -> {
+			ModelCodec.write(to, file.id());
+			to.writeNumber(file.generation());
+			to.writeNumber(file.bytes());
+			to.writeSignedNumber(file.writtenAtMillis());
+		});
 	}
 
-	static Superblock read(DirectoryFormat format, ByteReader in) throws MalformedRecordException {
-		StorageIdentity identity = new StorageIdentity(in.readString(), (int) in.readNumber());
+	static Superblock read(DirectoryFormat format, ByteReader in) throws MalformedDataException {
+		StorageIdentity identity = new StorageIdentity(in.readString(Integer.MAX_VALUE), in.readNumber(Member.MAX_ID));
 		int state = in.readByte();
 		if (state >= STATES.size()) {
-			throw new MalformedRecordException("Unknown superblock state " + state);
+			throw new MalformedDataException("Unknown superblock state " + state);
 		}
 		long generation = in.readNumber();
 		long firstSegment = in.readNumber();
 		long journalBase = in.readNumber();
-		int count = in.readCount(MIN_CHECKPOINT_BYTES);
-		List<CheckpointFile> checkpoints = new ArrayList<>(count);
-		for (int i = 0; i < count; i++) {
-			Viewstamp viewstamp = new Viewstamp(in.readNumber(), in.readNumber(), in.readNumber());
-			Digest digest = new Digest(in.readLong(), in.readLong(), in.readLong(), in.readLong());
-			checkpoints.add(new CheckpointFile(new CheckpointId(viewstamp, digest), in.readNumber(), in.readNumber(),
-					in.readNumber()));
-		}
+		List<CheckpointFile> checkpoints = in.readList(Integer.MAX_VALUE,
+				(file) -> new CheckpointFile(ModelCodec.readCheckpointId(file), file.readNumber(), file.readNumber(),
+						file.readSignedNumber()));
 		in.expectEnd();
 		return new Superblock(format, identity, STATES.get(state), generation, firstSegment, journalBase, checkpoints);
 	}

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
-
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,8 +140,8 @@ final class SuperblockFile {
 		return new ByteReader(block.array(), HEADER_BYTES, length);
 	}
 
-	private DirectoryFormat format(int number, ByteReader body) throws MalformedRecordException {
-		String release = (number > DirectoryFormat.FORMAT_2.number()) ? body.readString() : null;
+	private DirectoryFormat format(int number, ByteReader body) throws MalformedDataException {
+		String release = (number > DirectoryFormat.FORMAT_2.number()) ? body.readString(BLOCK_BYTES) : null;
 		DirectoryFormat format = DirectoryFormat.numbered(number);
 		if (format == null) {
 			throw new StorageException(

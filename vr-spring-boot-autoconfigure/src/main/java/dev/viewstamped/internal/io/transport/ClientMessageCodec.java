@@ -4,6 +4,12 @@ import java.util.List;
 import java.util.Set;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.EnumFormat;
+import dev.viewstamped.internal.protocol.codec.LegacyFormats;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.GroupFound;
@@ -24,7 +30,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
 
-import static dev.viewstamped.internal.io.transport.FieldCodec.readViewstamp;
+import static dev.viewstamped.internal.protocol.codec.ModelCodec.readViewstamp;
 
 /**
  * Wire formats of the messages between clients and replicas.
@@ -59,16 +65,16 @@ final class ClientMessageCodec {
 			out.writeNumber(request.requestNumber());
 			out.writeNumber(request.acknowledged());
 			out.writeNumber(request.attempt());
-			FieldCodec.OPERATIONS.write(out, request.operation());
+			ModelCodec.OPERATIONS.write(out, request.operation());
 			out.writeBytes(request.payload());
-			LegacyMessageFields.writeReplier(out, Prepare.NO_REPLIER);
+			LegacyFormats.writeReplier(out, Prepare.NO_REPLIER);
 		}, ClientMessageCodec::readRequest), new WireFormat<>(65, Reply.class, (out, reply) -> {
 			out.writeUuid(reply.groupId());
 			out.writeUuid(reply.client());
 			out.writeNumber(reply.epoch());
 			out.writeNumber(reply.view());
 			out.writeNumber(reply.requestNumber());
-			FieldCodec.write(out, reply.viewstamp());
+			ModelCodec.write(out, reply.viewstamp());
 			OUTCOMES.write(out, reply.outcome());
 			out.writeBytes(reply.result());
 		}, (in) -> new Reply(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
@@ -121,36 +127,36 @@ final class ClientMessageCodec {
 					out.writeNumber(location.view());
 					out.writeNumberOrNone(location.primary());
 				}, (in) -> new PrimaryLocation(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(),
-						FieldCodec.readMemberIdOrNone(in))),
+						ModelCodec.readMemberIdOrNone(in))),
 				new WireFormat<>(73, LocateGroup.class, (out, locate) -> out.writeUuid(locate.client()),
 						(in) -> new LocateGroup(in.readUuid())),
 				new WireFormat<>(74, GroupFound.class, (out, found) -> {
 					out.writeUuid(found.client());
-					GroupCodec.write(out, found.location());
-				}, (in) -> new GroupFound(in.readUuid(), GroupCodec.readLocation(in))),
+					ModelCodec.write(out, found.location());
+				}, (in) -> new GroupFound(in.readUuid(), ModelCodec.readLocation(in))),
 				new WireFormat<>(75, Join.class, (out, join) -> {
 					out.writeUuid(join.client());
 					out.writeString(join.address());
 					out.writeUuid(join.boot());
 					out.writeUuid(join.replaced());
-				}, (in) -> new Join(in.readUuid(), GroupCodec.readAddress(in), in.readUuid(), in.readUuid())),
+				}, (in) -> new Join(in.readUuid(), ModelCodec.readAddress(in), in.readUuid(), in.readUuid())),
 				new WireFormat<>(76, OperatorRequest.class, (out, request) -> {
 					out.writeUuid(request.client());
 					out.writeNumber(request.number());
 					OPERATOR_COMMANDS.write(out, request.command());
 					out.writeNumber(request.expectedEpoch());
-					out.writeList(request.members(), FrameWriter::writeString);
+					out.writeList(request.members(), ByteWriter::writeString);
 				}, (in) -> new OperatorRequest(in.readUuid(), in.readNumber(), OPERATOR_COMMANDS.read(in),
-						in.readNumber(), GroupCodec.readAddresses(in))),
+						in.readNumber(), ModelCodec.readAddresses(in))),
 				new WireFormat<>(77, OperatorReply.class, (out, reply) -> {
 					out.writeUuid(reply.client());
 					out.writeNumber(reply.number());
 					OPERATOR_OUTCOMES.write(out, reply.outcome());
-					GroupCodec.writeText(out, reply.message());
+					ModelCodec.writeText(out, reply.message());
 					out.writeNumber(reply.opNumber());
-					GroupCodec.write(out, reply.change());
+					ModelCodec.write(out, reply.change());
 				}, (in) -> new OperatorReply(in.readUuid(), in.readNumber(), OPERATOR_OUTCOMES.read(in),
-						GroupCodec.readText(in), in.readNumber(), GroupCodec.readChange(in))));
+						ModelCodec.readText(in), in.readNumber(), ModelCodec.readChange(in))));
 	}
 
 	/**
@@ -164,11 +170,11 @@ final class ClientMessageCodec {
 		return types().stream().filter((type) -> taken.contains(type.type())).toList();
 	}
 
-	static void write(FrameWriter out, ClientMessage message) {
+	static void write(ByteWriter out, ClientMessage message) {
 		CODEC.writeContent(out, message);
 	}
 
-	static ClientMessage read(FrameReader in) throws MalformedFrameException {
+	static ClientMessage read(ByteReader in) throws MalformedDataException {
 		return CODEC.readContent(in);
 	}
 
@@ -177,23 +183,23 @@ final class ClientMessageCodec {
 	 * would get them into the log, and an entry that fits in no frame would hold up the
 	 * group. What changes the group is not a client's to ask for.
 	 */
-	private static Request readRequest(FrameReader in) throws MalformedFrameException {
+	private static Request readRequest(ByteReader in) throws MalformedDataException {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
-				attempt(in), FieldCodec.OPERATIONS.read(in), in.readBytes());
+				attempt(in), ModelCodec.OPERATIONS.read(in), in.readBytes());
 		// An older client may offer a backup as the replier. The primary always declines.
-		LegacyMessageFields.readReplier(in);
+		LegacyFormats.readReplier(in);
 		if (!CLIENT_OPERATIONS.contains(request.operation())) {
-			throw new MalformedFrameException(
+			throw new MalformedDataException(
 					"Only the primary may issue " + request.operation() + ", but a client sent it");
 		}
 		if (request.operation() != Operation.COMMAND && request.payload().length > 0) {
-			throw new MalformedFrameException(
+			throw new MalformedDataException(
 					request.operation() + " must not have a payload, but has " + request.payload().length + " bytes");
 		}
 		return request;
 	}
 
-	private static int attempt(FrameReader in) throws MalformedFrameException {
+	private static int attempt(ByteReader in) throws MalformedDataException {
 		return in.readNumber(Integer.MAX_VALUE);
 	}
 

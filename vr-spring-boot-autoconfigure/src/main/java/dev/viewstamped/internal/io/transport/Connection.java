@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +148,7 @@ abstract class Connection {
 				}
 			}
 		}
-		catch (MalformedFrameException ex) {
+		catch (MalformedDataException ex) {
 			malformed(ex.getMessage());
 		}
 		catch (IOException ex) {
@@ -155,9 +156,12 @@ abstract class Connection {
 		}
 	}
 
-	private @Nullable ByteBuffer assemble(ByteBuffer part, boolean last) throws MalformedFrameException {
+	private @Nullable ByteBuffer assemble(ByteBuffer part, boolean last) throws MalformedDataException {
 		try {
 			return this.assembler.add(part, last, maxFrameBytes());
+		}
+		catch (MalformedDataException ex) {
+			throw ex;
 		}
 		catch (IOException ex) {
 			cut(CloseStatus.SERVICE_OVERLOAD, String.valueOf(ex.getMessage()));
@@ -281,7 +285,7 @@ abstract class Connection {
 
 	abstract void onOpen() throws IOException;
 
-	abstract void onHandshake(ByteBuffer frame) throws MalformedFrameException, IOException;
+	abstract void onHandshake(ByteBuffer frame) throws IOException;
 
 	abstract void onCut(String why);
 
@@ -296,7 +300,7 @@ abstract class Connection {
 	@FunctionalInterface
 	interface Receiver {
 
-		void receive(ByteBuffer frame) throws MalformedFrameException;
+		void receive(ByteBuffer frame) throws MalformedDataException;
 
 	}
 

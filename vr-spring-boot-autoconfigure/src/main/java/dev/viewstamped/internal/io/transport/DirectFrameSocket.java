@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 				this.input.readFrame(this);
 			}
 		}
-		catch (MalformedFrameException ex) {
+		catch (MalformedDataException ex) {
 			this.conversation.malformed(ex.getMessage());
 		}
 		catch (EOFException ex) {

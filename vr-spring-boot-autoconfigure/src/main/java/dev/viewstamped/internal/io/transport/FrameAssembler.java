@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +33,11 @@ final class FrameAssembler {
 	 * Add a part.
 	 * @return the message, valid until the next call; {@code null} before the last part
 	 */
-	synchronized @Nullable ByteBuffer add(ByteBuffer part, boolean last, int maxBytes)
-			throws MalformedFrameException, IOException {
+	synchronized @Nullable ByteBuffer add(ByteBuffer part, boolean last, int maxBytes) throws IOException {
 		long total = (long) this.length + part.remaining();
 		if (total > maxBytes) {
 			clear();
-			throw new MalformedFrameException("The frame exceeds the limit of " + maxBytes + " bytes");
+			throw new MalformedDataException("The frame exceeds the limit of " + maxBytes + " bytes");
 		}
 		if (last && this.length == 0) {
 			return part;

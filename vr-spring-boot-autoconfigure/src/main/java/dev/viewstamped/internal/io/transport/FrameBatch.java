@@ -4,6 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.NotInVersionException;
+import dev.viewstamped.internal.protocol.codec.SizeLimitException;
 import dev.viewstamped.internal.protocol.message.Message;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -27,9 +30,11 @@ final class FrameBatch<M extends Message> {
 	private final int maxBytes;
 
 	/** The buffer of the first frame, which is reused. */
-	private final FrameWriter first;
+	private final ByteWriter first;
 
-	private final List<FrameWriter> frames = new ArrayList<>();
+	private final BufferSize firstSize = new BufferSize(MessageCodec.INITIAL_BUFFER_BYTES);
+
+	private final List<ByteWriter> frames = new ArrayList<>();
 
 	private long bytes;
 
@@ -44,7 +49,7 @@ final class FrameBatch<M extends Message> {
 		this.first = newBuffer();
 	}
 
-	private FrameWriter newBuffer() {
+	private ByteWriter newBuffer() {
 		return this.codec.writer(FrameSocket.HEADER_BYTES + this.maxFrameBytes);
 	}
 
@@ -67,14 +72,14 @@ final class FrameBatch<M extends Message> {
 			logger.debug("Dropped a message that an older peer does not support: " + ex.getMessage());
 			return false;
 		}
-		catch (FrameOverflowException | IllegalArgumentException ex) {
+		catch (SizeLimitException | IllegalArgumentException ex) {
 			warnOnce(message, ex);
 			return false;
 		}
 	}
 
 	private boolean addToLastFrame(M message) {
-		FrameWriter last = this.frames.isEmpty() ? null : this.frames.get(this.frames.size() - 1);
+		ByteWriter last = this.frames.isEmpty() ? null : this.frames.get(this.frames.size() - 1);
 		if (last == null || last.position() >= FULL_FRAME_BYTES) {
 			return false;
 		}
@@ -82,14 +87,14 @@ final class FrameBatch<M extends Message> {
 			write(last, message);
 			return true;
 		}
-		catch (FrameOverflowException ex) {
+		catch (SizeLimitException ex) {
 			// It may fit into a frame of its own
 			return false;
 		}
 	}
 
 	private void addToNewFrame(M message) {
-		FrameWriter frame = this.frames.isEmpty() ? this.first : newBuffer();
+		ByteWriter frame = this.frames.isEmpty() ? this.first : newBuffer();
 		frame.rewindTo(0);
 		frame.skip(FrameSocket.HEADER_BYTES);
 		this.codec.begin(frame);
@@ -97,7 +102,7 @@ final class FrameBatch<M extends Message> {
 		this.frames.add(frame);
 	}
 
-	private void write(FrameWriter frame, M message) {
+	private void write(ByteWriter frame, M message) {
 		int start = frame.position();
 		try {
 			this.codec.write(frame, message);
@@ -134,12 +139,17 @@ final class FrameBatch<M extends Message> {
 	 * of room.
 	 */
 	ByteBuffer frame(int index) {
-		FrameWriter frame = this.frames.get(index);
+		ByteWriter frame = this.frames.get(index);
 		this.codec.seal(frame, FrameSocket.HEADER_BYTES, frame.position());
 		return ByteBuffer.wrap(frame.buffer(), FrameSocket.HEADER_BYTES, frame.position() - FrameSocket.HEADER_BYTES);
 	}
 
 	void clear() {
+		int capacity = this.first.buffer().length;
+		int size = this.firstSize.after(this.first.position(), capacity);
+		if (size < capacity) {
+			this.first.clear(size);
+		}
 		this.first.clear();
 		this.frames.clear();
 		this.bytes = 0;

@@ -4,6 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.EnumFormat;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
+
 /**
  * Encodes and decodes the frames of the challenge-response handshake that authenticates a
  * connection. The dialling end says hello, gets a challenge, answers it with its identity
@@ -26,6 +33,8 @@ final class HandshakeFrames {
 	static final int MAX_BYTES = 1 << 14;
 
 	static final int NONCE_BYTES = 32;
+
+	private static final int INITIAL_BYTES = 256;
 
 	private static final int MAX_PROOF_BYTES = 64;
 
@@ -55,7 +64,7 @@ final class HandshakeFrames {
 	}
 
 	static byte[] hello(Hello hello) {
-		FrameWriter out = begin(HELLO);
+		ByteWriter out = begin(HELLO);
 		out.writeByte(hello.version());
 		ROLES.write(out, hello.role());
 		out.writeBoolean(hello.secured());
@@ -63,49 +72,49 @@ final class HandshakeFrames {
 		return out.toByteArray();
 	}
 
-	static Hello readHello(ByteBuffer frame) throws MalformedFrameException {
+	static Hello readHello(ByteBuffer frame) throws MalformedDataException {
 		return read(frame, HELLO,
 				(in) -> new Hello(in.readByte(), ROLES.read(in), in.readBoolean(), in.readBytes(NONCE_BYTES)));
 	}
 
 	static byte[] challenge(Challenge challenge) {
-		FrameWriter out = begin(CHALLENGE);
+		ByteWriter out = begin(CHALLENGE);
 		out.writeByte(challenge.version());
 		out.writeBoolean(challenge.secured());
 		out.writeBytes(challenge.nonce());
 		return out.toByteArray();
 	}
 
-	static Challenge readChallenge(ByteBuffer frame) throws MalformedFrameException {
+	static Challenge readChallenge(ByteBuffer frame) throws MalformedDataException {
 		return read(frame, CHALLENGE,
 				(in) -> new Challenge(in.readByte(), in.readBoolean(), in.readBytes(NONCE_BYTES)));
 	}
 
 	static byte[] claim(Introduction introduction) {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		introduction.identity().write(out);
 		out.writeNumber(introduction.expectedMemberId());
 		out.writeString(introduction.dialled());
 		return out.toByteArray();
 	}
 
-	static Signed<Introduction> readProof(ByteBuffer frame) throws MalformedFrameException {
-		return readSigned(frame, PROOF, (in) -> new Introduction(Identity.read(in),
-				in.readNumber(FieldCodec.MAX_MEMBER_ID), in.readString(MAX_TEXT_BYTES)));
+	static Signed<Introduction> readProof(ByteBuffer frame) throws MalformedDataException {
+		return readSigned(frame, PROOF, (in) -> new Introduction(Identity.read(in), in.readNumber(Member.MAX_ID),
+				in.readString(MAX_TEXT_BYTES)));
 	}
 
 	static byte[] claim(Identity identity) {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		identity.write(out);
 		return out.toByteArray();
 	}
 
-	static Signed<Identity> readAccepted(ByteBuffer frame) throws MalformedFrameException {
+	static Signed<Identity> readAccepted(ByteBuffer frame) throws MalformedDataException {
 		return readSigned(frame, ACCEPTED, Identity::read);
 	}
 
 	static byte[] claim(Refusal refusal) {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		REASONS.write(out, refusal.reason());
 		String text = refusal.text();
 		out.writeString(text.substring(0, Math.min(text.length(), MAX_TEXT_BYTES / 4)));
@@ -116,7 +125,7 @@ final class HandshakeFrames {
 		return frame.hasRemaining() && frame.get(frame.position()) == REFUSED;
 	}
 
-	static Signed<Refusal> readRefused(ByteBuffer frame) throws MalformedFrameException {
+	static Signed<Refusal> readRefused(ByteBuffer frame) throws MalformedDataException {
 		return readSigned(frame, REFUSED, (in) -> new Refusal(REASONS.read(in), in.readString(MAX_TEXT_BYTES)));
 	}
 
@@ -126,40 +135,39 @@ final class HandshakeFrames {
 		return bytes;
 	}
 
-	private static FrameWriter begin(int kind) {
-		FrameWriter out = new FrameWriter(2 * MAX_BYTES);
+	private static ByteWriter begin(int kind) {
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		out.writeByte(kind);
 		return out;
 	}
 
 	static byte[] signed(int kind, byte[] claim, byte[] signature) {
-		FrameWriter out = begin(kind);
+		ByteWriter out = begin(kind);
 		out.writeBytes(claim);
 		out.writeBytes(signature);
 		return out.toByteArray();
 	}
 
-	private static <T> Signed<T> readSigned(ByteBuffer frame, int kind, FrameReader.Element<T> content)
-			throws MalformedFrameException {
+	private static <T> Signed<T> readSigned(ByteBuffer frame, int kind, ByteReader.Decoder<T> content)
+			throws MalformedDataException {
 		return read(frame, kind, (in) -> {
 			byte[] claim = in.readBytes(MAX_BYTES);
 			return new Signed<>(readAll(ByteBuffer.wrap(claim), content), claim, in.readBytes(MAX_PROOF_BYTES));
 		});
 	}
 
-	private static <T> T read(ByteBuffer frame, int kind, FrameReader.Element<T> content)
-			throws MalformedFrameException {
-		return readAll(frame.duplicate(), (in) -> {
+	private static <T> T read(ByteBuffer frame, int kind, ByteReader.Decoder<T> content) throws MalformedDataException {
+		return readAll(frame, (in) -> {
 			int actual = in.readByte();
 			if (actual != kind) {
-				throw new MalformedFrameException("Unexpected frame type " + actual + " in the handshake");
+				throw new MalformedDataException("Unexpected frame type " + actual + " in the handshake");
 			}
 			return content.read(in);
 		});
 	}
 
-	private static <T> T readAll(ByteBuffer bytes, FrameReader.Element<T> content) throws MalformedFrameException {
-		FrameReader in = new FrameReader(bytes, new UuidCache());
+	private static <T> T readAll(ByteBuffer bytes, ByteReader.Decoder<T> content) throws MalformedDataException {
+		ByteReader in = ByteReader.of(bytes, Versions.OLDEST_PROTOCOL);
 		T value = content.read(in);
 		in.expectEnd();
 		return value;

@@ -2,6 +2,11 @@ package dev.viewstamped.internal.io.transport;
 
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -27,22 +32,19 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 
 	private static final int MAX_MEMBERS_BYTES = 1 << 13;
 
-	private static final int MAX_ADDRESS_BYTES = 1 << 10;
-
 	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID boot, String address) {
 		String members = (settings.memberCount() > 0) ? addresses.describe() : "";
 		return new Identity(settings.group(), memberId, boot, settings.memberCount(),
 				members.substring(0, Math.min(members.length(), MAX_MEMBERS_BYTES / 4)),
-				(address.length() <= MAX_ADDRESS_BYTES / 4) ? address : "");
+				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "");
 	}
 
-	static Identity read(FrameReader in) throws MalformedFrameException {
-		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(FieldCodec.MAX_MEMBER_ID) - 1, in.readUuid(),
-				in.readNumber(FieldCodec.MAX_MEMBER_ID), in.readString(MAX_MEMBERS_BYTES),
-				in.readString(MAX_ADDRESS_BYTES));
+	static Identity read(ByteReader in) throws MalformedDataException {
+		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(Member.MAX_ID) - 1, in.readUuid(),
+				in.readNumber(Member.MAX_ID), in.readString(MAX_MEMBERS_BYTES), ModelCodec.readAddress(in));
 	}
 
-	void write(FrameWriter out) {
+	void write(ByteWriter out) {
 		out.writeString(this.group);
 		out.writeNumberOrNone(this.memberId);
 		out.writeUuid(this.boot);

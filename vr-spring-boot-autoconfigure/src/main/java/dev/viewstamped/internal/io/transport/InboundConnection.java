@@ -7,6 +7,7 @@ import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Signed;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.socket.CloseStatus;
@@ -88,10 +89,10 @@ final class InboundConnection extends Connection {
 	}
 
 	@Override
-	void onHandshake(ByteBuffer frame) throws MalformedFrameException, IOException {
+	void onHandshake(ByteBuffer frame) throws IOException {
 		ConnectionRole wanted = this.role;
 		if (this.decided) {
-			throw new MalformedFrameException("no further frame is expected on this connection");
+			throw new MalformedDataException("no further frame is expected on this connection");
 		}
 		if (wanted == null) {
 			onHello(frame);
@@ -141,10 +142,10 @@ final class InboundConnection extends Connection {
 				: new byte[0];
 	}
 
-	private void onHello(ByteBuffer frame) throws MalformedFrameException, IOException {
+	private void onHello(ByteBuffer frame) throws IOException {
 		Hello received = HandshakeFrames.readHello(frame);
 		if (received.nonce().length != HandshakeFrames.NONCE_BYTES) {
-			throw new MalformedFrameException("invalid nonce length of " + received.nonce().length + " bytes");
+			throw new MalformedDataException("invalid nonce length of " + received.nonce().length + " bytes");
 		}
 		int newest = context().protocols(received.role()).newest();
 		Refusal refusal = speak(Math.max(received.version(), Math.min(received.newest(), newest)), received.role());
@@ -153,7 +154,7 @@ final class InboundConnection extends Connection {
 			return;
 		}
 		if (this.clientEndpoint == received.role().isMember()) {
-			throw new MalformedFrameException("a " + received.role() + " connection was opened at the wrong endpoint");
+			throw new MalformedDataException("a " + received.role() + " connection was opened at the wrong endpoint");
 		}
 		this.secret = context().secret(received.role());
 		if (received.secured() != this.secret.isSet()) {
@@ -167,7 +168,7 @@ final class InboundConnection extends Connection {
 		wire().send(this.challengeFrame);
 	}
 
-	private void onProof(ByteBuffer frame, ConnectionRole wanted) throws MalformedFrameException, IOException {
+	private void onProof(ByteBuffer frame, ConnectionRole wanted) throws IOException {
 		Signed<Introduction> proof = HandshakeFrames.readProof(frame);
 		this.decided = true;
 		if (!this.secret.verify(proof.signature(), HandshakeFrames.DIAL, this.helloFrame, this.challengeFrame,

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Introduction;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -148,8 +149,7 @@ final class InboundConnections {
 	/**
 	 * Called when the other end has proven the secret.
 	 */
-	void proven(InboundConnection conversation, ConnectionRole role, Introduction introduction)
-			throws IOException, MalformedFrameException {
+	void proven(InboundConnection conversation, ConnectionRole role, Introduction introduction) throws IOException {
 		settled(conversation);
 		Identity own = this.context.roster().identity();
 		Identity other = introduction.identity();
@@ -174,7 +174,7 @@ final class InboundConnections {
 			return;
 		}
 		if (role.isMember() == (other.memberId() == TransportSettings.NO_MEMBER)) {
-			throw new MalformedFrameException(
+			throw new MalformedDataException(
 					"member ID " + other.memberId() + " is invalid for a " + role + " connection");
 		}
 		switch (role) {

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Versions;
 
@@ -22,6 +25,8 @@ final class MessageCodec<M extends Message> {
 
 	static final int FRAME_HEADER_BYTES = 6;
 
+	static final int INITIAL_BUFFER_BYTES = 1 << 13;
+
 	private static final int CHECKSUM_AT = 2;
 
 	private static final int MIN_MESSAGE_BYTES = 5;
@@ -30,15 +35,13 @@ final class MessageCodec<M extends Message> {
 
 	private final Map<Integer, WireFormat<? extends M>> byCode;
 
-	private final UuidCache uuids;
-
 	private final int version;
 
 	/**
 	 * A codec of the newest version of the protocol.
 	 */
 	MessageCodec(List<WireFormat<? extends M>> types) {
-		this(new HashMap<>(), new HashMap<>(), new UuidCache(), Versions.NEWEST_PROTOCOL);
+		this(new HashMap<>(), new HashMap<>(), Versions.NEWEST_PROTOCOL);
 		for (WireFormat<? extends M> type : types) {
 			this.byClass.put(type.type(), type);
 			this.byCode.put(type.code(), type);
@@ -46,10 +49,10 @@ final class MessageCodec<M extends Message> {
 	}
 
 	private MessageCodec(Map<Class<?>, WireFormat<? extends M>> byClass, Map<Integer, WireFormat<? extends M>> byCode,
-			UuidCache uuids, int version) {
+			int version) {
 		this.byClass = byClass;
 		this.byCode = byCode;
-		this.uuids = uuids;
+
 		this.version = version;
 	}
 
@@ -57,20 +60,20 @@ final class MessageCodec<M extends Message> {
 	 * A codec of the same messages for a link of the given version of the protocol.
 	 */
 	MessageCodec<M> of(int linkVersion) {
-		return new MessageCodec<>(this.byClass, this.byCode, this.uuids, linkVersion);
+		return new MessageCodec<>(this.byClass, this.byCode, linkVersion);
 	}
 
-	FrameWriter writer(int maxBytes) {
-		return new FrameWriter(maxBytes, this.version);
+	ByteWriter writer(int maxBytes) {
+		return new ByteWriter(new byte[Math.min(INITIAL_BUFFER_BYTES, maxBytes)], maxBytes, this.version);
 	}
 
-	void begin(FrameWriter out) {
+	void begin(ByteWriter out) {
 		out.writeByte(VERSION);
 		out.writeByte(0);
 		out.writeInt(0);
 	}
 
-	void write(FrameWriter out, M message) {
+	void write(ByteWriter out, M message) {
 		int start = out.position();
 		out.writeInt(0);
 		writeContent(out, message);
@@ -80,7 +83,7 @@ final class MessageCodec<M extends Message> {
 	/**
 	 * Write a message outside of a frame: its kind and its fields.
 	 */
-	void writeContent(FrameWriter out, M message) {
+	void writeContent(ByteWriter out, M message) {
 		WireFormat<? extends M> type = this.byClass.get(message.getClass());
 		if (type == null) {
 			throw new IllegalArgumentException("No message code is registered for " + message.getClass());
@@ -89,51 +92,54 @@ final class MessageCodec<M extends Message> {
 		type.write(out, message);
 	}
 
-	M readContent(FrameReader in) throws MalformedFrameException {
+	M readContent(ByteReader in) throws MalformedDataException {
 		int code = in.readByte();
 		WireFormat<? extends M> type = this.byCode.get(code);
 		if (type == null) {
-			throw new MalformedFrameException("Unknown message code " + code);
+			throw new MalformedDataException("Unknown message code " + code);
 		}
 		return type.read(in);
 	}
 
-	void seal(FrameWriter out, int start, int end) {
+	void seal(ByteWriter out, int start, int end) {
 		CRC32C checksum = new CRC32C();
 		checksum.update(out.buffer(), start, CHECKSUM_AT);
 		checksum.update(out.buffer(), start + FRAME_HEADER_BYTES, end - start - FRAME_HEADER_BYTES);
 		out.putInt(start + CHECKSUM_AT, (int) checksum.getValue());
 	}
 
-	List<M> read(ByteBuffer frame) throws MalformedFrameException {
+	List<M> read(ByteBuffer frame) throws MalformedDataException {
 		check(frame);
-		FrameReader in = new FrameReader(
-				frame.slice(frame.position() + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES), this.uuids,
-				this.version);
+		ByteReader in = ByteReader.of(frame, this.version);
+		in.skip(FRAME_HEADER_BYTES);
 		List<M> messages = new ArrayList<>(Math.min(16, in.remaining() / MIN_MESSAGE_BYTES));
 		while (in.remaining() > 0) {
-			FrameReader message = in.slice(in.readInt());
-			messages.add(readContent(message));
-			message.expectEnd();
+			int length = in.readInt();
+			int before = in.remaining();
+			messages.add(readContent(in));
+			if (before - in.remaining() != length) {
+				throw new MalformedDataException(
+						"A message declares " + length + " bytes, but has " + (before - in.remaining()));
+			}
 		}
 		return messages;
 	}
 
-	private void check(ByteBuffer frame) throws MalformedFrameException {
+	private void check(ByteBuffer frame) throws MalformedDataException {
 		if (frame.remaining() < FRAME_HEADER_BYTES) {
-			throw new MalformedFrameException(
+			throw new MalformedDataException(
 					"A frame of " + frame.remaining() + " bytes is shorter than the frame header");
 		}
 		int start = frame.position();
 		if (frame.get(start) != VERSION || frame.get(start + 1) != 0) {
-			throw new MalformedFrameException(
+			throw new MalformedDataException(
 					"Unsupported frame version " + frame.get(start) + " or flags " + frame.get(start + 1));
 		}
 		CRC32C checksum = new CRC32C();
 		checksum.update(frame.slice(start, CHECKSUM_AT));
 		checksum.update(frame.slice(start + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES));
 		if ((int) checksum.getValue() != frame.getInt(start + CHECKSUM_AT)) {
-			throw new MalformedFrameException("The frame checksum does not match");
+			throw new MalformedDataException("The frame checksum does not match");
 		}
 	}
 

@@ -148,7 +148,7 @@ final class OutboundConnection extends Connection {
 	}
 
 	@Override
-	void onHandshake(ByteBuffer frame) throws MalformedFrameException, IOException {
+	void onHandshake(ByteBuffer frame) throws IOException {
 		if (HandshakeFrames.isRefusal(frame)) {
 			onRefused(HandshakeFrames.readRefused(frame));
 		}
@@ -178,7 +178,7 @@ final class OutboundConnection extends Connection {
 		connection.abandon();
 	}
 
-	private void onChallenge(ByteBuffer frame) throws MalformedFrameException, IOException {
+	private void onChallenge(ByteBuffer frame) throws IOException {
 		Challenge challenge = HandshakeFrames.readChallenge(frame);
 		Refusal refusal = speak(challenge.version(), this.role);
 		if (refusal != null) {

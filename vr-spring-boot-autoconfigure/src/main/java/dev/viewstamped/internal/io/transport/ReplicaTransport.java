@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -257,7 +258,7 @@ public final class ReplicaTransport implements AutoCloseable {
 			List<PeerMessage> messages = spoken.read(frame);
 			for (PeerMessage message : messages) {
 				if (message.header().from() != memberId) {
-					throw new MalformedFrameException("member " + memberId + " sent a message that names member "
+					throw new MalformedDataException("member " + memberId + " sent a message that names member "
 							+ message.header().from() + " as its sender");
 				}
 			}

@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ final class SharedSecret {
 		try {
 			Mac mac = Mac.getInstance(ALGORITHM);
 			mac.init(this.key);
-			FrameWriter lengths = new FrameWriter(1 << 10);
+			ByteWriter lengths = new ByteWriter(1 << 10);
 			lengths.writeString(purpose);
 			for (byte[] part : parts) {
 				lengths.writeInt(part.length);

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 import dev.viewstamped.internal.protocol.message.QueryReply;
-
+import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	private static final Duration SHORTEST_DIAL_TIMEOUT = Duration.ofSeconds(5);
 
 	public TransportSettings {
-		if (memberCount < 0 || memberId < NO_MEMBER || memberId >= FieldCodec.MAX_MEMBER_ID) {
+		if (memberCount < 0 || memberId < NO_MEMBER || memberId >= Member.MAX_ID) {
 			throw new IllegalArgumentException(
 					"Member ID " + memberId + " is invalid for a group of " + memberCount + " members");
 		}

@@ -3,6 +3,8 @@ package dev.viewstamped.internal.io.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+
 /**
  * Parser for the frames of a WebSocket (RFC 6455 §5). What a client sends is masked, what
  * a server sends is not.
@@ -62,7 +64,7 @@ final class WebSocketInput {
 		throw new IOException("a line of the HTTP response exceeds " + maxBytes + " bytes");
 	}
 
-	void readFrame(Receiver receiver) throws IOException, MalformedFrameException {
+	void readFrame(Receiver receiver) throws IOException {
 		int first = this.in.readByte();
 		boolean last = (first & 0x80) != 0;
 		int code = first & 0x0f;
@@ -71,7 +73,7 @@ final class WebSocketInput {
 		}
 		int second = this.in.readByte();
 		if ((first & 0x70) != 0 || ((second & 0x80) != 0) != this.masked) {
-			throw new MalformedFrameException("invalid WebSocket header " + Integer.toHexString(first << 8 | second));
+			throw new MalformedDataException("invalid WebSocket header " + Integer.toHexString(first << 8 | second));
 		}
 		long length = readLength(second & 0x7f);
 		int key = this.masked ? (int) this.in.readNumber(Integer.BYTES) : 0;
@@ -83,7 +85,7 @@ final class WebSocketInput {
 		}
 	}
 
-	private long readLength(int shortLength) throws IOException, MalformedFrameException {
+	private long readLength(int shortLength) throws IOException {
 		if (shortLength < 126) {
 			return shortLength;
 		}
@@ -92,15 +94,14 @@ final class WebSocketInput {
 		}
 		long length = this.in.readNumber(Long.BYTES);
 		if (length < 0) {
-			throw new MalformedFrameException("invalid WebSocket frame length " + length);
+			throw new MalformedDataException("invalid WebSocket frame length " + length);
 		}
 		return length;
 	}
 
-	private void readControl(int code, boolean last, long length, int key, Receiver receiver)
-			throws IOException, MalformedFrameException {
+	private void readControl(int code, boolean last, long length, int key, Receiver receiver) throws IOException {
 		if (!last || length > MAX_CONTROL_BYTES || code > PONG) {
-			throw new MalformedFrameException(
+			throw new MalformedDataException(
 					"invalid WebSocket control frame (opcode " + code + ", " + length + " bytes)");
 		}
 		ByteBuffer content = this.in.readBytes((int) length, key);
@@ -112,24 +113,23 @@ final class WebSocketInput {
 		}
 	}
 
-	private static int readCode(ByteBuffer content) throws MalformedFrameException {
+	private static int readCode(ByteBuffer content) throws MalformedDataException {
 		if (!content.hasRemaining()) {
 			return WebSocketOutput.NO_CODE;
 		}
 		int code = (content.remaining() >= Short.BYTES) ? content.getShort() & 0xffff : 0;
 		if (code < MIN_CODE || code > MAX_CODE) {
-			throw new MalformedFrameException("invalid WebSocket close code " + code);
+			throw new MalformedDataException("invalid WebSocket close code " + code);
 		}
 		return code;
 	}
 
-	private void readData(int code, boolean last, long length, int key, Receiver receiver)
-			throws IOException, MalformedFrameException {
+	private void readData(int code, boolean last, long length, int key, Receiver receiver) throws IOException {
 		if (code == TEXT) {
-			throw new MalformedFrameException("expected a binary message");
+			throw new MalformedDataException("expected a binary message");
 		}
 		if (code != (this.unfinished ? CONTINUATION : BINARY)) {
-			throw new MalformedFrameException("unexpected WebSocket opcode " + code);
+			throw new MalformedDataException("unexpected WebSocket opcode " + code);
 		}
 		this.unfinished = !last;
 		// What is long comes in parts. Each begins with the key's first byte, since those

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Configuration(long epoch, List<Member> members) {
 
+	/** The largest number of members that a reconfiguration accepts. */
+	public static final int MAX_MEMBERS = 31;
+
 	public Configuration {
 		members = List.copyOf(members);
 		if (members.isEmpty()) {

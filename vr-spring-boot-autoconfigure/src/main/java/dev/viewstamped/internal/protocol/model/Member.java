@@ -8,4 +8,7 @@ package dev.viewstamped.internal.protocol.model;
  */
 public record Member(int memberId, String address) {
 
+	/** The largest member ID that a group assigns. */
+	public static final int MAX_ID = (1 << 16) - 1;
+
 }

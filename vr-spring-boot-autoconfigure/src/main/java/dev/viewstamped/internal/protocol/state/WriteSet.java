@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +18,7 @@ public final class WriteSet {
 
 	private final byte[] payload;
 
-	private int position;
+	private final int changesLength;
 
 	private final int commandStart;
 
@@ -27,11 +29,13 @@ public final class WriteSet {
 	/** Made when they are first needed. */
 	private @Nullable List<Change> changes;
 
-	private WriteSet(byte[] payload) {
+	private WriteSet(byte[] payload) throws MalformedDataException {
+		ByteReader in = new ByteReader(payload);
 		this.payload = payload;
-		this.commandLength = readNumber();
-		this.commandStart = skip(this.commandLength);
-		this.reply = readBytes();
+		this.commandLength = in.readNumber(Integer.MAX_VALUE);
+		this.commandStart = in.skip(this.commandLength);
+		this.reply = in.readBytes();
+		this.changesLength = in.remaining();
 	}
 
 	/**
@@ -41,7 +45,12 @@ public final class WriteSet {
 	 * @throws IllegalArgumentException if it is none
 	 */
 	public static WriteSet decode(byte[] payload) {
-		return new WriteSet(payload);
+		try {
+			return new WriteSet(payload);
+		}
+		catch (MalformedDataException ex) {
+			throw malformed(ex);
+		}
 	}
 
 	/**
@@ -88,75 +97,60 @@ public final class WriteSet {
 			known.forEach((change) -> change.applyTo(maps, observer));
 			return;
 		}
+		try {
+			this.changes = readAndApply(maps, observer);
+		}
+		catch (MalformedDataException ex) {
+			throw malformed(ex);
+		}
+	}
+
+	private List<Change> readAndApply(StateMaps maps, @Nullable ChangeObserver observer) throws MalformedDataException {
+		ByteReader in = new ByteReader(this.payload, this.payload.length - this.changesLength, this.changesLength);
 		List<Change> read = new ArrayList<>(1);
 		String map = null;
-		while (this.position < this.payload.length) {
-			int nameLength = readNumber();
+		while (in.remaining() > 0) {
+			int nameLength = in.readNumber(Integer.MAX_VALUE);
 			if (nameLength > 0) {
-				map = new String(this.payload, skip(nameLength), nameLength, StandardCharsets.UTF_8);
+				map = new String(this.payload, in.skip(nameLength), nameLength, StandardCharsets.UTF_8);
 			}
 			if (map == null) {
-				throw malformed("does not name a map");
+				throw new MalformedDataException("A change does not name its map");
 			}
-			Change change = readChange(map, maps);
+			Change change = readChange(in, map, maps);
 			change.applyTo(maps, observer);
 			read.add(change);
 		}
-		this.changes = read;
+		return read;
 	}
 
-	private Change readChange(String map, StateMaps maps) {
-		byte[] key = readBytes();
-		return new Change(map, key, switch (readNumber()) {
+	private Change readChange(ByteReader in, String map, StateMaps maps) throws MalformedDataException {
+		byte[] key = in.readBytes();
+		return new Change(map, key, switch (in.readNumber(Integer.MAX_VALUE)) {
 			case WriteSetWriter.REMOVED -> null;
-			case WriteSetWriter.VALUE -> readBytes();
-			case WriteSetWriter.MIDDLE -> readMiddle(maps.map(map).entries().get(key));
-			default -> throw malformed("contains an unknown kind of change");
+			case WriteSetWriter.VALUE -> in.readBytes();
+			case WriteSetWriter.MIDDLE -> readMiddle(in, maps.map(map).entries().get(key));
+			default -> throw new MalformedDataException("A change has an unknown type");
 		});
 	}
 
-	private byte[] readMiddle(byte @Nullable [] before) {
-		int prefix = readNumber();
-		int suffix = readNumber();
-		int middle = readNumber();
+	private byte[] readMiddle(ByteReader in, byte @Nullable [] before) throws MalformedDataException {
+		int prefix = in.readNumber(Integer.MAX_VALUE);
+		int suffix = in.readNumber(Integer.MAX_VALUE);
+		int middle = in.readNumber(Integer.MAX_VALUE);
+		int start = in.skip(middle);
 		if (before == null || (long) prefix + suffix > before.length) {
-			throw malformed("changes a part of a value that does not exist");
+			throw new MalformedDataException("A partial update does not match the existing value");
 		}
 		byte[] value = Arrays.copyOf(before, Math.addExact(prefix + suffix, middle));
-		System.arraycopy(this.payload, skip(middle), value, prefix, middle);
+		System.arraycopy(this.payload, start, value, prefix, middle);
 		System.arraycopy(before, before.length - suffix, value, prefix + middle, suffix);
 		return value;
 	}
 
-	private byte[] readBytes() {
-		int length = readNumber();
-		int start = skip(length);
-		return Arrays.copyOfRange(this.payload, start, start + length);
-	}
-
-	private int skip(int length) {
-		if (length < 0 || length > this.payload.length - this.position) {
-			throw malformed("is truncated");
-		}
-		this.position += length;
-		return this.position - length;
-	}
-
-	private int readNumber() {
-		int value = 0;
-		for (int shift = 0; shift < Integer.SIZE; shift += 7) {
-			byte next = this.payload[skip(1)];
-			value |= (next & 0x7F) << shift;
-			if (next >= 0) {
-				return value;
-			}
-		}
-		throw malformed("contains a number that is too large");
-	}
-
-	private static IllegalArgumentException malformed(String what) {
-		return new IllegalArgumentException("The log entry of a command " + what
-				+ ". It is damaged, or was written by a different version of vr-spring-boot");
+	private static IllegalArgumentException malformed(MalformedDataException ex) {
+		return new IllegalArgumentException("The log entry of a command is corrupt, or was written by an incompatible "
+				+ "version of vr-spring-boot: " + ex.getMessage(), ex);
 	}
 
 	/**

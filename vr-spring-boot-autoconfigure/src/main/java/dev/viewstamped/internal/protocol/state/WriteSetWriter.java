@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.service.json;
 
 import java.util.Base64;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
  * Fast JSON reader and writer of byte arrays, as Base64 strings like Jackson's.

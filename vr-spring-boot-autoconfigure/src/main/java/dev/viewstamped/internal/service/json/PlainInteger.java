@@ -2,7 +2,7 @@ package dev.viewstamped.internal.service.json;
 
 import java.nio.charset.StandardCharsets;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
  * Fast JSON reader and writer of {@code int} and {@code long}, which most records have.

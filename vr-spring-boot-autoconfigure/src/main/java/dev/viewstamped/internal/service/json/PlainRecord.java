@@ -3,7 +3,7 @@ package dev.viewstamped.internal.service.json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.service.json;
 
-import dev.viewstamped.internal.protocol.state.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
  * Fast-path JSON codec for a simple type, which bypasses Jackson and gives the same

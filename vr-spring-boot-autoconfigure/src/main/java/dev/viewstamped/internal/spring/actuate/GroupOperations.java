@@ -15,10 +15,12 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
@@ -43,8 +45,6 @@ final class GroupOperations {
 
 	/** For an answer that comes at the last moment. */
 	private static final Duration GRACE = Duration.ofSeconds(1);
-
-	private static final int MAX_MEMBERS = 31;
 
 	private static final int MAX_ADDRESS_LENGTH = 255;
 
@@ -90,9 +90,9 @@ final class GroupOperations {
 		if (members == null) {
 			return "members is missing. List the addresses of all members of the new group as host:port";
 		}
-		if (members.size() > MAX_MEMBERS) {
-			return "members lists " + members.size() + " addresses, but a group can have at most " + MAX_MEMBERS
-					+ " members";
+		if (members.size() > Configuration.MAX_MEMBERS) {
+			return "members lists " + members.size() + " addresses, but a group can have at most "
+					+ Configuration.MAX_MEMBERS + " members";
 		}
 		for (String member : members) {
 			if (member.isBlank() || member.length() > MAX_ADDRESS_LENGTH) {

@@ -9,6 +9,7 @@ import java.util.UUID;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Introduction;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,7 +63,7 @@ class HandshakeFramesTests {
 					default -> HandshakeFrames.readRefused(damaged);
 				}
 			}
-			catch (MalformedFrameException ex) {
+			catch (MalformedDataException ex) {
 				malformed++;
 			}
 		}

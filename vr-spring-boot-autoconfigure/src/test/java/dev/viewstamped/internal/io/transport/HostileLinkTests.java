@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -149,7 +150,7 @@ class HostileLinkTests {
 	void truncatedFrameClosesTheLinkAndIsCounted() throws Exception {
 		OutboundConnection link = handshake();
 		MessageCodec<ClientMessage> codec = new MessageCodec<>(ClientMessageCodec.types());
-		FrameWriter out = new FrameWriter(MEGABYTE);
+		ByteWriter out = new ByteWriter(MEGABYTE);
 		codec.begin(out);
 		codec.write(out, new RandomMessages(5).next(Request.class));
 		codec.seal(out, 0, out.position());

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -97,7 +98,7 @@ class LoweredVersionTests {
 		try {
 			return reading.read();
 		}
-		catch (MalformedFrameException ex) {
+		catch (MalformedDataException ex) {
 			throw new AssertionError(ex);
 		}
 	}
@@ -105,7 +106,7 @@ class LoweredVersionTests {
 	@FunctionalInterface
 	private interface Reading<T> {
 
-		T read() throws MalformedFrameException;
+		T read() throws MalformedDataException;
 
 	}
 

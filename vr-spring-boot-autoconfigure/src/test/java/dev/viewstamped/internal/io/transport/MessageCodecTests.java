@@ -12,6 +12,11 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.codec.NotInVersionException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Forward;
@@ -32,6 +37,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.PageRange;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -112,10 +118,10 @@ class MessageCodecTests {
 
 	@Test
 	void readWhenVersionDoesNotHaveAConstantThrows() {
-		FrameWriter out = new FrameWriter(MAX_BYTES, 10);
-		FieldCodec.OPERATIONS.write(out, Operation.UPGRADE);
-		FrameReader in = new FrameReader(ByteBuffer.wrap(out.toByteArray()), new UuidCache(), 9);
-		assertThatExceptionOfType(MalformedFrameException.class).isThrownBy(() -> FieldCodec.OPERATIONS.read(in));
+		ByteWriter out = this.peerCodec.of(10).writer(MAX_BYTES);
+		ModelCodec.OPERATIONS.write(out, Operation.UPGRADE);
+		ByteReader in = ByteReader.of(out.written(), 9);
+		assertThatExceptionOfType(MalformedDataException.class).isThrownBy(() -> ModelCodec.OPERATIONS.read(in));
 	}
 
 	@Test
@@ -123,69 +129,68 @@ class MessageCodecTests {
 		MessageCodec<PeerMessage> codec = new MessageCodec<>(
 				List.of(PeerMessageCodec
 					.type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
-							(in) -> new PrepareOk(FieldCodec.readHeader(in), in.readNumber()))
+							(in) -> new PrepareOk(PeerMessageCodec.readHeader(in), in.readNumber()))
 					.since(10)));
 		List<PeerMessage> messages = List.of(new PrepareOk(HEADER, 1));
 		assertThat(codec.of(10).read(frame(codec.of(10), messages))).isEqualTo(messages);
 		assertThatExceptionOfType(NotInVersionException.class).isThrownBy(() -> frame(codec.of(9), messages));
-		assertThatExceptionOfType(MalformedFrameException.class)
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> codec.of(9).read(frame(codec.of(10), messages)))
 			.withMessage("Protocol version 9 does not support PrepareOk");
 	}
 
 	@Test
 	void writeWhenNumberIsNegativeThrows() {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
+		ByteWriter out = new ByteWriter(16);
 		assertThatIllegalArgumentException().isThrownBy(() -> this.peerCodec.write(out, new PrepareOk(HEADER, -1)))
 			.withMessageContaining("-1");
 	}
 
 	@Test
 	void readWhenHistoryDoesNotAscendThrows() {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
-		FieldCodec.write(out, Viewstamp.ZERO);
+		ByteWriter out = new ByteWriter(16);
+		ModelCodec.write(out, Viewstamp.ZERO);
 		out.writeNumber(2);
 		for (int i = 0; i < 6; i++) {
 			out.writeNumber(1);
 		}
-		assertThatExceptionOfType(MalformedFrameException.class).isThrownBy(
-				() -> FieldCodec.readHistory(new FrameReader(ByteBuffer.wrap(out.toByteArray()), new UuidCache())));
+		assertThatExceptionOfType(MalformedDataException.class)
+			.isThrownBy(() -> ModelCodec.readHistory(new ByteReader(out.toByteArray())));
 	}
 
 	@Test
 	void readWhenListClaimsMoreThanTheFrameHoldsThrows() {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
+		ByteWriter out = new ByteWriter(16);
 		out.writeNumber(Integer.MAX_VALUE);
 		byte[] bytes = out.toByteArray();
-		assertThatExceptionOfType(MalformedFrameException.class)
-			.isThrownBy(() -> FieldCodec.readEntries(new FrameReader(ByteBuffer.wrap(bytes), new UuidCache())));
-		assertThatExceptionOfType(MalformedFrameException.class)
-			.isThrownBy(() -> new FrameReader(ByteBuffer.wrap(bytes), new UuidCache()).readBytes());
-		assertThatExceptionOfType(MalformedFrameException.class)
-			.isThrownBy(() -> FieldCodec.readCrashVector(new FrameReader(ByteBuffer.wrap(bytes), new UuidCache())));
+		assertThatExceptionOfType(MalformedDataException.class)
+			.isThrownBy(() -> ModelCodec.readEntries(new ByteReader(bytes)));
+		assertThatExceptionOfType(MalformedDataException.class).isThrownBy(() -> new ByteReader(bytes).readBytes());
+		assertThatExceptionOfType(MalformedDataException.class)
+			.isThrownBy(() -> ModelCodec.readCrashVector(new ByteReader(bytes)));
 	}
 
 	@Test
 	void readWhenPathIsTooLongThrows() {
 		GetPages deep = new GetPages(HEADER, CHECKPOINT, 1, 0,
-				List.of(new PageRange(Collections.nCopies(PageMessageCodec.MAX_PATH + 1, 1), 0, 1)));
-		assertThatExceptionOfType(MalformedFrameException.class)
+				List.of(new PageRange(Collections.nCopies(ModelCodec.MAX_PATH + 1, 1), 0, 1)));
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.peerCodec.read(frame(this.peerCodec, List.of(deep))));
 	}
 
 	@Test
 	void readWhenChildIsImpossibleThrows() {
 		GetPages wide = new GetPages(HEADER, CHECKPOINT, 1, 0,
-				List.of(new PageRange(List.of(PageMessageCodec.MAX_CHILD + 1), 0, 1)));
-		assertThatExceptionOfType(MalformedFrameException.class)
+				List.of(new PageRange(List.of(ModelCodec.MAX_CHILD + 1), 0, 1)));
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.peerCodec.read(frame(this.peerCodec, List.of(wide))));
 	}
 
 	@Test
 	void readWhenTooManyPagesAreAskedForThrows() {
 		GetPages many = new GetPages(HEADER, CHECKPOINT, 1, 0,
-				Collections.nCopies(PageMessageCodec.MAX_RANGES + 1, new PageRange(List.of(), 0, 1)));
-		assertThatExceptionOfType(MalformedFrameException.class)
+				Collections.nCopies(PeerMessageCodec.MAX_RANGES + 1, new PageRange(List.of(), 0, 1)));
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.peerCodec.read(frame(this.peerCodec, List.of(many))));
 	}
 
@@ -193,10 +198,10 @@ class MessageCodecTests {
 	@EnumSource(names = { "REGISTER", "ACKNOWLEDGE" })
 	void readWhenRequestThatIsNoCommandHasPayloadThrows(Operation operation) {
 		Request request = new Request(Header.NO_GROUP, new UUID(1, 2), 0, 0, 0, 1, operation, new byte[1]);
-		assertThatExceptionOfType(MalformedFrameException.class)
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))))
 			.withMessageContaining("must not have a payload, but has 1 bytes");
-		assertThatExceptionOfType(MalformedFrameException.class)
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.peerCodec.read(frame(this.peerCodec, List.of(new Forward(HEADER, request)))));
 	}
 
@@ -204,36 +209,36 @@ class MessageCodecTests {
 	@EnumSource(mode = Mode.EXCLUDE, names = { "COMMAND", "REGISTER", "ACKNOWLEDGE" })
 	void readWhenClientAsksForWhatThePrimaryMakesThrows(Operation operation) {
 		Request request = new Request(Header.NO_GROUP, new UUID(1, 2), 0, 0, 0, 1, operation, new byte[0]);
-		assertThatExceptionOfType(MalformedFrameException.class)
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))))
 			.withMessage("Only the primary may issue " + operation + ", but a client sent it");
 	}
 
 	@Test
 	void readWhenMembersDoNotAscendThrows() {
-		FrameWriter out = new FrameWriter(MAX_BYTES);
+		ByteWriter out = new ByteWriter(16);
 		out.writeNumber(1);
 		out.writeNumber(2);
 		for (int i = 0; i < 2; i++) {
 			out.writeNumber(7);
 			out.writeString("localhost:1");
 		}
-		assertThatExceptionOfType(MalformedFrameException.class).isThrownBy(
-				() -> GroupCodec.readMembership(new FrameReader(ByteBuffer.wrap(out.toByteArray()), new UuidCache())));
+		assertThatExceptionOfType(MalformedDataException.class)
+			.isThrownBy(() -> ModelCodec.readMembership(new ByteReader(out.toByteArray())));
 	}
 
 	@Test
 	void readWhenAddressIsTooLongThrows() {
-		Join join = new Join(new UUID(1, 2), "x".repeat(GroupCodec.MAX_ADDRESS_BYTES + 1), new UUID(3, 4), Join.NOBODY);
-		assertThatExceptionOfType(MalformedFrameException.class)
+		Join join = new Join(new UUID(1, 2), "x".repeat(ModelCodec.MAX_ADDRESS_BYTES + 1), new UUID(3, 4), Join.NOBODY);
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(join))));
 	}
 
 	@Test
 	void readWhenTooManyMembersAreAskedForThrows() {
 		OperatorRequest request = new OperatorRequest(new UUID(1, 2), 1, OperatorCommand.RECONFIGURE, 0,
-				Collections.nCopies(GroupCodec.MAX_MEMBERS + 1, "a:1"));
-		assertThatExceptionOfType(MalformedFrameException.class)
+				Collections.nCopies(Member.MAX_ID + 2, "a:1"));
+		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))));
 	}
 
@@ -253,7 +258,7 @@ class MessageCodecTests {
 		for (int bit = 0; bit < frame.length * 8; bit++) {
 			byte[] flipped = frame.clone();
 			flipped[bit / 8] ^= (byte) (1 << (bit % 8));
-			assertThatExceptionOfType(MalformedFrameException.class)
+			assertThatExceptionOfType(MalformedDataException.class)
 				.isThrownBy(() -> this.peerCodec.read(ByteBuffer.wrap(flipped)));
 		}
 	}
@@ -276,7 +281,7 @@ class MessageCodecTests {
 			try {
 				assertThat((peer ? this.peerCodec : this.clientCodec).read(ByteBuffer.wrap(bytes))).isNotNull();
 			}
-			catch (MalformedFrameException ex) {
+			catch (MalformedDataException ex) {
 				malformed++;
 			}
 		}
@@ -338,7 +343,7 @@ class MessageCodecTests {
 	}
 
 	private static <M extends Message> ByteBuffer frame(MessageCodec<M> codec, List<? extends M> messages) {
-		FrameWriter out = codec.writer(MAX_BYTES);
+		ByteWriter out = codec.writer(MAX_BYTES);
 		codec.begin(out);
 		messages.forEach((message) -> codec.write(out, message));
 		codec.seal(out, 0, out.position());

@@ -13,6 +13,8 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
@@ -91,7 +93,7 @@ class MessageFormatTests {
 			}
 			return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
 		}
-		catch (NoSuchAlgorithmException | MalformedFrameException ex) {
+		catch (NoSuchAlgorithmException | MalformedDataException ex) {
 			throw new IllegalStateException(ex);
 		}
 	}
@@ -102,8 +104,8 @@ class MessageFormatTests {
 	 * read such a frame as the same request.
 	 */
 	private static <M extends Message> ByteBuffer frameWithReplier(MessageCodec<M> codec, M message, int replier)
-			throws MalformedFrameException {
-		FrameWriter out = codec.writer(MAX_BYTES);
+			throws MalformedDataException {
+		ByteWriter out = codec.writer(MAX_BYTES);
 		codec.begin(out);
 		codec.write(out, message);
 		byte[] own = out.toByteArray();

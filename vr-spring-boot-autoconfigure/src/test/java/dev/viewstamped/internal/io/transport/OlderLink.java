@@ -2,6 +2,9 @@ package dev.viewstamped.internal.io.transport;
 
 import java.nio.ByteBuffer;
 
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.NotInVersionException;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +31,7 @@ public final class OlderLink {
 	 * @return the same without what is newer; {@code null} if that cannot be said at all
 	 */
 	public @Nullable PeerMessage carry(PeerMessage message) {
-		FrameWriter out = this.codec.writer(MAX_BYTES);
+		ByteWriter out = this.codec.writer(MAX_BYTES);
 		this.codec.begin(out);
 		try {
 			this.codec.write(out, message);
@@ -40,7 +43,7 @@ public final class OlderLink {
 		try {
 			return this.codec.read(ByteBuffer.wrap(out.buffer(), 0, out.position())).get(0);
 		}
-		catch (MalformedFrameException ex) {
+		catch (MalformedDataException ex) {
 			throw new IllegalStateException("An older release cannot read " + message, ex);
 		}
 	}

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -92,7 +93,7 @@ class UnfinishedFramesTests {
 	private void assertThatLargeFrameArrives() throws Exception {
 		QueryRequest query = new QueryRequest(UUID.randomUUID(), 1, Consistency.STALE, 0, 1000, new byte[MEGABYTE]);
 		MessageCodec<ClientMessage> codec = new MessageCodec<>(ClientMessageCodec.types());
-		FrameWriter out = new FrameWriter(2 * MEGABYTE);
+		ByteWriter out = new ByteWriter(2 * MEGABYTE);
 		codec.begin(out);
 		codec.write(out, query);
 		codec.seal(out, 0, out.position());

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -218,7 +219,7 @@ class WebSocketFramesTests {
 	@Test
 	void whatIsNotMaskedByAClientIsMalformed() {
 		WebSocketInput input = new WebSocketInput(MemorySocket.of(new byte[] { (byte) 0x82, 1, 7 })::read, true);
-		assertThatExceptionOfType(MalformedFrameException.class).isThrownBy(() -> input.readFrame(new Received()));
+		assertThatExceptionOfType(MalformedDataException.class).isThrownBy(() -> input.readFrame(new Received()));
 	}
 
 	@Test
@@ -247,7 +248,7 @@ class WebSocketFramesTests {
 					input.readFrame(received);
 				}
 			}
-			catch (EOFException | MalformedFrameException ex) {
+			catch (EOFException | MalformedDataException ex) {
 				assertThat(received.bytes()).isLessThanOrEqualTo(2000);
 			}
 		}
@@ -263,7 +264,7 @@ class WebSocketFramesTests {
 			sent[i] = (byte) bytes[i];
 		}
 		WebSocketInput input = new WebSocketInput(MemorySocket.of(sent)::read, false);
-		assertThatExceptionOfType(MalformedFrameException.class).as(Arrays.toString(bytes)).isThrownBy(() -> {
+		assertThatExceptionOfType(MalformedDataException.class).as(Arrays.toString(bytes)).isThrownBy(() -> {
 			while (true) {
 				input.readFrame(new Received());
 			}

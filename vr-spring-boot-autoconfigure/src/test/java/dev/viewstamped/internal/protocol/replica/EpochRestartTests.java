@@ -24,7 +24,6 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +42,7 @@ class EpochRestartTests {
 	private static final Entry FIRST = DurableReplica.entry(0, 1);
 
 	private static final Entry CHANGE = new Entry(0, 0, 2, 2, Operation.RECONFIGURE, MembershipPayload.PRIMARY, 0, 0, 0,
-			new MembershipPayload.Change(NEXT, List.of(0L, 0L, 0L), OLD).encode());
+			new MembershipPayload.Change(NEXT, List.of(0L, 0L, 0L), OLD).encode(Versions.OLDEST_PROTOCOL));
 
 	private static final Viewstamp START = new Viewstamp(0, 0, 2);
 

@@ -81,7 +81,8 @@ public interface Inside {
 	 * @return the payload
 	 */
 	static byte[] payload(NextEpoch next, Configuration replaced) {
-		return new MembershipPayload.Change(next.configuration(), next.incarnations(), replaced).encode();
+		return new MembershipPayload.Change(next.configuration(), next.incarnations(), replaced)
+			.encode(Versions.OLDEST_PROTOCOL);
 	}
 
 	/**

@@ -43,7 +43,7 @@ public class CodecBenchmark {
 
 	private final MessageCodec<PeerMessage> codec = new MessageCodec<>(PeerMessageCodec.types());
 
-	private final FrameWriter out = new FrameWriter(MAX_FRAME_BYTES);
+	private final ByteWriter out = new ByteWriter(MAX_FRAME_BYTES);
 
 	private Prepare prepare;
 
@@ -80,10 +80,10 @@ public class CodecBenchmark {
 	/**
 	 * Read a frame.
 	 * @return the messages in it
-	 * @throws MalformedFrameException never
+	 * @throws MalformedDataException never
 	 */
 	@Benchmark
-	public List<PeerMessage> read() throws MalformedFrameException {
+	public List<PeerMessage> read() throws MalformedDataException {
 		return this.codec.read(ByteBuffer.wrap(this.frame));
 	}
 

@@ -88,7 +88,7 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 		catch (EOFException ex) {
 			close();
 		}
-		catch (IOException | MalformedFrameException ex) {
+		catch (IOException ex) {
 			if (!this.closed) {
 				throw new IllegalStateException("The connection has failed", ex);
 			}

@@ -1,19 +1,17 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.LegacyFormats;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.core.MembershipFormat;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
 
@@ -48,32 +46,40 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	}
 
 	public byte[] encode() {
-		try {
-			ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-			DataOutputStream out = new DataOutputStream(bytes);
-			Versions versions = this.membership.versions();
-			if (versions.equals(Versions.FIRST)) {
-				out.writeInt(FIRST_FORMAT);
-			}
-			else {
-				out.writeInt(FORMAT);
-				out.writeInt(versions.protocol());
-				out.writeInt(versions.level());
-			}
-			out.writeLong(this.timestampNanos);
-			out.writeLong(this.payloadBytes);
-			ClientTableSnapshot.write(out, this.history.begin());
-			out.writeInt(this.history.runs().size());
-			for (History.Run run : this.history.runs()) {
-				ClientTableSnapshot.write(out, new Viewstamp(run.epoch(), run.view(), run.lastOpNumber()));
-			}
-			MembershipFormat.write(out, this.membership);
-			this.clientTable.write(out);
-			return bytes.toByteArray();
+		Versions versions = this.membership.versions();
+		ByteWriter out = LegacyFormats.checkpointWriter(versions.protocol());
+		if (versions.equals(Versions.FIRST)) {
+			out.writeInt(FIRST_FORMAT);
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
+		else {
+			out.writeInt(FORMAT);
+			out.writeInt(versions.protocol());
+			out.writeInt(versions.level());
 		}
+		out.writeLong(this.timestampNanos);
+		out.writeNumber(this.payloadBytes);
+		ModelCodec.write(out, this.history);
+		ModelCodec.write(out, withoutLocalSettings(this.membership));
+		this.clientTable.write(out);
+		return out.toByteArray();
+	}
+
+	/**
+	 * Remove the addresses of the first configuration. Each replica reads them from its
+	 * own settings, so they can differ between replicas.
+	 */
+	private static Membership withoutLocalSettings(Membership membership) {
+		if (membership.epoch() > 0) {
+			return membership;
+		}
+		List<Member> members = membership.configuration()
+			.members()
+			.stream()
+			.map((member) -> new Member(member.memberId(), ""))
+			.toList();
+		return new Membership(new Configuration(0, members), membership.incarnations(), membership.oldConfiguration(),
+				membership.epochStart(), membership.standbys(), membership.nextMemberId(), membership.checkedEpoch(),
+				membership.versions());
 	}
 
 	/**
@@ -84,31 +90,25 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	 * version can read
 	 */
 	public static ProtocolSection decode(byte[] bytes) {
-		try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-			int format = in.readInt();
+		try {
+			ByteReader header = new ByteReader(bytes);
+			int format = header.readInt();
 			if (format != FIRST_FORMAT && format != FORMAT) {
 				throw new IllegalArgumentException("The protocol section has format " + format
 						+ ", but this version only reads formats " + FIRST_FORMAT + " and " + FORMAT);
 			}
-			Versions versions = (format == FIRST_FORMAT) ? Versions.FIRST : new Versions(in.readInt(), in.readInt());
+			Versions versions = (format == FIRST_FORMAT) ? Versions.FIRST
+					: new Versions(header.readInt(), header.readInt());
 			if (versions.protocol() > Versions.NEWEST_PROTOCOL) {
 				throw new IllegalArgumentException("The protocol section requires " + versions
 						+ ", but this version only supports up to protocol " + Versions.NEWEST_PROTOCOL);
 			}
-			long timestampNanos = in.readLong();
-			long payloadBytes = in.readLong();
-			Viewstamp begin = ClientTableSnapshot.readViewstamp(in);
-			int runs = ClientTableSnapshot.readCount(in, LogBase.MAX_RUNS);
-			List<History.Run> history = new ArrayList<>();
-			for (int i = 0; i < runs; i++) {
-				Viewstamp last = ClientTableSnapshot.readViewstamp(in);
-				history.add(new History.Run(last.epoch(), last.view(), last.opNumber()));
-			}
-			Membership membership = MembershipFormat.readMembership(in, versions);
-			return new ProtocolSection(timestampNanos, payloadBytes, new History(begin, history), membership,
-					ClientTableSnapshot.read(in));
+			ByteReader in = LegacyFormats.checkpointReader(bytes, bytes.length - header.remaining(),
+					versions.protocol());
+			return new ProtocolSection(in.readLong(), in.readNumber(), ModelCodec.readHistory(in),
+					ModelCodec.readMembership(in).withVersions(versions), ClientTableSnapshot.read(in));
 		}
-		catch (IOException ex) {
+		catch (MalformedDataException ex) {
 			throw new IllegalArgumentException("The protocol section is truncated or damaged: " + ex.getMessage(), ex);
 		}
 	}

@@ -1,19 +1,17 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.LegacyFormats;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -28,16 +26,9 @@ public final class MembershipPayload {
 	/** Client of the entries that a primary makes itself. */
 	public static final UUID PRIMARY = Header.NO_GROUP;
 
-	public static final int MAX_MEMBERS = 31;
-
 	public static final int MAX_STANDBYS = 16;
 
 	public static final int MAX_ADDRESS_CHARS = 300;
-
-	/** Ids travel in two bytes. */
-	public static final int MAX_MEMBER_ID = (1 << 16) - 1;
-
-	private static final int FORMAT = 1;
 
 	private MembershipPayload() {
 	}
@@ -81,16 +72,19 @@ public final class MembershipPayload {
 					before.epochStart(), standbys, nextMemberId, before.checkedEpoch(), before.versions());
 		}
 
-		public byte[] encode() {
-			return write((out) -> {
-				out.writeUTF(this.address);
-				write(out, this.boot);
-				out.writeInt(this.displaced);
-			});
+		/**
+		 * Encode the payload for the protocol version that the group has agreed on.
+		 */
+		public byte[] encode(int protocol) {
+			ByteWriter out = LegacyFormats.membershipEntryWriter(protocol);
+			out.writeString(this.address);
+			out.writeUuid(this.boot);
+			out.writeInt(this.displaced);
+			return out.toByteArray();
 		}
 
 		public static Admission decode(byte[] payload) {
-			return read(payload, (in) -> new Admission(readAddress(in), readUuid(in), in.readInt()));
+			return read(payload, (in) -> new Admission(ModelCodec.readAddress(in), in.readUuid(), in.readInt()));
 		}
 
 	}
@@ -120,24 +114,21 @@ public final class MembershipPayload {
 					before.nextMemberId(), before.checkedEpoch(), before.versions());
 		}
 
-		public byte[] encode() {
-			return write((out) -> {
-				write(out, this.next);
-				for (long incarnation : this.incarnations) {
-					out.writeLong(incarnation);
-				}
-				write(out, this.replaced);
-			});
+		/**
+		 * Encode the payload for the protocol version that the group has agreed on.
+		 */
+		public byte[] encode(int protocol) {
+			ByteWriter out = LegacyFormats.membershipEntryWriter(protocol);
+			ModelCodec.write(out, this.next);
+			this.incarnations.forEach(out::writeNumber);
+			ModelCodec.write(out, this.replaced);
+			return out.toByteArray();
 		}
 
 		public static Change decode(byte[] payload) {
 			return read(payload, (in) -> {
-				Configuration next = readConfiguration(in);
-				List<Long> incarnations = new ArrayList<>();
-				for (int i = 0; i < next.size(); i++) {
-					incarnations.add(in.readLong());
-				}
-				return new Change(next, incarnations, readConfiguration(in));
+				Configuration next = ModelCodec.readConfiguration(in);
+				return new Change(next, ModelCodec.readIncarnations(in, next), ModelCodec.readConfiguration(in));
 			});
 		}
 
@@ -157,104 +148,33 @@ public final class MembershipPayload {
 			return before.withVersions(before.versions().union(this.versions));
 		}
 
+		/**
+		 * Encode the payload in the oldest format. A release that does not support the
+		 * new versions must still be able to read them, so that it can report why it
+		 * stops.
+		 */
 		public byte[] encode() {
-			return write((out) -> {
-				out.writeInt(this.versions.protocol());
-				out.writeInt(this.versions.level());
-			});
+			ByteWriter out = LegacyFormats.membershipEntryWriter(Versions.OLDEST_PROTOCOL);
+			ModelCodec.write(out, this.versions);
+			return out.toByteArray();
 		}
 
 		public static NewVersions decode(byte[] payload) {
-			return read(payload, (in) -> new NewVersions(new Versions(in.readInt(), in.readInt())));
+			return read(payload, (in) -> new NewVersions(ModelCodec.readVersions(in)));
 		}
 
 	}
 
-	private interface Body {
-
-		void write(DataOutputStream out) throws IOException;
-
-	}
-
-	private interface BodyReader<T> {
-
-		T read(DataInputStream in) throws IOException;
-
-	}
-
-	private static byte[] write(Body body) {
+	private static <T> T read(byte[] payload, ByteReader.Decoder<T> decoder) {
 		try {
-			ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-			DataOutputStream out = new DataOutputStream(bytes);
-			out.writeByte(FORMAT);
-			body.write(out);
-			return bytes.toByteArray();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private static <T> T read(byte[] payload, BodyReader<T> body) {
-		try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload))) {
-			int format = in.readByte();
-			if (format != FORMAT) {
-				throw new IllegalArgumentException(
-						"The entry has format " + format + ", but this version only reads format " + FORMAT);
-			}
-			T value = body.read(in);
-			if (in.available() > 0) {
-				throw new IllegalArgumentException("The entry has " + in.available() + " unexpected trailing bytes");
-			}
+			ByteReader in = LegacyFormats.membershipEntryReader(payload);
+			T value = decoder.read(in);
+			in.expectEnd();
 			return value;
 		}
-		catch (IOException ex) {
-			throw new IllegalArgumentException("The entry is truncated or damaged: " + ex.getMessage(), ex);
+		catch (MalformedDataException ex) {
+			throw new IllegalArgumentException("Cannot decode a membership entry: " + ex.getMessage(), ex);
 		}
-	}
-
-	private static void write(DataOutputStream out, UUID uuid) throws IOException {
-		out.writeLong(uuid.getMostSignificantBits());
-		out.writeLong(uuid.getLeastSignificantBits());
-	}
-
-	private static UUID readUuid(DataInputStream in) throws IOException {
-		return new UUID(in.readLong(), in.readLong());
-	}
-
-	private static void write(DataOutputStream out, Configuration configuration) throws IOException {
-		out.writeLong(configuration.epoch());
-		out.writeByte(configuration.size());
-		for (Member member : configuration.members()) {
-			out.writeInt(member.memberId());
-			out.writeUTF(member.address());
-		}
-	}
-
-	private static Configuration readConfiguration(DataInputStream in) throws IOException {
-		long epoch = in.readLong();
-		int size = in.readUnsignedByte();
-		if (epoch < 0) {
-			throw new IllegalArgumentException("The entry has the invalid epoch " + epoch);
-		}
-		List<Member> members = new ArrayList<>();
-		for (int i = 0; i < size; i++) {
-			int memberId = in.readInt();
-			if (memberId < 0 || memberId > MAX_MEMBER_ID) {
-				throw new IllegalArgumentException("The entry has the invalid member ID " + memberId);
-			}
-			members.add(new Member(memberId, readAddress(in)));
-		}
-		return new Configuration(epoch, members);
-	}
-
-	private static String readAddress(DataInputStream in) throws IOException {
-		String address = in.readUTF();
-		if (address.length() > MAX_ADDRESS_CHARS) {
-			throw new IllegalArgumentException("The entry has an address of " + address.length()
-					+ " characters, but the limit is " + MAX_ADDRESS_CHARS);
-		}
-		return address;
 	}
 
 }

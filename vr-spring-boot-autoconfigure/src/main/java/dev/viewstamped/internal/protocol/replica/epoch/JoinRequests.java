@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -17,7 +18,6 @@ import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,14 +127,15 @@ public final class JoinRequests {
 		}
 		boolean full = membership.standbys().size() >= MembershipPayload.MAX_STANDBYS;
 		Standby displaced = full ? mostSilent(membership) : null;
-		if (membership.nextMemberId() <= MembershipPayload.MAX_MEMBER_ID && (!full || displaced != null)) {
+		if (membership.nextMemberId() <= Member.MAX_ID && (!full || displaced != null)) {
 			propose(message, (displaced != null) ? displaced.memberId() : -1);
 		}
 	}
 
 	private void propose(Join message, int displaced) {
 		this.normalCase.propose(Operation.ADMIT,
-				new MembershipPayload.Admission(message.address(), message.boot(), displaced).encode());
+				new MembershipPayload.Admission(message.address(), message.boot(), displaced)
+					.encode(this.state.participants().membership().versions().protocol()));
 	}
 
 	/** The standby that has been silent for longest, if any is. */

@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,7 +212,8 @@ public final class Reconfiguration {
 			refusal = current.group().whyUnavailable();
 			if (refusal == null && mayAppend()) {
 				this.warmUp = null;
-				this.normalCase.propose(Operation.RECONFIGURE, current.group().change().encode());
+				this.normalCase.propose(Operation.RECONFIGURE,
+						current.group().change().encode(this.state.participants().membership().versions().protocol()));
 				this.reads.leftView();
 				return;
 			}

@@ -71,8 +71,8 @@ public final class TargetMembers {
 					+ this.addresses.size() + ": " + list(this.addresses)
 					+ ". List all members of the new group, including those that remain.";
 		}
-		if (this.addresses.size() > MembershipPayload.MAX_MEMBERS) {
-			return "A group can have at most " + MembershipPayload.MAX_MEMBERS + " members, but the request lists "
+		if (this.addresses.size() > Configuration.MAX_MEMBERS) {
+			return "A group can have at most " + Configuration.MAX_MEMBERS + " members, but the request lists "
 					+ this.addresses.size() + ".";
 		}
 		Set<String> seen = new HashSet<>();

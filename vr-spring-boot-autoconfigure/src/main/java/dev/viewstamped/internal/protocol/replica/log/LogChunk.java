@@ -5,7 +5,6 @@ import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.HeapSize;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +45,8 @@ final class LogChunk {
 		return BYTES_PER_ENTRY + ((HeapSize.ofArray(payloadLength) + 7L) & ~7L);
 	}
 
-	Entry get(int slot, long opNumber) {
-		return (this.packed != null) ? this.packed.get(slot, opNumber) : entry(slot);
+	Entry get(int slot) {
+		return (this.packed != null) ? this.packed.get(slot) : entry(slot);
 	}
 
 	private Entry entry(int slot) {
@@ -74,10 +73,9 @@ final class LogChunk {
 	/**
 	 * Remove the last entry.
 	 * @param slot its slot
-	 * @param opNumber its op-number
 	 */
-	void removeLast(int slot, long opNumber) {
-		unpack(opNumber - slot);
+	void removeLast(int slot) {
+		unpack();
 		this.bytes -= bytesOf(slot);
 		remove(slot);
 	}
@@ -94,7 +92,7 @@ final class LogChunk {
 	void pack(ArrayPool arrays) {
 		boolean complete = this.packed == null && !Arrays.asList(this.entries).contains(null);
 		if (complete && PackedEntries.isWorthIt(SIZE, this.payloadBytes)) {
-			this.packed = PackedEntries.of(this.entries, this.payloadBytes, arrays);
+			this.packed = new PackedEntries(this.entries, this.payloadBytes, arrays);
 			this.entries = new @Nullable Entry[0];
 		}
 	}
@@ -109,13 +107,13 @@ final class LogChunk {
 		}
 	}
 
-	private void unpack(long firstOpNumber) {
+	private void unpack() {
 		PackedEntries present = this.packed;
 		if (present != null) {
 			this.packed = null;
 			this.entries = new @Nullable Entry[SIZE];
 			for (int slot = 0; slot < SIZE; slot++) {
-				this.entries[slot] = present.get(slot, firstOpNumber + slot);
+				this.entries[slot] = present.get(slot);
 			}
 		}
 	}

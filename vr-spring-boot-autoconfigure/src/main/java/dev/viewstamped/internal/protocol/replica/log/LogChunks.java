@@ -59,7 +59,7 @@ final class LogChunks {
 	}
 
 	Entry get(long opNumber) {
-		return chunk(opNumber).get(slot(opNumber), opNumber);
+		return chunk(opNumber).get(slot(opNumber));
 	}
 
 	/**
@@ -80,7 +80,7 @@ final class LogChunks {
 
 	void removeLast(long opNumber) {
 		this.bytes -= bytesOf(opNumber);
-		chunk(opNumber).removeLast(slot(opNumber), opNumber);
+		chunk(opNumber).removeLast(slot(opNumber));
 		if (slot(opNumber) == 0) {
 			this.chunks.remove(this.chunks.size() - 1);
 		}

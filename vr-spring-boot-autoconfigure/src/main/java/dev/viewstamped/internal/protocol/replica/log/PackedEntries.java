@@ -1,12 +1,13 @@
 package dev.viewstamped.internal.protocol.replica.log;
 
-import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.model.Operation;
-
+import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,21 +16,38 @@ import org.jspecify.annotations.Nullable;
  */
 final class PackedEntries {
 
-	private static final int HEADER_BYTES = 8 * Long.BYTES + 1;
+	/**
+	 * An estimate that exceeds the encoded size of a typical entry without its payload.
+	 */
+	private static final int HEADER_BYTES = 64;
 
 	/** Larger arrays are a burden of another kind to a garbage collector. */
 	private static final int MOST_BYTES = 500_000;
 
-	private static final Operation[] OPERATIONS = Operation.values();
+	private final byte[] bytes;
 
-	private final ByteBuffer bytes;
+	private final int[] starts;
 
-	/** Where each entry ends. */
-	private final int[] ends;
+	private final int[] payloadLengths;
 
-	private PackedEntries(byte[] array, int count) {
-		this.bytes = ByteBuffer.wrap(array);
-		this.ends = new int[count];
+	/**
+	 * Pack entries.
+	 * @param entries the entries
+	 * @param payloadBytes the total size of their payloads
+	 * @param arrays the pool that provides the array
+	 */
+	PackedEntries(@Nullable Entry[] entries, long payloadBytes, ArrayPool arrays) {
+		ByteWriter out = new ByteWriter(arrays.take(Math.toIntExact(entries.length * HEADER_BYTES + payloadBytes)),
+				Versions.NEWEST_PROTOCOL);
+		this.starts = new int[entries.length];
+		this.payloadLengths = new int[entries.length];
+		for (int i = 0; i < entries.length; i++) {
+			Entry entry = Objects.requireNonNull(entries[i]);
+			this.starts[i] = out.position();
+			this.payloadLengths[i] = entry.payload().length;
+			ModelCodec.write(out, entry);
+		}
+		this.bytes = out.buffer();
 	}
 
 	/**
@@ -41,66 +59,22 @@ final class PackedEntries {
 		return count * HEADER_BYTES + payloadBytes <= MOST_BYTES;
 	}
 
-	/**
-	 * Pack entries.
-	 * @param entries the entries
-	 * @param payloadBytes what they carry
-	 * @param arrays where to take memory from
-	 */
-	static PackedEntries of(@Nullable Entry[] entries, long payloadBytes, ArrayPool arrays) {
-		int length = Math.toIntExact(entries.length * HEADER_BYTES + payloadBytes);
-		PackedEntries packed = new PackedEntries(arrays.take(length), entries.length);
-		for (int i = 0; i < entries.length; i++) {
-			packed.add(i, Objects.requireNonNull(entries[i]));
-		}
-		return packed;
-	}
-
-	private void add(int index, Entry entry) {
-		this.bytes.putLong(entry.epoch())
-			.putLong(entry.view())
-			.putLong(entry.timestampNanos())
-			.putLong(entry.client().getMostSignificantBits())
-			.putLong(entry.client().getLeastSignificantBits())
-			.putLong(entry.session())
-			.putLong(entry.requestNumber())
-			.putLong(entry.acknowledged())
-			.put((byte) entry.operation().ordinal())
-			.put(entry.payload());
-		this.ends[index] = this.bytes.position();
-	}
-
 	byte[] array() {
-		return this.bytes.array();
+		return this.bytes;
 	}
 
 	int payloadLength(int index) {
-		return this.ends[index] - begin(index) - HEADER_BYTES;
+		return this.payloadLengths[index];
 	}
 
-	/**
-	 * Make an entry anew.
-	 * @param index its place
-	 * @param opNumber its op-number
-	 */
-	Entry get(int index, long opNumber) {
-		ByteBuffer in = this.bytes.duplicate().position(begin(index));
-		long epoch = in.getLong();
-		long view = in.getLong();
-		long timestampNanos = in.getLong();
-		UUID client = new UUID(in.getLong(), in.getLong());
-		long session = in.getLong();
-		long requestNumber = in.getLong();
-		long acknowledged = in.getLong();
-		Operation operation = OPERATIONS[in.get()];
-		byte[] payload = new byte[payloadLength(index)];
-		in.get(payload);
-		return new Entry(epoch, view, opNumber, timestampNanos, operation, client, session, requestNumber, acknowledged,
-				payload);
-	}
-
-	private int begin(int index) {
-		return (index > 0) ? this.ends[index - 1] : 0;
+	Entry get(int index) {
+		try {
+			return ModelCodec
+				.readEntry(new ByteReader(this.bytes, this.starts[index], this.bytes.length - this.starts[index]));
+		}
+		catch (MalformedDataException ex) {
+			throw new IllegalStateException("A packed log entry is corrupt", ex);
+		}
 	}
 
 }

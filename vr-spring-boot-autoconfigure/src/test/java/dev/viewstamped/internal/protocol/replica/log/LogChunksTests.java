@@ -75,12 +75,16 @@ class LogChunksTests {
 			int from = random.nextInt(NOISE.length / 2);
 			byte[] payload = Arrays.copyOfRange(NOISE, from, from + random.nextInt(largestPayload));
 			Operation[] operations = Operation.values();
-			Entry entry = new Entry(random.nextLong(), random.nextLong(), this.nextOpNumber++, random.nextLong(),
+			Entry entry = new Entry(number(random), number(random), this.nextOpNumber++, random.nextLong(),
 					operations[random.nextInt(operations.length)], new UUID(random.nextLong(), random.nextLong()),
-					random.nextLong(), random.nextLong(), random.nextLong(), payload);
+					number(random), number(random), number(random), payload);
 			this.chunks.add(entry);
 			this.expected.addLast(entry);
 		}
+	}
+
+	private static long number(Random random) {
+		return random.nextLong() >>> (1 + random.nextInt(Long.SIZE - 1));
 	}
 
 	private void removeLast(int count) {

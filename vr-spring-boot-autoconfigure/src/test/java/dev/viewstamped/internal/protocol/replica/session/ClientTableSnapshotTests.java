@@ -17,8 +17,9 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.Entries;
 import dev.viewstamped.internal.protocol.replica.checkpoint.ProtocolSection;
-
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -112,6 +113,26 @@ class ClientTableSnapshotTests {
 				Entries.command(2, client, 1, 1, 0, ""), new byte[] { 7, 8 });
 		assertThat(HexFormat.of().formatHex(bytes(table))).isEqualTo(FIRST_FORMAT);
 		assertThat(decoded(table).membership()).isEqualTo(MEMBERSHIP);
+	}
+
+	/**
+	 * Replicas of different releases compare digests, so the bytes depend only on the
+	 * agreed protocol. Those of protocol 11 come from the last build of that protocol.
+	 */
+	@ParameterizedTest
+	@CsvSource({
+			"11, 000000040000000b00000007000000000000001100000000000004d20000000000000000000000000000000100000000"
+					+ "000000050000000100000000000000000000000000000001000000000000000900000000000000000000000100000000"
+					+ "000000000000000000000000000000000000000000000000000000000000000000000000000000000000010000000000"
+					+ "00000000000000",
+			"12, 000000040000000c000000070000000000000011d209000105010001090001000000000000000001000c0700" })
+	void sectionUsesTheFormatOfTheAgreedProtocol(int protocol, String hex) {
+		Membership first = Membership.first(new Configuration(0, List.of(new Member(0, "a:1"))));
+		ProtocolSection section = new ProtocolSection(17, 1234,
+				new History(new Viewstamp(0, 1, 5), List.of(new Run(0, 1, 9))),
+				first.withVersions(new Versions(protocol, 7)), new ClientTableSnapshot(List.of()));
+		assertThat(HexFormat.of().formatHex(section.encode())).isEqualTo(hex);
+		assertThat(ProtocolSection.decode(section.encode()).encode()).isEqualTo(section.encode());
 	}
 
 	@Test

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.io.transport;
+package dev.viewstamped.internal.protocol.codec;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.List;
  * Wire format of an enum: one byte, the ordinal of the constant. So new constants come
  * last. They say since which version of the protocol there is {@linkplain #since one}.
  */
-final class EnumFormat<E extends Enum<E>> {
+public final class EnumFormat<E extends Enum<E>> {
 
 	private final List<E> constants;
 
@@ -18,7 +18,7 @@ final class EnumFormat<E extends Enum<E>> {
 		this.since = since;
 	}
 
-	static <E extends Enum<E>> EnumFormat<E> of(Class<E> type) {
+	public static <E extends Enum<E>> EnumFormat<E> of(Class<E> type) {
 		List<E> constants = List.copyOf(EnumSet.allOf(type));
 		return new EnumFormat<>(constants, new int[constants.size()]);
 	}
@@ -27,13 +27,13 @@ final class EnumFormat<E extends Enum<E>> {
 	 * The same format with a constant that earlier versions do not know.
 	 * @param version the first version that knows it
 	 */
-	EnumFormat<E> since(int version, E constant) {
+	public EnumFormat<E> since(int version, E constant) {
 		int[] changed = this.since.clone();
 		changed[constant.ordinal()] = version;
 		return new EnumFormat<>(this.constants, changed);
 	}
 
-	void write(FrameWriter out, E constant) {
+	public void write(ByteWriter out, E constant) {
 		int place = constant.ordinal();
 		if (this.since[place] > out.version()) {
 			throw new NotInVersionException(constant.toString(), out.version());
@@ -41,10 +41,10 @@ final class EnumFormat<E extends Enum<E>> {
 		out.writeByte(place);
 	}
 
-	E read(FrameReader in) throws MalformedFrameException {
+	public E read(ByteReader in) throws MalformedDataException {
 		int place = in.readByte();
 		if (place >= this.since.length || this.since[place] > in.version()) {
-			throw new MalformedFrameException("Unknown ordinal " + place + "; expected one of " + this.constants);
+			throw new MalformedDataException("Unknown ordinal " + place + "; expected one of " + this.constants);
 		}
 		return this.constants.get(place);
 	}

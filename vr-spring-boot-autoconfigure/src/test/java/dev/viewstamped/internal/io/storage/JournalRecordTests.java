@@ -4,6 +4,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -11,15 +14,14 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.protocol.state.ByteWriter;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Values}: disks of earlier versions hold these very bytes.
+ * Pins the bytes of journal records that earlier releases wrote.
  */
-class ValuesTests {
+class JournalRecordTests {
 
 	private final ByteWriter out = new ByteWriter(1);
 
@@ -27,9 +29,10 @@ class ValuesTests {
 	void entryHasTheBytesOfEarlierVersions() throws Exception {
 		Entry entry = new Entry(1, 300, 70000, -5, Operation.RECONFIGURE, new UUID(1, -2), 128, 127, 3,
 				new byte[] { 9, 8 });
-		Values.write(this.out, entry);
+		ModelCodec.write(this.out, entry);
 		assertThat(hex()).isEqualTo("01ac02f0a204fffffffffffffffb040000000000000001fffffffffffffffe80017f03020908");
-		assertThat(Values.readEntry(new ByteReader(this.out.written()))).usingRecursiveComparison().isEqualTo(entry);
+		assertThat(ModelCodec.readEntry(new ByteReader(this.out.toByteArray()))).usingRecursiveComparison()
+			.isEqualTo(entry);
 	}
 
 	@Test
@@ -38,10 +41,10 @@ class ValuesTests {
 				List.of(new Member(0, "a:1"), new Member(1, "\u00fc:1"), new Member(2, "c:1")));
 		PersistentState promises = new PersistentState(new UUID(7, 8), configuration, 2, -1, 3,
 				CrashVector.of(1, 3, 200), 5, Versions.OLDEST_PROTOCOL);
-		Values.write(this.out, promises);
+		PersistentStateCodec.write(this.out, promises);
 		assertThat(hex()).isEqualTo("0000000000000007000000000000000800030003613a310104c3bc3a310203633a31"
 				+ "02ffffffffffffffffff0103030103c80105");
-		assertThat(Values.readPromises(new ByteReader(this.out.written()))).isEqualTo(promises);
+		assertThat(PersistentStateCodec.read(new ByteReader(this.out.toByteArray()))).isEqualTo(promises);
 	}
 
 	private String hex() {

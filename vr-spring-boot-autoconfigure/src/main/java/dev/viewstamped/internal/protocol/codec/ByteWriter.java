@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.protocol.state;
+package dev.viewstamped.internal.protocol.codec;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -6,26 +6,65 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+
+import dev.viewstamped.internal.protocol.model.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes numbers, texts and arrays into a byte array that grows and can be used again.
- * What it writes is on disks and is sent between versions: it must stay as it is.
+ * Encodes values into a reusable byte array that grows on demand. {@link ByteReader}
+ * decodes them. The encoding is stored on disk and exchanged between releases, so it must
+ * not change.
  */
 public class ByteWriter {
 
 	private static final int MAX_NUMBER_BYTES = 10;
 
-	private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+	/** Leaves space for the fields after a large payload, to avoid growing twice. */
+	private static final int TRAILER_BYTES = 256;
 
-	private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+	private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
+
+	static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
+	static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+	private final int maxBytes;
+
+	private final int version;
 
 	private byte[] buffer;
 
 	private int position;
 
+	/**
+	 * Create a writer for the newest protocol version.
+	 * @param initialBytes the initial size of the array
+	 */
 	public ByteWriter(int initialBytes) {
-		this.buffer = new byte[initialBytes];
+		this(new byte[initialBytes], Versions.NEWEST_PROTOCOL);
+	}
+
+	public ByteWriter(byte[] buffer, int version) {
+		this(buffer, MAX_ARRAY_BYTES, version);
+	}
+
+	/**
+	 * Create a writer.
+	 * @param buffer the array to write to until it is full
+	 * @param maxBytes the size beyond which a write throws {@link SizeLimitException}
+	 * @param version the protocol version that the reader expects
+	 */
+	public ByteWriter(byte[] buffer, int maxBytes, int version) {
+		this.buffer = buffer;
+		this.maxBytes = maxBytes;
+		this.version = version;
+	}
+
+	public int version() {
+		return this.version;
 	}
 
 	/**
@@ -63,7 +102,7 @@ public class ByteWriter {
 	 * Forget what was written, and go on with another array.
 	 * @param bytes its size
 	 */
-	protected void clear(int bytes) {
+	public void clear(int bytes) {
 		this.buffer = new byte[bytes];
 		this.position = 0;
 	}
@@ -104,6 +143,10 @@ public class ByteWriter {
 		this.buffer[this.position++] = (byte) value;
 	}
 
+	public void writeBoolean(boolean value) {
+		writeByte(value ? 1 : 0);
+	}
+
 	public void writeInt(int value) {
 		ensure(Integer.BYTES);
 		putInt(this.position, value);
@@ -121,11 +164,38 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write a number in as few bytes as it needs, seven bits each, the lowest first. A
-	 * negative one takes ten.
+	 * Write a non-negative number as a varint: seven bits per byte, lowest bits first.
 	 * @param value the number
 	 */
 	public void writeNumber(long value) {
+		if (value < 0) {
+			throw new IllegalArgumentException("Cannot encode the negative number " + value);
+		}
+		writeSignedNumber(value);
+	}
+
+	/**
+	 * Write a non-negative {@code int} for {@link ByteReader#readNumber(int)}. The bytes
+	 * differ from those of a {@code long} only in the {@link LegacyFormats}.
+	 * @param value the number
+	 */
+	public void writeNumber(int value) {
+		writeNumber((long) value);
+	}
+
+	/**
+	 * Write a non-negative number, or -1 to represent no value.
+	 * @param value the number
+	 */
+	public void writeNumberOrNone(long value) {
+		writeNumber(value + 1);
+	}
+
+	/**
+	 * Write any number as a varint. A negative number takes ten bytes.
+	 * @param value the number
+	 */
+	public void writeSignedNumber(long value) {
 		ensure(MAX_NUMBER_BYTES);
 		long rest = value;
 		while ((rest & ~0x7FL) != 0) {
@@ -175,20 +245,50 @@ public class ByteWriter {
 		this.position += length;
 	}
 
+	public <E> void writeOptional(@Nullable E value, BiConsumer<ByteWriter, E> encoder) {
+		writeBoolean(value != null);
+		if (value != null) {
+			encoder.accept(this, value);
+		}
+	}
+
+	public <E> void writeList(List<E> values, BiConsumer<ByteWriter, E> encoder) {
+		writeListSize(values.size());
+		for (E value : values) {
+			encoder.accept(this, value);
+		}
+	}
+
+	void writeListSize(int size) {
+		writeNumber(size);
+	}
+
 	/**
-	 * Choose the size of the next array when this one is full.
-	 * @param needed the least size
-	 * @return the size
+	 * Write a field, unless the reader's protocol version predates it.
+	 * @param <E> the type of the field
+	 * @param since the first version that has the field
+	 * @param value the value
+	 * @param encoder the encoding of the value
 	 */
-	protected int grow(long needed) {
-		return (int) Math.max(Math.toIntExact(needed), Math.min(1L << 30, 2 * needed));
+	public <E> void writeSince(int since, E value, BiConsumer<ByteWriter, E> encoder) {
+		if (this.version >= since) {
+			encoder.accept(this, value);
+		}
 	}
 
 	private void ensure(int bytes) {
 		long needed = (long) this.position + bytes;
 		if (needed > this.buffer.length) {
-			this.buffer = Arrays.copyOf(this.buffer, grow(needed));
+			grow(needed);
 		}
+	}
+
+	private void grow(long needed) {
+		if (needed > this.maxBytes) {
+			throw new SizeLimitException(needed, this.maxBytes);
+		}
+		long size = Math.max(needed + TRAILER_BYTES, 2L * this.buffer.length);
+		this.buffer = Arrays.copyOf(this.buffer, (int) Math.min(this.maxBytes, size));
 	}
 
 }
