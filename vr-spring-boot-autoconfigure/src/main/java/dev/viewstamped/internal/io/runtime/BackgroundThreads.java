@@ -17,7 +17,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 
 	private static final int QUERY_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
 
-	private final Mailbox<LoopEvent> mailbox;
+	private final Mailbox mailbox;
 
 	private final ThreadPoolExecutor executor;
 
@@ -35,20 +35,19 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 	 * @param mailbox receives the results
 	 * @param threads creates the threads
 	 */
-	BackgroundThreads(Mailbox<LoopEvent> mailbox, GroupThreads threads) {
+	BackgroundThreads(Mailbox mailbox, GroupThreads threads) {
 		this(mailbox, threads.singleThread("background", Thread.MIN_PRIORITY),
 				new BackgroundThreads(mailbox, threads.singleThread("pages", Thread.MIN_PRIORITY)),
 				new BackgroundThreads(mailbox, threads.fixedPool("query", QUERY_THREADS)),
 				new BackgroundThreads(mailbox, threads.cachedPool("command")));
 	}
 
-	private BackgroundThreads(Mailbox<LoopEvent> mailbox, ThreadPoolExecutor executor) {
+	private BackgroundThreads(Mailbox mailbox, ThreadPoolExecutor executor) {
 		this(mailbox, executor, null, null, null);
 	}
 
-	private BackgroundThreads(Mailbox<LoopEvent> mailbox, ThreadPoolExecutor executor,
-			@Nullable BackgroundThreads shortWork, @Nullable BackgroundThreads queries,
-			@Nullable BackgroundThreads commands) {
+	private BackgroundThreads(Mailbox mailbox, ThreadPoolExecutor executor, @Nullable BackgroundThreads shortWork,
+			@Nullable BackgroundThreads queries, @Nullable BackgroundThreads commands) {
 		this.mailbox = mailbox;
 		this.executor = executor;
 		this.shortWork = shortWork;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Event loop handler of a client-only application: feeds calls, replies and timer ticks
  * to its client session, and publishes its status.
  */
-final class ClientLoop implements EventLoop.Handler<LoopEvent> {
+final class ClientLoop implements EventLoop.Handler {
 
 	private static final Log logger = LogFactory.getLog(ClientRuntime.class);
 
@@ -83,13 +83,13 @@ final class ClientLoop implements EventLoop.Handler<LoopEvent> {
 	}
 
 	@Override
-	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+	public void gap(Mailbox mailbox, long nanos) {
 		this.transport.reset();
-		LoopEvent.dropOutdated(mailbox);
+		mailbox.dropOutdated();
 	}
 
 	@Override
-	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+	public void end(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
 				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",

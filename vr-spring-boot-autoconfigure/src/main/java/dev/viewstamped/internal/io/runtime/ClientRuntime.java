@@ -35,7 +35,7 @@ public final class ClientRuntime implements NodeRuntime {
 
 	private final ClientTransport transport;
 
-	private final EventLoop<LoopEvent> loop;
+	private final EventLoop loop;
 
 	private final LoopClient client;
 
@@ -56,20 +56,19 @@ public final class ClientRuntime implements NodeRuntime {
 	 */
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
 			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
-		Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
+		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
 		CompletionThreads completions = new CompletionThreads(threads);
-		MailboxListener listener = new MailboxListener(mailbox, transportSettings.maxQueueBytes());
-		this.transport = new ClientTransport(transportSettings, addresses, listener, random, time::monotonicNanos,
+		this.transport = new ClientTransport(transportSettings, addresses, mailbox, random, time::monotonicNanos,
 				threads);
-		LoopTime loopTime = new LoopTime(time);
+		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 		ClientSession session = new ClientSession(clientOptions, this.transport, loopTime, random,
 				new SplittableRandom(random.nextLong()));
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
 		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, completions,
 				time::monotonicNanos, gapNanos, this.status::publish);
-		this.loop = new EventLoop<>("client-loop", mailbox, handler, loopTime, gapNanos, threads);
-		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall);
+		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, gapNanos, threads);
+		this.client = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
 	}
 
 	@Override

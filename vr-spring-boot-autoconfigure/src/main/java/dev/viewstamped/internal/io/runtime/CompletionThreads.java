@@ -3,7 +3,6 @@ package dev.viewstamped.internal.io.runtime;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -14,11 +13,11 @@ import dev.viewstamped.internal.thread.GroupThreads;
  * loop. Normally one thread runs the completions in order and is woken once per batch. If
  * no completion finishes between two ticks of the loop, another thread is added. A
  * continuation that blocks therefore delays other callers only briefly, and may wait for
- * the result of a later call.
+ * the result of a later call. All methods are called on the loop.
  */
 final class CompletionThreads {
 
-	private static final int MOST_THREADS = 64;
+	static final int MOST_THREADS = 64;
 
 	private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
 
@@ -43,7 +42,7 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Have someone run what was added. May be called on any thread.
+	 * Start running the added completions, unless a thread is already doing so.
 	 */
 	void flush() {
 		if (!this.pending.isEmpty() && this.runners.get() == 0) {
@@ -52,8 +51,7 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Add a thread if the ones there do not get on. Belongs to the loop, as
-	 * {@link #close()} does.
+	 * Add a thread if completions are waiting and none has finished since the last tick.
 	 */
 	void tick() {
 		long now = this.completed.get();
@@ -79,10 +77,7 @@ final class CompletionThreads {
 		try {
 			this.executor.execute(this::run);
 		}
-		catch (RejectedExecutionException ex) {
-			// Only the threads of callers are left
-			run();
-		}
+
 		catch (OutOfMemoryError ex) {
 			// There is no thread to be had now. The next tick asks again
 			this.runners.decrementAndGet();

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.runtime;
 
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -11,10 +12,8 @@ import org.jspecify.annotations.Nullable;
  * events in order, ticks if a tick is due, and flushes the output. If the loop has not
  * run for a long time, it reports a gap before the next event, because queued messages
  * are then too old to be trusted.
- *
- * @param <E> the type of the events
  */
-final class EventLoop<E> {
+final class EventLoop {
 
 	static final long TICK_NANOS = 5_000_000;
 
@@ -29,11 +28,11 @@ final class EventLoop<E> {
 	 */
 	static final int LARGEST_BATCH = 1024;
 
-	private final Mailbox<E> mailbox;
+	private final Mailbox mailbox;
 
-	private final Handler<E> handler;
+	private final Handler handler;
 
-	private final LoopTime time;
+	private final CachedTime time;
 
 	private final long gapNanos;
 
@@ -55,7 +54,7 @@ final class EventLoop<E> {
 	 * @param gapNanos the shortest pause of the loop that counts as a gap
 	 * @param threads creates the thread
 	 */
-	EventLoop(String name, Mailbox<E> mailbox, Handler<E> handler, LoopTime time, long gapNanos, GroupThreads threads) {
+	EventLoop(String name, Mailbox mailbox, Handler handler, CachedTime time, long gapNanos, GroupThreads threads) {
 		this.mailbox = mailbox;
 		this.handler = handler;
 		this.time = time;
@@ -174,11 +173,9 @@ final class EventLoop<E> {
 	}
 
 	/**
-	 * What a loop does, one call at a time.
-	 *
-	 * @param <E> the type of the events
+	 * The callbacks of a loop, all of which run on its thread.
 	 */
-	interface Handler<E> {
+	interface Handler {
 
 		/**
 		 * The first call.
@@ -189,7 +186,7 @@ final class EventLoop<E> {
 		 * An event.
 		 * @param event the event
 		 */
-		void handle(E event);
+		void handle(LoopEvent event);
 
 		/**
 		 * After so many events goes out what they led to, so that others work on that
@@ -217,14 +214,57 @@ final class EventLoop<E> {
 		 * @param mailbox what has waited meanwhile
 		 * @param nanos for how long it did not
 		 */
-		void gap(Mailbox<E> mailbox, long nanos);
+		void gap(Mailbox mailbox, long nanos);
 
 		/**
 		 * The last call.
 		 * @param mailbox what nobody took
 		 * @param failure what ended the loop; {@code null} if it was asked to
 		 */
-		void end(Mailbox<E> mailbox, @Nullable Throwable failure);
+		void end(Mailbox mailbox, @Nullable Throwable failure);
+
+	}
+
+	/**
+	 * The loop's clock, which the loop reads once per event to save clock reads. If the
+	 * loop pauses after a read, its peers see the same effect as if its messages were
+	 * delayed.
+	 */
+	static final class CachedTime implements Time {
+
+		private final Time clocks;
+
+		/** Confined to the loop's thread. */
+		private long inputNanos;
+
+		CachedTime(Time clocks) {
+			this.clocks = clocks;
+			this.inputNanos = clocks.monotonicNanos();
+		}
+
+		/**
+		 * Read the clock for the next event. The event must already be queued, so that a
+		 * lease that this replica grants never starts before the request for it arrived.
+		 */
+		private long look() {
+			this.inputNanos = this.clocks.monotonicNanos();
+			return this.inputNanos;
+		}
+
+		@Override
+		public long inputNanos() {
+			return this.inputNanos;
+		}
+
+		@Override
+		public long monotonicNanos() {
+			return this.clocks.monotonicNanos();
+		}
+
+		@Override
+		public long wallClockNanos() {
+			return this.clocks.wallClockNanos();
+		}
 
 	}
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * as a client and asks to join. Runs at the first start, or after the replica was
  * removed.
  */
-final class JoiningMember implements EventLoop.Handler<LoopEvent> {
+final class JoiningMember implements EventLoop.Handler {
 
 	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
 
@@ -86,11 +86,11 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 	}
 
 	@Override
-	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+	public void gap(Mailbox mailbox, long nanos) {
 		logger.warn("The new replica at " + this.address + " was paused for about "
 				+ TimeUnit.NANOSECONDS.toMillis(nanos) + " ms and is reopening its connections");
 		this.transport.reset();
-		LoopEvent.dropOutdated(mailbox);
+		mailbox.dropOutdated();
 	}
 
 	private void lookForPlace() {
@@ -102,7 +102,7 @@ final class JoiningMember implements EventLoop.Handler<LoopEvent> {
 	}
 
 	@Override
-	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+	public void end(Mailbox mailbox, @Nullable Throwable failure) {
 		closeLinks();
 	}
 

@@ -36,7 +36,7 @@ final class LoopClient implements VrClient {
 
 	private static final int LEADS_PER_TIMEOUT = 20;
 
-	private final EventLoop<LoopEvent> loop;
+	private final EventLoop loop;
 
 	private final @Nullable CompletionThreads threads;
 
@@ -53,7 +53,7 @@ final class LoopClient implements VrClient {
 	 * @param time the clock
 	 * @param mailbox queues a call for the loop, or returns {@code false} if it is full
 	 */
-	LoopClient(EventLoop<LoopEvent> loop, CompletionThreads threads, Time time, Predicate<LoopEvent.Call> mailbox) {
+	LoopClient(EventLoop loop, CompletionThreads threads, Time time, Predicate<LoopEvent.Call> mailbox) {
 		this.loop = loop;
 		this.threads = threads;
 		this.time = time;

@@ -1,5 +1,17 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.util.List;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.HeapSize;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.client.ClientSession;
@@ -12,6 +24,9 @@ import dev.viewstamped.internal.protocol.replica.Replica;
  * application call or a completed disk write.
  */
 sealed interface LoopEvent {
+
+	/** The estimated heap size of a log entry without its payload. */
+	int BYTES_PER_ENTRY = 128;
 
 	/**
 	 * What the event keeps in memory, without what all events do.
@@ -38,11 +53,40 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * Drop what waits in a mailbox and is too old after a gap.
-	 * @param mailbox the mailbox
+	 * Estimate the heap that a message retains. Only commands, queries, results and log
+	 * entries count, because the rest of a message is small.
 	 */
-	static void dropOutdated(Mailbox<LoopEvent> mailbox) {
-		mailbox.removeIf((event) -> !event.outlivesGap());
+	private static long bytesOf(Message message) {
+		if (message instanceof Prepare prepare) {
+			return bytesOf(prepare.entries());
+		}
+		if (message instanceof NewState state) {
+			return bytesOf(state.entries());
+		}
+		if (message instanceof NewPages pages) {
+			return pages.bytes();
+		}
+		if (message instanceof Forward forward) {
+			return bytesOf(forward.message());
+		}
+		if (message instanceof Request request) {
+			return HeapSize.ofArray(request.payload().length);
+		}
+		if (message instanceof Reply reply) {
+			return HeapSize.ofArray(reply.result().length);
+		}
+		if (message instanceof QueryRequest request) {
+			return HeapSize.ofArray(request.payload().length);
+		}
+		return (message instanceof QueryReply reply) ? HeapSize.ofArray(reply.result().length) : 0;
+	}
+
+	private static long bytesOf(List<Entry> entries) {
+		long bytes = 0;
+		for (Entry entry : entries) {
+			bytes += BYTES_PER_ENTRY + HeapSize.ofArray(entry.payload().length);
+		}
+		return bytes;
 	}
 
 	/**
@@ -73,7 +117,7 @@ sealed interface LoopEvent {
 
 		@Override
 		public long bytes() {
-			return MessageBytes.of(this.message);
+			return bytesOf(this.message);
 		}
 
 		@Override
@@ -98,7 +142,7 @@ sealed interface LoopEvent {
 
 		@Override
 		public long bytes() {
-			return MessageBytes.of(this.message);
+			return bytesOf(this.message);
 		}
 
 		@Override
@@ -176,7 +220,7 @@ sealed interface LoopEvent {
 
 		@Override
 		public long bytes() {
-			return MessageBytes.of(this.message);
+			return bytesOf(this.message);
 		}
 
 		@Override

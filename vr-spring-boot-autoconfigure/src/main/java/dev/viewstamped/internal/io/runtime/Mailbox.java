@@ -7,74 +7,120 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
+import dev.viewstamped.internal.io.transport.ClientTransportListener;
+import dev.viewstamped.internal.io.transport.TransportListener;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queue of events for an event loop, bounded in number and bytes. The loop is woken only
- * if it sleeps, so a busy loop costs its callers nothing.
- *
- * @param <E> the type of the events
+ * The queue in front of an event loop, which receives messages from the transport, calls
+ * from the application and the results of background work. It is bounded in events and in
+ * bytes. Requests get less capacity than messages from members, so that new requests
+ * cannot prevent the group from committing earlier ones.
+ * <p>
+ * The loop is woken only if it is asleep, and only once for all the messages that a
+ * reader delivers together.
  */
-final class Mailbox<E> {
+final class Mailbox implements TransportListener, ClientTransportListener {
 
-	private final Queue<E> events = new ConcurrentLinkedQueue<>();
+	private static final int MAX_EVENTS = 1 << 16;
+
+	/** The capacity in bytes, as a multiple of one connection's send queue. */
+	private static final long SEND_QUEUES = 4;
+
+	private static final int SMALL_CALL_BYTES = 64 * 1024;
+
+	private final Queue<LoopEvent> events = new ConcurrentLinkedQueue<>();
 
 	private final AtomicInteger size = new AtomicInteger();
 
 	private final AtomicLong bytes = new AtomicLong();
 
-	private final ToLongFunction<E> weigher;
+	private final long maxBytes;
 
 	private volatile @Nullable Thread sleeper;
 
 	/**
 	 * Create an empty mailbox.
-	 * @param weigher how many bytes an event keeps in memory; the same for as long as the
-	 * event is in the mailbox
+	 * @param sendQueueBytes the capacity of one connection's send queue
 	 */
-	Mailbox(ToLongFunction<E> weigher) {
-		this.weigher = weigher;
+	Mailbox(int sendQueueBytes) {
+		this.maxBytes = SEND_QUEUES * sendQueueBytes;
 	}
 
 	/**
-	 * Put an event, however many there are.
+	 * Queue an event that must not be lost, regardless of the bounds, and wake the loop.
 	 * @param event the event
 	 */
-	void put(E event) {
-		offer(event, Integer.MAX_VALUE, Long.MAX_VALUE);
+	void put(LoopEvent event) {
+		add(event, Integer.MAX_VALUE, Long.MAX_VALUE);
+		wake();
 	}
 
 	/**
-	 * Put an event unless there is too much, and wake the loop.
-	 * @param event the event
-	 * @param limit how many events there may be with this one
-	 * @param byteLimit how many bytes there may be with this one
-	 * @return {@code false} if there is too much
+	 * Queue a call from this application. The caller must then {@link #wake() wake} the
+	 * loop.
+	 * @param call the call
+	 * @return {@code false} if the mailbox is full
 	 */
-	boolean offer(E event, int limit, long byteLimit) {
-		boolean added = add(event, limit, byteLimit);
-		if (added) {
+	boolean onCall(LoopEvent.Call call) {
+		// Large commands must not crowd out the reads and logins of this application
+		boolean small = call.bytes() < SMALL_CALL_BYTES;
+		return add(call, MAX_EVENTS / 2, small ? this.maxBytes + this.maxBytes / 4 : this.maxBytes / 2);
+	}
+
+	@Override
+	public boolean onPeerMessage(PeerMessage message) {
+		return add(new LoopEvent.FromPeer(message), MAX_EVENTS, this.maxBytes);
+	}
+
+	@Override
+	public boolean onClientMessage(long link, ClientMessage message) {
+		return add(new LoopEvent.FromClient(link, message), MAX_EVENTS / 2, this.maxBytes / 2);
+	}
+
+	@Override
+	public void onClientClosed(long link) {
+		put((LoopEvent.ForReplica) (replica) -> replica.onClientClosed(link));
+	}
+
+	@Override
+	public void onPeerGone(int memberId) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onPeerGone(memberId)));
+	}
+
+	@Override
+	public void onStranger(Member stranger) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onStranger(stranger)));
+	}
+
+	@Override
+	public void onSuperseded(String why) {
+		put(new LoopEvent.Superseded(why));
+	}
+
+	@Override
+	public boolean onMessage(int target, ClientMessage message) {
+		return add(new LoopEvent.FromMember(target, message), MAX_EVENTS, this.maxBytes);
+	}
+
+	@Override
+	public void onReadIdle() {
+		// The loop may already have taken all events and gone back to sleep
+		if (!isEmpty()) {
 			wake();
 		}
-		return added;
 	}
 
-	/**
-	 * Put an event unless there is too much, and leave it to the caller to {@link #wake()
-	 * wake} the loop.
-	 * @param event the event
-	 * @param limit how many events there may be with this one
-	 * @param byteLimit how many bytes there may be with this one
-	 * @return {@code false} if there is too much
-	 */
-	boolean add(E event, int limit, long byteLimit) {
+	private boolean add(LoopEvent event, int limit, long byteLimit) {
 		if (this.size.incrementAndGet() > limit) {
 			this.size.decrementAndGet();
 			return false;
 		}
-		long weight = this.weigher.applyAsLong(event);
+		long weight = event.bytes();
 		if (weight > 0 && this.bytes.addAndGet(weight) > byteLimit) {
 			this.bytes.addAndGet(-weight);
 			this.size.decrementAndGet();
@@ -111,29 +157,37 @@ final class Mailbox<E> {
 	 * Take the next event.
 	 * @return the event; {@code null} if there is none
 	 */
-	@Nullable E poll() {
-		E event = this.events.poll();
+	@Nullable LoopEvent poll() {
+		LoopEvent event = this.events.poll();
 		if (event != null) {
 			taken(event);
 		}
 		return event;
 	}
 
-	private void taken(E event) {
+	private void taken(LoopEvent event) {
 		this.size.decrementAndGet();
-		long weight = this.weigher.applyAsLong(event);
+		long weight = event.bytes();
 		if (weight > 0) {
 			this.bytes.addAndGet(-weight);
 		}
 	}
 
 	/**
-	 * Drop some events. The others stay in their order.
-	 * @param which which to drop
+	 * Drop the events that can no longer be trusted after a gap or in a new incarnation.
+	 * The others keep their order.
 	 */
-	void removeIf(Predicate<E> which) {
+	void dropOutdated() {
+		removeIf((event) -> !event.outlivesGap());
+	}
+
+	/**
+	 * Drop the events that match a filter. The others keep their order.
+	 * @param filter selects the events to drop
+	 */
+	void removeIf(Predicate<LoopEvent> filter) {
 		this.events.removeIf((event) -> {
-			boolean dropped = which.test(event);
+			boolean dropped = filter.test(event);
 			if (dropped) {
 				taken(event);
 			}
@@ -145,9 +199,9 @@ final class Mailbox<E> {
 	 * Take all events that are there now.
 	 * @param consumer what to do with each
 	 */
-	void drain(Consumer<E> consumer) {
+	void drain(Consumer<LoopEvent> consumer) {
 		for (int left = this.size.get(); left > 0; left--) {
-			E event = poll();
+			LoopEvent event = poll();
 			if (event == null) {
 				return;
 			}
@@ -161,10 +215,6 @@ final class Mailbox<E> {
 
 	int size() {
 		return this.size.get();
-	}
-
-	long bytes() {
-		return this.bytes.get();
 	}
 
 }

@@ -30,7 +30,7 @@ final class NodeStorage implements AutoCloseable {
 
 	private final @Nullable StorageDirectory directory;
 
-	private final Mailbox<LoopEvent> mailbox;
+	private final Mailbox mailbox;
 
 	private final GroupThreads threads;
 
@@ -45,7 +45,7 @@ final class NodeStorage implements AutoCloseable {
 	 * @param threads creates the threads
 	 * @throws StorageException if it cannot be used; it is not locked then
 	 */
-	NodeStorage(@Nullable StorageSettings settings, int memberId, Mailbox<LoopEvent> mailbox, GroupThreads threads) {
+	NodeStorage(@Nullable StorageSettings settings, int memberId, Mailbox mailbox, GroupThreads threads) {
 		this.settings = settings;
 		this.mailbox = mailbox;
 		this.threads = threads;

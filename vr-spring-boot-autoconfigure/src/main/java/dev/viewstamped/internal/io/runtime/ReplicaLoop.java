@@ -1,5 +1,9 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.util.random.RandomGenerator;
+import dev.viewstamped.internal.io.transport.ReplicaTransport;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -21,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * incarnation goes on from what an earlier process has left, and later ones take all from
  * the other members.
  */
-final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
+final class ReplicaLoop implements EventLoop.Handler {
 
 	private static final int BATCH = 256;
 
-	private final IncarnationContext context;
+	private final Context context;
 
 	private final ClientOptions clientOptions;
 
@@ -43,9 +47,9 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 
 	private boolean used;
 
-	private EventLoop.@Nullable Handler<LoopEvent> current;
+	private EventLoop.@Nullable Handler current;
 
-	private @Nullable Supplier<EventLoop.Handler<LoopEvent>> next = this::first;
+	private @Nullable Supplier<EventLoop.Handler> next = this::first;
 
 	/**
 	 * Create a handler for a loop that has not been started.
@@ -60,7 +64,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	 * @param joinLinks makes links to find the group; {@code null} if this process never
 	 * asks for a place by itself
 	 */
-	ReplicaLoop(IncarnationContext context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
+	ReplicaLoop(Context context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
 			StateMachine stateMachine, CompletionThreads threads, Supplier<String> address,
 			@Nullable Supplier<ClientTransport> joinLinks) {
 		this.context = context;
@@ -79,7 +83,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		beginNext();
 	}
 
-	private EventLoop.Handler<LoopEvent> current() {
+	private EventLoop.Handler current() {
 		return Objects.requireNonNull(this.current, "The event loop has not started");
 	}
 
@@ -91,7 +95,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	private boolean beginNext() {
 		boolean begun = false;
 		while (this.next != null) {
-			Supplier<EventLoop.Handler<LoopEvent>> create = this.next;
+			Supplier<EventLoop.Handler> create = this.next;
 			this.next = null;
 			this.current = create.get();
 			this.current.start();
@@ -129,13 +133,13 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 	}
 
 	@Override
-	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+	public void gap(Mailbox mailbox, long nanos) {
 		current().gap(mailbox, nanos);
 		beginNext();
 	}
 
 	@Override
-	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+	public void end(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
 				this.context.publisher().stopped(ReplicaReports.failure(failure));
@@ -148,7 +152,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		}
 	}
 
-	private void close(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+	private void close(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (this.current != null) {
 				this.current.end(mailbox, failure);
@@ -161,7 +165,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		}
 	}
 
-	private EventLoop.Handler<LoopEvent> first() {
+	private EventLoop.Handler first() {
 		if (this.memberId != MemberLookup.NONE) {
 			return replica(this.options);
 		}
@@ -222,14 +226,17 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		});
 	}
 
-	private void replaceWith(Supplier<EventLoop.Handler<LoopEvent>> create) {
+	private void replaceWith(Supplier<EventLoop.Handler> create) {
 		this.next = () -> {
-			this.context.giveUp();
+			// Durably discard the old incarnation's state, and the messages sent to it
+			this.context.storage().giveUp();
+			this.context.transport().reset();
+			this.context.mailbox().dropOutdated();
 			return create.get();
 		};
 	}
 
-	private EventLoop.Handler<LoopEvent> joining(UUID boot) {
+	private EventLoop.Handler joining(UUID boot) {
 		ClientTransport transport = Objects
 			.requireNonNull(this.joinLinks, "This instance is not configured to join a group")
 			.get();
@@ -240,7 +247,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 				this.context.threads());
 	}
 
-	private EventLoop.Handler<LoopEvent> inGroup(GroupLocation location, int newMemberId, UUID boot) {
+	private EventLoop.Handler inGroup(GroupLocation location, int newMemberId, UUID boot) {
 		this.context.storage().openIn(location, newMemberId);
 		link(newMemberId, boot);
 		this.context.transport().exchangeWith(MemberLookup.others(location.membership(), newMemberId));
@@ -255,7 +262,7 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 		}
 	}
 
-	private EventLoop.Handler<LoopEvent> replica(ReplicaOptions newOptions) {
+	private EventLoop.Handler replica(ReplicaOptions newOptions) {
 		if (this.used) {
 			this.stateMachine.restore(0, Snapshot.EMPTY);
 		}
@@ -267,6 +274,22 @@ final class ReplicaLoop implements EventLoop.Handler<LoopEvent> {
 
 	private UUID newBoot() {
 		return new UUID(this.context.random().nextLong(), this.context.random().nextLong());
+	}
+
+	/**
+	 * The resources that successive incarnations of a replica share.
+	 *
+	 * @param transport the replica's connections
+	 * @param mailbox the loop's queue
+	 * @param storage the replica's persistent state
+	 * @param publisher publishes the replica's status
+	 * @param time the clocks
+	 * @param random the source of identities
+	 * @param stopRequest stops the loop
+	 * @param threads creates the threads
+	 */
+	record Context(ReplicaTransport transport, Mailbox mailbox, NodeStorage storage, NodePublisher publisher, Time time,
+			RandomGenerator random, Runnable stopRequest, GroupThreads threads) {
 	}
 
 }

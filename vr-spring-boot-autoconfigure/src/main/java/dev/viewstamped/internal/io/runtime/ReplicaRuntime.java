@@ -42,11 +42,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final ReplicaTransport transport;
 
-	private final Mailbox<LoopEvent> mailbox;
+	private final Mailbox mailbox;
 
 	private final NodeStorage storage;
 
-	private final EventLoop<LoopEvent> loop;
+	private final EventLoop loop;
 
 	private final LoopClient client;
 
@@ -89,17 +89,16 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		int memberId = transportSettings.memberId();
 		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
 		this.nanoTime = time::monotonicNanos;
-		Mailbox<LoopEvent> events = new Mailbox<>(LoopEvent::bytes);
+		Mailbox events = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = events;
 		CompletionThreads completions = new CompletionThreads(threads);
-		MailboxListener listener = new MailboxListener(events, transportSettings.maxQueueBytes());
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 		if (memberId == TransportSettings.NO_MEMBER && join == null) {
 			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
 		}
 		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
 		// The transport schedules a task, so nothing that can fail may follow it
-		this.transport = new ReplicaTransport(transportSettings, addresses, listener, random, time::monotonicNanos,
+		this.transport = new ReplicaTransport(transportSettings, addresses, events, random, time::monotonicNanos,
 				threads);
 		ReplicaReport first = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
 				: ReplicaReports.withoutPlace(address(options), ReplicaReports.NOT_STARTED);
@@ -108,16 +107,16 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				this.storage.report()), (task) -> threads.newThread("status", task).start());
 		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
 				options.timing().viewChangeTimeoutNanos(), first, this::publish);
-		LoopTime loopTime = new LoopTime(time);
+		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
-		IncarnationContext context = new IncarnationContext(this.transport, events, this.storage, publisher, loopTime,
+		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, publisher, loopTime,
 				random, this::requestStop, threads);
 		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
 				address, (join != null)
-						? () -> joinLinks(transportSettings, join.seeds(), listener, random, time, threads) : null);
-		this.loop = new EventLoop<>("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
+						? () -> joinLinks(transportSettings, join.seeds(), events, random, time, threads) : null);
+		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
-		this.client = new LoopClient(this.loop, completions, loopTime, listener::onCall);
+		this.client = new LoopClient(this.loop, completions, loopTime, events::onCall);
 	}
 
 	/**

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Event loop handler for one incarnation of a member or standby: feeds messages, calls
  * and timer ticks to the replica and to the client in the same process.
  */
-final class RunningReplica implements EventLoop.Handler<LoopEvent> {
+final class RunningReplica implements EventLoop.Handler {
 
 	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
 
-	private final IncarnationContext context;
+	private final ReplicaLoop.Context context;
 
 	private final ReplicaLoop loop;
 
@@ -56,7 +56,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	 * @param stateMachine the service
 	 * @param ownAddress where it is reached
 	 */
-	RunningReplica(IncarnationContext context, ReplicaLoop loop, ReplicaOptions options, ClientOptions clientOptions,
+	RunningReplica(ReplicaLoop.Context context, ReplicaLoop loop, ReplicaOptions options, ClientOptions clientOptions,
 			StateMachine stateMachine, String ownAddress) {
 		this.context = context;
 		this.loop = loop;
@@ -191,12 +191,12 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	}
 
 	@Override
-	public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+	public void gap(Mailbox mailbox, long nanos) {
 		logger.warn(this.context.publisher().name() + " was paused for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
 				+ " ms and is reopening its connections. If this happens repeatedly, check for long garbage "
 				+ "collections, slow handlers or a stalling machine");
 		this.context.transport().reset();
-		LoopEvent.dropOutdated(mailbox);
+		mailbox.dropOutdated();
 		this.replica.onGap();
 		deliver();
 		if (!this.over) {
@@ -205,7 +205,7 @@ final class RunningReplica implements EventLoop.Handler<LoopEvent> {
 	}
 
 	@Override
-	public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+	public void end(Mailbox mailbox, @Nullable Throwable failure) {
 		if (failure != null) {
 			this.replica.stop(ReplicaReports.failure(failure));
 		}

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.client;
 
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +29,15 @@ final class CommandWindow {
 	 */
 	static final int MAX_BUSY_REFUSALS = 3;
 
+	private static final byte[] NO_PAYLOAD = {};
+
 	private final ClientOptions options;
+
+	private final Routing routing;
 
 	private final Registration registration;
 
 	private final Backoff backoff;
-
-	private final IdleAcknowledgement idle;
 
 	private final PendingTable<PendingRequest> inFlight;
 
@@ -47,6 +51,12 @@ final class CommandWindow {
 
 	private long acknowledged;
 
+	/** The highest acknowledgement that the group is assumed to have received. */
+	private long acknowledgedToGroup;
+
+	/** When the client last had a pending command or sent an acknowledgement. */
+	private long activeNanos;
+
 	private long repliedNanos;
 
 	private boolean dispatching;
@@ -55,7 +65,8 @@ final class CommandWindow {
 		this.options = options;
 		this.registration = registration;
 		this.backoff = backoff;
-		this.idle = new IdleAcknowledgement(options.acknowledgeAfterIdleNanos(), routing, registration, now);
+		this.routing = routing;
+		this.activeNanos = now;
 		this.repliedNanos = now;
 		this.inFlight = new PendingTable<>(options.window(), routing, backoff);
 		this.inFlight.ensureRoomFor(options.window());
@@ -117,8 +128,8 @@ final class CommandWindow {
 		}
 		this.inFlight.remove(request);
 		this.repliedNanos = now;
-		this.idle.active(now);
-		this.idle.acknowledged(request.acknowledgedAtFirst());
+		this.activeNanos = now;
+		this.acknowledgedToGroup = Math.max(this.acknowledgedToGroup, request.acknowledgedAtFirst());
 		dispatch(now);
 		switch (reply.outcome()) {
 			case EXECUTED -> request.completion().succeeded(reply);
@@ -132,7 +143,7 @@ final class CommandWindow {
 
 	void onRefused(Refused refused, long now) {
 		if (refused.requestNumber() == 0) {
-			this.idle.forget();
+			this.acknowledgedToGroup = 0;
 			return;
 		}
 		PendingRequest request = this.inFlight.get(refused.requestNumber());
@@ -159,10 +170,30 @@ final class CommandWindow {
 		}
 		dispatch(now);
 		if (size() == 0) {
-			this.idle.tick(acknowledged(), now);
+			acknowledgeIfIdle(now);
 		}
 		else {
-			this.idle.active(now);
+			this.activeNanos = now;
+		}
+	}
+
+	/**
+	 * Acknowledge the replies of an idle client, so that replicas can drop them from the
+	 * client table. A lost acknowledgement only costs memory, so the client does not wait
+	 * for a reply.
+	 */
+	private void acknowledgeIfIdle(long now) {
+		long finishedNumber = acknowledged();
+		if (!this.registration.isOpen() || finishedNumber <= this.acknowledgedToGroup
+				|| now - this.activeNanos < this.options.acknowledgeAfterIdleNanos()) {
+			return;
+		}
+		this.activeNanos = now;
+		this.acknowledgedToGroup = finishedNumber;
+		Request request = new Request(this.registration.groupId(), this.registration.client(),
+				this.registration.session(), 0, finishedNumber, 1, Operation.ACKNOWLEDGE, NO_PAYLOAD);
+		if (this.routing.send(this.routing.first(), request) < 0) {
+			this.acknowledgedToGroup = 0;
 		}
 	}
 
@@ -195,7 +226,7 @@ final class CommandWindow {
 		this.queue.addAll(waiting);
 		this.lastNumber = 0;
 		this.acknowledged = 0;
-		this.idle.forget();
+		this.acknowledgedToGroup = 0;
 		return unknown;
 	}
 

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(60)
 class BackgroundThreadsTests {
 
-	private final Mailbox<LoopEvent> mailbox = new Mailbox<>(LoopEvent::bytes);
+	private final Mailbox mailbox = new Mailbox(1 << 20);
 
 	private final BackgroundThreads background = new BackgroundThreads(this.mailbox, new GroupThreads());
 

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -52,6 +55,29 @@ class CompletionThreadsTests {
 			return waiting.isDone();
 		});
 		assertThat(waiting).isCompletedWithValue("done");
+	}
+
+	@Test
+	void blockedCompletionsOccupyABoundedNumberOfThreads() {
+		CompletableFuture<Void> gate = new CompletableFuture<>();
+		AtomicInteger started = new AtomicInteger();
+		Set<Thread> used = ConcurrentHashMap.newKeySet();
+		for (int i = 0; i < 2 * CompletionThreads.MOST_THREADS; i++) {
+			this.threads.add(() -> {
+				used.add(Thread.currentThread());
+				started.incrementAndGet();
+				gate.join();
+			});
+		}
+		for (int i = 0; i < 2 * CompletionThreads.MOST_THREADS; i++) {
+			this.threads.tick();
+		}
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> started.get() >= CompletionThreads.MOST_THREADS);
+		gate.complete(null);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(20))
+			.until(() -> started.get() == 2 * CompletionThreads.MOST_THREADS);
+		assertThat(used).hasSize(CompletionThreads.MOST_THREADS);
 	}
 
 	@Test

@@ -135,10 +135,10 @@ class DurableRuntimeTests {
 			for (int i = 0; i < 50; i++) {
 				submit(runtime, "a");
 			}
-			EventLoop<?> loop = (EventLoop<?>) get(runtime, "loop");
+			EventLoop loop = (EventLoop) get(runtime, "loop");
 			ReplicaLoop handler = (ReplicaLoop) get(loop, "handler");
 			@SuppressWarnings("unchecked")
-			Mailbox<LoopEvent> mailbox = (Mailbox<LoopEvent>) get(runtime, "mailbox");
+			Mailbox mailbox = (Mailbox) get(runtime, "mailbox");
 			Object before = durability(handler);
 			long stored = (long) get(before, "storedSequence");
 			CountDownLatch done = new CountDownLatch(1);

@@ -17,13 +17,13 @@ class EventLoopTests {
 
 	private final SettableTime time = new SettableTime();
 
-	private final Mailbox<String> mailbox = new Mailbox<>((event) -> 0);
+	private final Mailbox mailbox = new Mailbox(1 << 20);
 
 	private final RecordingHandler handler = new RecordingHandler();
 
-	private final LoopTime loopTime = new LoopTime(this.time);
+	private final EventLoop.CachedTime loopTime = new EventLoop.CachedTime(this.time);
 
-	private final EventLoop<String> loop = new EventLoop<>("test-loop", this.mailbox, this.handler, this.loopTime, GAP,
+	private final EventLoop loop = new EventLoop("test-loop", this.mailbox, this.handler, this.loopTime, GAP,
 			new GroupThreads());
 
 	@Test
@@ -207,7 +207,7 @@ class EventLoopTests {
 
 	private void put(String... events) {
 		for (String event : events) {
-			this.mailbox.put(event);
+			this.mailbox.put(new NamedCall(event, 0));
 		}
 	}
 

@@ -31,8 +31,8 @@ class LoopClientTests {
 	private final ClientSession session = new ClientSession(new ClientOptions(1, 10, 100, 1000, 1000, 1000),
 			new NoNetwork(), this.time, new Random(1), new Random(2));
 
-	private final EventLoop<LoopEvent> loop = new EventLoop<>("test-loop", new Mailbox<>(LoopEvent::bytes),
-			new NoHandler(), new LoopTime(this.time), 1, new GroupThreads());
+	private final EventLoop loop = new EventLoop("test-loop", new Mailbox(1 << 20), new NoHandler(),
+			new EventLoop.CachedTime(this.time), 1, new GroupThreads());
 
 	@Test
 	void callThatTheSessionHasIsLeftToItWhenTheLoopStops() {
@@ -141,7 +141,7 @@ class LoopClientTests {
 
 	}
 
-	private static final class NoHandler implements EventLoop.Handler<LoopEvent> {
+	private static final class NoHandler implements EventLoop.Handler {
 
 		@Override
 		public void start() {
@@ -161,11 +161,11 @@ class LoopClientTests {
 		}
 
 		@Override
-		public void gap(Mailbox<LoopEvent> mailbox, long nanos) {
+		public void gap(Mailbox mailbox, long nanos) {
 		}
 
 		@Override
-		public void end(Mailbox<LoopEvent> mailbox, @Nullable Throwable failure) {
+		public void end(Mailbox mailbox, @Nullable Throwable failure) {
 		}
 
 	}

@@ -108,7 +108,7 @@ class NodeStorageTests {
 	private NodeStorage storage() {
 		return new NodeStorage(
 				new StorageSettings("test", () -> FileDirectory.open(this.path), DurableOptions.defaults()),
-				MemberLookup.NONE, new Mailbox<>((event) -> 1), new GroupThreads());
+				MemberLookup.NONE, new Mailbox(1 << 20), new GroupThreads());
 	}
 
 	/** Members 0, 1 and 2, of which 1 began the epoch with a life. */

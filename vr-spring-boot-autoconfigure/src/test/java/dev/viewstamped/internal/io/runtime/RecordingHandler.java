@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Notes what a loop does with it.
  */
-class RecordingHandler implements EventLoop.Handler<String> {
+class RecordingHandler implements EventLoop.Handler {
 
 	final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
@@ -38,8 +38,8 @@ class RecordingHandler implements EventLoop.Handler<String> {
 	}
 
 	@Override
-	public void handle(String event) {
-		this.calls.add(event);
+	public void handle(LoopEvent event) {
+		this.calls.add(((NamedCall) event).name());
 		this.onHandle.run();
 	}
 
@@ -61,7 +61,7 @@ class RecordingHandler implements EventLoop.Handler<String> {
 	}
 
 	@Override
-	public void gap(Mailbox<String> mailbox, long nanos) {
+	public void gap(Mailbox mailbox, long nanos) {
 		this.calls.add("gap " + mailbox.size());
 		this.gapNanos = nanos;
 		mailbox.drain((event) -> {
@@ -70,7 +70,7 @@ class RecordingHandler implements EventLoop.Handler<String> {
 	}
 
 	@Override
-	public void end(Mailbox<String> mailbox, @Nullable Throwable failure) {
+	public void end(Mailbox mailbox, @Nullable Throwable failure) {
 		this.calls.add("end " + failure);
 	}
 
