@@ -22,7 +22,7 @@ class EventLogTests {
 		this.simulator.until("the others ignore what it says in its view",
 				() -> this.simulator.log()
 					.text()
-					.contains("ignored, this replica is not a backup of the sender in that view"),
+					.contains("ignored, this replica is not a backup in the sender's view"),
 				this.simulator.timeouts(2));
 		assertThat(this.simulator.log().text()).containsPattern("ignored, this replica .* 0 -> [12]  Commit\\[");
 	}

@@ -38,8 +38,8 @@ class LivesMutationStoryTests {
 	@Test
 	void takingTheIncarnationOfTheLifeBeforeIsCaught() {
 		NaiveRule
-			.replace("this.state.join(group, known.get(this.state.self()) + 1, known);",
-					"this.state.join(group, known.get(this.state.self()), known);")
+			.replace("this.transitions.join(group, known.get(this.state.self()) + 1, known);",
+					"this.transitions.join(group, known.get(this.state.self()), known);")
 			.isCaughtBy(getClass(), "lifeTakesALaterIncarnation", "S4-MONOTONE-INCARNATION");
 	}
 
@@ -209,8 +209,8 @@ class LivesMutationStoryTests {
 	@Test
 	void firstIncarnationThatIsNotTheFirstIsCaught() {
 		NaiveRule
-			.replace("this.state.join(group, 0, CrashVector.of(",
-					"this.state.join(group, this.state.self(), CrashVector.of(")
+			.replace("this.transitions.join(group, 0, CrashVector.of(",
+					"this.transitions.join(group, this.state.self(), CrashVector.of(")
 			.isCaughtBy(getClass(), "firstLifeHasTheFirstIncarnation", "S4-MONOTONE-INCARNATION");
 	}
 

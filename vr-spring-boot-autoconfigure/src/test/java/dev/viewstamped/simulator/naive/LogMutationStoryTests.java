@@ -140,9 +140,7 @@ class LogMutationStoryTests {
 
 	@Test
 	void goingOnWithTheLogOfAViewThatIsLeftIsCaught() {
-		NaiveRule
-			.replace("private void leaveFor(long view) { this.stateTransfer.cancel();",
-					"private void leaveFor(long view) {")
+		NaiveRule.replace("onLeaveView() { this.stateTransfer.cancel();", "onLeaveView() {")
 			.isCaughtBy(getClass(), "logOfAViewThatIsLeftIsGivenUp", "LIVENESS", "STORY");
 	}
 

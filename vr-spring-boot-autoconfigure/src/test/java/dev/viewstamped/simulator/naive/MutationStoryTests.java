@@ -97,8 +97,8 @@ class MutationStoryTests {
 	@Test
 	void appendingWhatAnEarlierPrimarySentIsCaught() {
 		NaiveRule
-			.replace("header.view() == this.state.view() && header.from() == this.state.primary()",
-					"header.view() <= this.state.view()")
+			.replace("header.view() == state.view() && header.from() == state.primary()",
+					"header.view() <= state.view()")
 			.isCaughtBy(MutationStoryTests.class, "prepareOfAnEarlierViewIsNotAppended", "NOT-STOPPED",
 					"ONE-LOG-IN-VIEW");
 	}

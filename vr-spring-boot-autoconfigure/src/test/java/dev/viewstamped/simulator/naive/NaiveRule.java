@@ -39,6 +39,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * texts too; a rule that fits nowhere, or in two places, fails. With {@code -Dquick=true}
  * nothing more is tried.
  *
+ * <p>
+ * The replica's own invariant checks are disabled in that world, so that they cannot hide
+ * a weakness of the named check. {@link #withInvariants()} enables them.
+ *
  * <pre class="code">
  * NaiveRule.replace("our code", "naive code")
  *     .isCaughtBy(StoryTests.class, "stateTransferForgetsNothing", "VIEW-HAS-COMMITTED");
@@ -49,6 +53,8 @@ public final class NaiveRule {
 	private static final Path MAIN = Path.of("src/main/java");
 
 	private static final Pattern WORD_OR_SIGN = Pattern.compile("\\w+|[^\\w\\s]");
+
+	private static final Change NO_INVARIANTS = new Change("throw stopForViolationOf(invariant);", "");
 
 	private final List<Change> changes;
 
@@ -66,7 +72,7 @@ public final class NaiveRule {
 	 * @return the rule
 	 */
 	public static NaiveRule replace(String ours, String naive) {
-		return new NaiveRule(List.of(new Change(ours, naive)));
+		return new NaiveRule(List.of(new Change(ours, naive), NO_INVARIANTS));
 	}
 
 	/**
@@ -79,6 +85,14 @@ public final class NaiveRule {
 		List<Change> more = new ArrayList<>(this.changes);
 		more.add(new Change(ours, naive));
 		return new NaiveRule(more);
+	}
+
+	/**
+	 * Keep the replica's invariant checks enabled, as they are in production.
+	 * @return the rule
+	 */
+	public NaiveRule withInvariants() {
+		return new NaiveRule(this.changes.stream().filter((change) -> change != NO_INVARIANTS).toList());
 	}
 
 	/**

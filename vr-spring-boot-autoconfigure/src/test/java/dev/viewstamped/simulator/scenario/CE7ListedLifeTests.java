@@ -153,7 +153,7 @@ class CE7ListedLifeTests {
 	void anyLifeThatBeginsTheEpochIsCaught() {
 		NaiveRule.replace(
 				"else if (this.state.status() == Status.RECOVERING) { this.state.formation().groupFound(); this.relocation =",
-				"else if (this.state.status() == Status.RECOVERING && !this.state.hasGroup()) { this.state.join(message.header().groupId(), 0, this.state.crashVector()); learn(message); } else if (this.state.status() == Status.RECOVERING) { this.state.formation().groupFound(); this.relocation =")
+				"else if (this.state.status() == Status.RECOVERING && !this.state.hasGroup()) { this.transitions.join(message.header().groupId(), 0, this.state.crashVector()); learn(message); } else if (this.state.status() == Status.RECOVERING) { this.state.formation().groupFound(); this.relocation =")
 			.isCaughtBy(getClass(), "anotherLifeOfThePrimaryRecovers", "S3-ONE-PRIMARY", "S15-RECOVERED",
 					"S2-VIEW-HAS-COMMITTED", "S4-MONOTONE-INCARNATION", "S12-LISTED-LIFE");
 	}

@@ -27,8 +27,6 @@ class D15DeafRecoveryTests {
 
 	private static final int C = 2;
 
-	private static final String LAST_BRANCH = "else { this.state.network().ignored(message, \"this replica is recovering\");";
-
 	/**
 	 * B and C commit x in view 1, A lacks it. C crashes, and a StartView from before x
 	 * reaches its next life, while B is out of reach: A and C must not begin view 2.
@@ -57,11 +55,8 @@ class D15DeafRecoveryTests {
 
 	@Test
 	void hearingAStartViewIsCaught() {
-		NaiveRule.replace(LAST_BRANCH, """
-				else if (message instanceof StartView startView) {
-					this.protocols.viewChange.on(startView);
-				}
-				""" + LAST_BRANCH).isCaughtBy(getClass(), "oldStartViewIsNotHeard", "RECOVERED-LOG");
+		NaiveRule.replace("row(StartView.class, ACTIVE,", "row(StartView.class, RUNNING,")
+			.isCaughtBy(getClass(), "oldStartViewIsNotHeard", "RECOVERED-LOG");
 	}
 
 	/**
@@ -90,11 +85,8 @@ class D15DeafRecoveryTests {
 
 	@Test
 	void joiningAViewChangeIsCaught() {
-		NaiveRule.replace(LAST_BRANCH, """
-				else if (message instanceof StartViewChange vote) {
-					this.protocols.viewChange.on(vote);
-				}
-				""" + LAST_BRANCH).isCaughtBy(getClass(), "viewChangeIsNotJoined", "RECOVERED-LOG");
+		NaiveRule.replace("row(StartViewChange.class, ACTIVE,", "row(StartViewChange.class, RUNNING,")
+			.isCaughtBy(getClass(), "viewChangeIsNotJoined", "RECOVERED-LOG");
 	}
 
 }

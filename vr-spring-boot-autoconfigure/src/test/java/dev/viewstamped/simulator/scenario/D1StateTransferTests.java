@@ -58,7 +58,7 @@ class D1StateTransferTests {
 		NaiveRule.replace("int primary = this.state.participants().primaryToAsk(view);", """
 				if (this.state.isBackup()) {
 					this.state.log().replaceAfter(this.state.commitNumber(), List.of());
-					this.state.becomeNormal(view);
+					this.transitions.becomeNormal(view, () -> { });
 				}
 				int primary = this.state.participants().primaryToAsk(view);""")
 			.isCaughtBy(D1StateTransferTests.class, "stateTransferForgetsNothingThatIsCommitted",

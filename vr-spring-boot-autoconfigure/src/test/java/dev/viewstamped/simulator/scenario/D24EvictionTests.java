@@ -78,7 +78,7 @@ class D24EvictionTests {
 	@Test
 	void windowOfEachMembersOwnIsCaught() {
 		NaiveRule.replace("result = apply(entry);", """
-				Session known = this.clientTable.find(entry.client());
+				ClientTableEntry known = this.clientTable.find(entry.client());
 				if (known != null && known.isBeyondWindow(this.state.limits().clientWindow(),
 						entry.requestNumber(), 0)) {
 					return;
@@ -122,7 +122,7 @@ class D24EvictionTests {
 			.replace("return (found != null && found.session() == session) ? found : null;",
 					"""
 							if (found == null) {
-								found = new Session(new Entry(0, 0, session, 0, dev.viewstamped.internal.protocol.model.Operation.REGISTER,
+								found = new ClientTableEntry(new Entry(0, 0, session, 0, dev.viewstamped.internal.protocol.model.Operation.REGISTER,
 										client, 0, 0, 0, NOTHING), SessionLimits.of(this.options).maxResultBytes());
 								this.sessions.put(client, found);
 							}

@@ -140,7 +140,7 @@ class D28ViewNumberTests {
 		NaiveRule
 			.replace("if (view > this.state.view()) { leaveFor(view); }",
 					"if (view != this.state.view()) { leaveFor(view); }")
-			.and("if (newView <= this.view)", "if (newView == this.view)")
+
 			.isCaughtBy(getClass(), "viewDoesNotGoBack", "LOG-VIEW");
 	}
 

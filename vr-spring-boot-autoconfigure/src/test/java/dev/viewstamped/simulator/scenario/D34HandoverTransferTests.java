@@ -43,7 +43,7 @@ class D34HandoverTransferTests {
 
 	@Test
 	void answeringOnlyInTheSameEpochIsCaught() {
-		NaiveRule.replace("return message.kind() == Kind.QUESTION;", "return false;")
+		NaiveRule.replace("NOT_LATER = EnumSet.complementOf(EnumSet.copyOf(LATER));", "NOT_LATER = MEMBERS;")
 			.isCaughtBy(getClass(), "newMemberFetchesFromTheOldOnes", "LIVENESS");
 	}
 

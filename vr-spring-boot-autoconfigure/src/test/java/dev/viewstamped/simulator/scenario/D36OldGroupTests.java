@@ -40,8 +40,8 @@ class D36OldGroupTests {
 	@Test
 	void leavingWhenTheNewMembersHaveBegunIsCaught() {
 		NaiveRule
-			.replace("else if (this.state.participants().isChecked()) { this.state.retire(); }",
-					"else { this.state.retire(); }")
+			.replace("else if (this.state.participants().isChecked()) { this.transitions.retire(); }",
+					"else { this.transitions.retire(); }")
 			.isCaughtBy(getClass(), "replacedMembersStayUntilTheNewGroupHasCommitted", "S12-RETIRED-EARLY");
 	}
 
@@ -206,9 +206,7 @@ class D36OldGroupTests {
 
 	@Test
 	void hearingOnlyTheOldEpochIsCaught() {
-		NaiveRule
-			.replace("this.epochs.heardOfLaterEpoch(header.from(), header.epoch()); } return isFromMember",
-					"} return isFromMember")
+		NaiveRule.replace("if (!(message instanceof StartEpoch)) {", "if (false) {")
 			.isCaughtBy(getClass(), "memberThatIsToldOfTheOldEpochAsksThoseOfTheNewOne", "LIVENESS");
 	}
 

@@ -47,8 +47,9 @@ class D38EpochSwitchTests {
 
 	@Test
 	void keepingTheLastNormalViewIsCaught() {
-		NaiveRule.replace("this.view = 0; this.lastNormalView = 0;", "this.view = 0;")
-			.and("this.lastNormalView = newView;", "this.lastNormalView = Math.max(this.lastNormalView, newView);")
+		NaiveRule.replace("this.state.setView(0, 0);", "this.state.setView(0, this.state.lastNormalView());")
+			.and("this.state.setView(newView, newView);",
+					"this.state.setView(newView, Math.max(this.state.lastNormalView(), newView));")
 			.isCaughtBy(getClass(), "viewsBeginAgain", "LOG-VIEW", "VIEW-HAS-COMMITTED", "ACKNOWLEDGED-IS-HELD");
 	}
 
@@ -84,8 +85,8 @@ class D38EpochSwitchTests {
 
 	@Test
 	void takingPartWithoutTheLogIsCaught() {
-		NaiveRule.replace("else { this.next = message; this.state.transition();",
-				"else if (true) { goTo(membership, message.history()); } else { this.next = message; this.state.transition();")
+		NaiveRule.replace("else { this.next = message; this.transitions.leaveEpoch(membership);",
+				"else if (true) { goTo(membership, message.history()); } else { this.next = message; this.transitions.leaveEpoch(membership);")
 			.isCaughtBy(getClass(), "memberThatLagsFetchesTheLogFirst", "S12-HAS-EPOCH-START", "S6-ACKNOWLEDGED",
 					"it waits for the log");
 	}

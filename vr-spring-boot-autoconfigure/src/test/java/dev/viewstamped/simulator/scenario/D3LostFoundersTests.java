@@ -210,8 +210,8 @@ class D3LostFoundersTests {
 	@Test
 	void deafnessAfterAConsentIsCaught() {
 		NaiveRule
-			.replace("if (!this.protocols.gate.admitsToRecovering(message)) {",
-					"if (this.protocols.genesis.isBound() || !this.protocols.gate.admitsToRecovering(message)) {")
+			.replace("(ownGroup || !this.state.hasGroup())",
+					"(ownGroup || !this.state.hasGroup()) && !this.protocols.genesis.isBound()")
 			.isCaughtBy(getClass(), "founderThatHasConsentedIsToldOfTheGroup", "LIVENESS");
 	}
 

@@ -49,8 +49,8 @@ class D4DurableViewTests {
 	void viewThatIsForgottenIsCaught() {
 		NaiveRule.replace("PersistentState promises = stored.promises();",
 				"""
-						Promises all = stored.promises();
-						Promises promises = new Promises(all.groupId(), all.configuration(), all.lastNormalView(),
+						PersistentState all = stored.promises();
+						PersistentState promises = new PersistentState(all.groupId(), all.configuration(), all.lastNormalView(),
 								all.lastNormalView(), all.incarnation(), all.crashVector(), all.commitNumber(), all.protocol());""")
 			.isCaughtBy(getClass(), "promiseIsKnownAfterARestart", "NORMAL", "S4-MONOTONE-ON-DISK",
 					"S5-NO-ACK-AFTER-PROMISE");

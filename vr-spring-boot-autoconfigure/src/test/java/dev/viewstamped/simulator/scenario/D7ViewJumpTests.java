@@ -23,11 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class D7ViewJumpTests {
 
-	private static final NaiveRule JUMPS = NaiveRule.replace(
-			"if (message.header().view() > this.state.view()) {"
-					+ " this.protocols.stateTransfer.askForView(message.header().view());",
-			"if (message.header().view() > this.state.view()) {"
-					+ " if (this.state.isNormal()) { this.state.becomeNormal(message.header().view()); }");
+	private static final NaiveRule JUMPS = NaiveRule.replace("if (view > this.state.view()) { askForView(view); }",
+			"if (view > this.state.view() && this.state.isNormal()) { this.transitions.becomeNormal(view, () -> { }); }");
 
 	/**
 	 * The Prepare of the next command of view 1 is the first that A hears of that view.

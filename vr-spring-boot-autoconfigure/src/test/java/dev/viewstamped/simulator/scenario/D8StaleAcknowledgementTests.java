@@ -74,14 +74,25 @@ class D8StaleAcknowledgementTests {
 	@Test
 	void acknowledgementThatIsLateAndCountedIsCaught() {
 		NaiveRule
-			.replace("this.state.isPrimary() && message.header().view() == this.state.view()", "this.state.isPrimary()")
+			.replace("TO_PRIMARY -> state.isPrimary() && header.view() == state.view()",
+					"TO_PRIMARY -> state.isPrimary()")
 			.isCaughtBy(D8StaleAcknowledgementTests.class, "acknowledgementOfAnEarlierViewDoesNotCount",
 					"HELD-BY-QUORUM");
 	}
 
 	@Test
+	void acknowledgementThatIsLateAndCountedViolatesAnInvariant() {
+		NaiveRule
+			.replace("TO_PRIMARY -> state.isPrimary() && header.view() == state.view()",
+					"TO_PRIMARY -> state.isPrimary()")
+			.withInvariants()
+			.isCaughtBy(D8StaleAcknowledgementTests.class, "acknowledgementOfAnEarlierViewDoesNotCount",
+					"only the primary of its view counts a PREPAREOK");
+	}
+
+	@Test
 	void acknowledgementThatWasCountedInAnEarlierViewIsCaught() {
-		NaiveRule.replace("this.acknowledged.clear();", "")
+		NaiveRule.replace("this.state.peers().forEach(Peer::forgetAcknowledged);", "")
 			.isCaughtBy(D8StaleAcknowledgementTests.class, "acknowledgementOfAnEarlierViewDoesNotCount",
 					"HELD-BY-QUORUM");
 	}

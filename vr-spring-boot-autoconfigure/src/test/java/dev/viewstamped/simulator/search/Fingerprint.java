@@ -51,19 +51,19 @@ import org.jspecify.annotations.Nullable;
 final class Fingerprint {
 
 	private static final Set<String> UNSEEN = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
-			"Peer.aliveNanos", "ReplicaState.viewChanges", "ReplicaState.header", "ReplicaContext.nowNanos",
-			"ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
-			"BootstrapConsent.leftNanos", "NormalCase.primaryOpNumber");
+			"Peer.aliveNanos", "Peer.earliestClockNanos", "Peer.latestClockNanos", "ReplicaState.viewChanges",
+			"ReplicaState.header", "ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos",
+			"BootstrapConsent.tickedNanos", "BootstrapConsent.leftNanos", "NormalCase.primaryOpNumber");
 
 	/**
 	 * What is about changes of the group or of releases, and callers in its processes.
 	 */
-	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "PeerUpdates", "Epochs",
-			"EpochAnnouncements", "EpochGate", "Following", "LeadershipTransfer", "Operators", "Reconfiguration",
-			"Joining", "ReconfigurationProgress", "Upgrade", "Succession");
+	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
+			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
+			"ReconfigurationProgress", "Upgrade", "UpgradeSuccession");
 
 	/** What a replica that has state never looks at again. */
-	private static final Set<String> WITHOUT_STATE = Set.of("Genesis", "CrashRecovery");
+	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");
 
 	/** Times that say the same whether they are long ago or never were. */
 	private static final Set<String> SINCE = Set.of("Votes.votedNanos", "Peer.heardNanos");
@@ -127,7 +127,7 @@ final class Fingerprint {
 		if (!contacts) {
 			unseen.add("Peer.heardNanos");
 		}
-		unseen.add((report.memberId() == 0) ? "Genesis.latest" : "HelloResponse.nonce");
+		unseen.add((report.memberId() == 0) ? "Bootstrap.latest" : "HelloResponse.nonce");
 		return of(replica, nowNanos, unseen);
 	}
 

@@ -31,7 +31,7 @@ class FingerprintTests {
 		}
 		assertThat(Fingerprint.namesOfMain()).allSatisfy((name) -> {
 			String[] classAndField = name.split("\\.");
-			String field = (classAndField.length == 2) ? "private [^;(]*\\b" + classAndField[1] + "( =|;)" : "";
+			String field = (classAndField.length == 2) ? "\n\t+\\w[^;(\n]* " + classAndField[1] + "( =|;)" : "";
 			assertThat(sources).anySatisfy((source) -> assertThat(source)
 				.containsPattern("(?s) (class|record) " + classAndField[0] + "\\b.*" + field));
 		});

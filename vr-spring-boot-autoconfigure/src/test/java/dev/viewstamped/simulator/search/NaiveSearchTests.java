@@ -21,7 +21,7 @@ class NaiveSearchTests {
 			.replace(ours,
 					ours + " if (this.state.isNormal() && primary != this.state.self()) {"
 							+ " this.state.log().replaceAfter(this.state.commitNumber(), List.of());"
-							+ " this.state.becomeNormal(view); this.whenTaken.run();"
+							+ " this.transitions.becomeNormal(view, () -> { });"
 							+ " request(primary, this.state.log().opNumber() + 1); return; }")
 			.isCaughtBy(NaiveSearches.class, "inTwoViewChanges", "LOST: member");
 	}
@@ -30,9 +30,9 @@ class NaiveSearchTests {
 	void promiseOfALifeThatIsOverD2() {
 		String known = "message.header().incarnation() < this.state.crashVector().get(message.header().from())";
 		String naive = "message.header().incarnation() < 0";
-		NaiveRule.replace(
-				"if (header.incarnation() < this.state.crashVector().get(header.from())) { this.state.network().ignored(",
-				"if (header.incarnation() < 0) { this.state.network().ignored(")
+		NaiveRule
+			.replace("if (header.incarnation() < this.state.crashVector().get(header.from())) { ignore(",
+					"if (header.incarnation() < 0) { ignore(")
 			.and(known + "); return this.byMember.size()", naive + "); return this.byMember.size()")
 			.and(known + "); if (this.responses.size()", naive + "); if (this.responses.size()")
 			.isCaughtBy(NaiveSearches.class, "afterARecovery", "LOST: member");

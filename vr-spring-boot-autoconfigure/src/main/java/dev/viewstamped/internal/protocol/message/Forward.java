@@ -21,7 +21,7 @@ public record Forward(Header header, ClientMessage message, boolean answered) im
 
 	@Override
 	public Kind kind() {
-		return Kind.SIGN_OF_LIFE;
+		return Kind.OTHER;
 	}
 
 }

@@ -24,7 +24,7 @@ public record GetPages(Header header, CheckpointId checkpoint, long question, in
 
 	@Override
 	public Kind kind() {
-		return Kind.QUESTION;
+		return Kind.OTHER;
 	}
 
 }

@@ -11,7 +11,7 @@ public record GetState(Header header, long fromOpNumber) implements PeerMessage 
 
 	@Override
 	public Kind kind() {
-		return Kind.QUESTION;
+		return Kind.OTHER;
 	}
 
 }

@@ -15,7 +15,7 @@ public record NewCheckpoint(Header header, CheckpointId checkpoint) implements P
 
 	@Override
 	public Kind kind() {
-		return Kind.ANSWER;
+		return Kind.OTHER;
 	}
 
 }

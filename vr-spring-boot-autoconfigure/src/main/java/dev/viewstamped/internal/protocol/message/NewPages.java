@@ -35,7 +35,7 @@ public record NewPages(Header header, CheckpointId checkpoint, long question, Li
 
 	@Override
 	public Kind kind() {
-		return Kind.ANSWER;
+		return Kind.OTHER;
 	}
 
 }

@@ -18,7 +18,7 @@ public record NewState(Header header, Viewstamp parent, List<Entry> entries, lon
 
 	@Override
 	public Kind kind() {
-		return Kind.LOG_ANSWER;
+		return Kind.LOG;
 	}
 
 }

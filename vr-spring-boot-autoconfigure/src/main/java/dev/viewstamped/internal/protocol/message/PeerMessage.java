@@ -16,7 +16,7 @@ public sealed interface PeerMessage extends Message
 	Header header();
 
 	/**
-	 * What decides when the message may leave its sender, and who may send it.
+	 * Return the kind, which determines when a durable replica may send the message.
 	 * @return the kind
 	 */
 	Kind kind();
@@ -40,34 +40,13 @@ public sealed interface PeerMessage extends Message
 		LOG,
 
 		/**
-		 * As {@link #LOG}, and also an {@link #ANSWER}.
-		 */
-		LOG_ANSWER,
-
-		/**
-		 * It brings committed state that the receiver has asked for, also from a member
-		 * of another epoch.
-		 */
-		ANSWER,
-
-		/**
-		 * It asks for state and changes nothing, so anybody may ask at any time.
-		 */
-		QUESTION,
-
-		/**
-		 * It says that its sender lives, also if that is no member.
-		 */
-		SIGN_OF_LIFE,
-
-		/**
 		 * It comes from a process that has no state yet, or answers one: they stand
 		 * outside any group.
 		 */
 		OUTSIDE_GROUP,
 
 		/**
-		 * It is for members of the same epoch and promises nothing.
+		 * Any other message. It does not wait for the disk.
 		 */
 		OTHER
 

@@ -19,7 +19,7 @@ public record Ping(Header header, boolean normal, boolean stopping, Build build,
 
 	@Override
 	public Kind kind() {
-		return Kind.SIGN_OF_LIFE;
+		return Kind.OTHER;
 	}
 
 }

@@ -11,7 +11,7 @@ public record Pong(Header header, long sentAtNanos, long wallClockNanos) impleme
 
 	@Override
 	public Kind kind() {
-		return Kind.SIGN_OF_LIFE;
+		return Kind.OTHER;
 	}
 
 }

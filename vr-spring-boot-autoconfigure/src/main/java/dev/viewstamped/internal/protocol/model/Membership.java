@@ -66,6 +66,18 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
+	 * Return the incarnations with which the members started this epoch.
+	 * @return the incarnations by member ID
+	 */
+	public CrashVector crashVector() {
+		CrashVector known = CrashVector.of();
+		for (int i = 0; i < this.configuration.size(); i++) {
+			known = known.with(this.configuration.members().get(i).memberId(), this.incarnations.get(i));
+		}
+		return known;
+	}
+
+	/**
 	 * The life of a replica that the group counts on.
 	 * @param memberId the id of a member or of a standby
 	 * @return the incarnation of a member that may enter the epoch without recovery, or

@@ -1,39 +1,42 @@
 package dev.viewstamped.internal.protocol.replica;
 
-import java.util.UUID;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
-import dev.viewstamped.internal.protocol.message.CheckpointTaken;
-import dev.viewstamped.internal.protocol.message.Commit;
-import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.EpochStarted;
 import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.GetEpoch;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.GetState;
-import dev.viewstamped.internal.protocol.message.GetView;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
-import dev.viewstamped.internal.protocol.message.NewCheckpoint;
-import dev.viewstamped.internal.protocol.message.NewPages;
-import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.message.LocatePrimary;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage.Kind;
 import dev.viewstamped.internal.protocol.message.Ping;
-import dev.viewstamped.internal.protocol.message.Pong;
-import dev.viewstamped.internal.protocol.message.Prepare;
-import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.PrimaryLocation;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.message.Recovery;
-import dev.viewstamped.internal.protocol.message.RecoveryResponse;
-import dev.viewstamped.internal.protocol.message.StartView;
-import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.CrashVector;
-import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.RoutingTable.Route;
+import dev.viewstamped.internal.protocol.replica.RoutingTable.Sender;
+import dev.viewstamped.internal.protocol.replica.RoutingTable.Shows;
+import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.core.ViewGate;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 
 /**
- * Dispatcher of incoming messages from other replicas: drops those from other groups or
- * stale incarnations, and hands the rest to their sub-protocols.
+ * Delivers incoming messages to the sub-protocols. A message from another replica must
+ * come from this group and from the sender's latest incarnation. The {@link RoutingTable}
+ * then selects its handler. A message from another epoch also makes the replica that is
+ * behind catch up (§7.2), whether or not it is handled.
  */
 final class Dispatch {
 
@@ -41,314 +44,262 @@ final class Dispatch {
 
 	private final SubProtocols protocols;
 
-	private final ClientMessages clients;
-
-	private final OutsideGroup outsideGroup;
-
-	private final ViewGate views;
-
-	Dispatch(ReplicaState state, SubProtocols protocols, ClientMessages clients) {
+	Dispatch(ReplicaState state, SubProtocols protocols) {
 		this.state = state;
 		this.protocols = protocols;
-		this.clients = clients;
-		this.outsideGroup = new OutsideGroup(state, protocols);
-		this.views = new ViewGate(state);
 	}
 
 	void on(PeerMessage message) {
-		Header header = message.header();
-		if (header.from() == this.state.self()) {
-			this.state.network().ignored(message, "it names this member as its sender");
+		if (message.header().from() == this.state.self()) {
+			ignore(message, "it names this member as its sender");
 		}
 		else if (message.kind() == Kind.OUTSIDE_GROUP) {
-			if (this.protocols.gate.admitsOutsider(header)) {
-				this.outsideGroup.on(message);
-			}
-			else {
-				this.state.network()
-					.ignored(message, "it belongs to another epoch, or its sender is not a member of this epoch");
-			}
+			onOutsideGroup(message);
 		}
 		else if (this.state.status() == Status.RECOVERING && !joinsFormedGroup(message)) {
 			onRecovering(message);
 		}
-		else if (!header.groupId().equals(this.state.groupId())) {
-			onForeign(message);
-		}
-		else if (isFromLivingMember(message) && this.protocols.gate.admits(message)) {
-			onGroup(message);
+		else {
+			onInGroup(message);
 		}
 	}
 
-	private void onForeign(PeerMessage message) {
-		this.state.network().ignored(message, "it belongs to another group");
-		if (this.state.isMember(message.header().from())) {
-			this.protocols.fence.onForeign(message.header().from(), message.header().groupId());
+	/**
+	 * Handle a message to or from a process that has neither a group ID nor an
+	 * incarnation yet.
+	 */
+	private void onOutsideGroup(PeerMessage message) {
+		Header header = message.header();
+		if (header.epoch() < this.state.epoch()) {
+			this.protocols.epochs.announceTo(header.from());
 		}
+		else if (header.epoch() > this.state.epoch() && this.state.status() == Status.RECOVERING) {
+			this.state.formation().groupFound();
+		}
+		route(message, sender(header));
 	}
 
+	/**
+	 * Complete the bootstrap if the message proves that the group to which this replica
+	 * consented was formed. Requests that a recovering replica can send prove nothing.
+	 */
 	private boolean joinsFormedGroup(PeerMessage message) {
-		boolean fromMemberWithState = this.state.isMember(message.header().from()) && !(message instanceof Recovery)
-				&& message.kind() != Kind.QUESTION;
+		boolean fromMemberWithState = this.state.isMember(message.header().from())
+				&& !(message instanceof Recovery || message instanceof GetState || message instanceof GetPages);
 		return fromMemberWithState && this.protocols.genesis.joinIfPending(message.header().groupId());
 	}
 
 	/**
-	 * A recovering replica takes part in nothing: it hears only the answers to its own
-	 * questions.
+	 * Handle a message at a replica without state, which may not know its group yet.
 	 */
 	private void onRecovering(PeerMessage message) {
-		// Whoever has consented to a new group still has to hear of one that exists
-		if (!this.protocols.gate.admitsToRecovering(message)) {
-			return;
-		}
-		if (this.protocols.genesis.isBound()) {
-			this.state.network().ignored(message, "this replica has agreed to bootstrap a new group");
-			return;
-		}
-		UUID group = message.header().groupId();
-		if (message instanceof IncarnationResponse response) {
-			this.protocols.liveness.heard(response.header().from());
-			if (group.equals(this.state.groupId())) {
-				learn(response.crashVector());
+		Header header = message.header();
+		Sender sender = sender(header);
+		boolean ownGroup = this.state.hasGroup() && header.groupId().equals(this.state.groupId());
+		// Even after consenting to a new group, the replica must learn of an existing one
+		if (header.epoch() > this.state.epoch() && (ownGroup || !this.state.hasGroup())) {
+			if (!(message instanceof StartEpoch)) {
+				this.protocols.epochs.heardOfLaterEpoch(header.from(), header.epoch());
 			}
-			else {
-				this.protocols.recovery.on(response);
-			}
+			route(message, sender);
 		}
-		else if (!this.state.hasGroup() || !group.equals(this.state.groupId())) {
-			this.state.network()
-				.ignored(message, "this replica has no state and is not recovering from the sender's group");
+		else if (sender != Sender.MEMBER) {
+			ignore(message, "its sender is not a member in this epoch");
 		}
-		else if (isFromLivingMember(message)) {
-			onAnswer(message);
+		else if (this.protocols.genesis.isBound()) {
+			ignore(message, "this replica has consented to a new group");
+		}
+		else if (message instanceof IncarnationResponse) {
+			// This response is how the replica learns the group ID and the incarnations
+			route(message, sender);
+		}
+		else if (!ownGroup) {
+			ignore(message, "this replica is not recovering into the sender's group");
+		}
+		else if (isFromLatestIncarnation(message)) {
+			route(message, sender);
 		}
 	}
 
-	private void onAnswer(PeerMessage message) {
-		if (message instanceof RecoveryResponse response) {
-			if (learn(response.crashVector())) {
-				this.protocols.liveness.heard(response.header().from());
-				this.protocols.recovery.on(response);
+	private void onInGroup(PeerMessage message) {
+		Header header = message.header();
+		if (!header.groupId().equals(this.state.groupId())) {
+			ignore(message, "it is from another group");
+			if (this.state.isMember(header.from())) {
+				this.protocols.fence.onForeign(header.from(), header.groupId());
 			}
 		}
-		else if (message instanceof NewCheckpoint newCheckpoint) {
-			this.protocols.stateTransfer.checkpoint().on(newCheckpoint);
-		}
-		else if (message instanceof NewPages newPages) {
-			this.protocols.liveness.heard(newPages.header().from());
-			this.protocols.stateTransfer.checkpoint().on(newPages);
-		}
-		else if (message instanceof NewState newState) {
-			this.protocols.stateTransfer.on(newState);
-		}
-		else {
-			this.state.network().ignored(message, "this replica is recovering");
-		}
-	}
-
-	private void onGroup(PeerMessage message) {
-		if (message instanceof Recovery request) {
-			onRecovery(request);
-		}
-		// Also members that have no state ask, and so they count as heard by no one
-		else if (message instanceof GetState getState) {
-			this.protocols.stateServer.on(getState);
-		}
-		else if (message instanceof GetPages getPages) {
-			this.protocols.stateServer.on(getPages);
-		}
-		else {
-			this.protocols.liveness.heard(message.header().from());
-			this.protocols.reads.heard(message.header());
-			onHeard(message);
-		}
-	}
-
-	private void onHeard(PeerMessage message) {
-		if (message instanceof Prepare prepare) {
-			askForViewOf(message);
-			if (learn(prepare.crashVector()) && this.views.admitsFromPrimary(prepare)) {
-				this.protocols.normalCase.on(prepare);
-			}
-		}
-		else if (message instanceof PrepareOk prepareOk) {
-			if (this.views.admitsToPrimary(prepareOk)) {
-				this.protocols.normalCase.on(prepareOk);
-			}
-		}
-		else if (message instanceof Commit commit) {
-			askForViewOf(message);
-			if (learn(commit.crashVector()) && this.views.admitsFromPrimary(commit)) {
-				this.protocols.normalCase.on(commit);
-			}
-		}
-		else if (message instanceof Forward forward) {
-			this.clients.on(forward);
-		}
-		else if (message instanceof Ping ping) {
-			if (ping.normal()) {
-				askForViewOf(message);
-			}
-			this.protocols.liveness.on(ping);
-		}
-		else if (message instanceof Pong pong) {
-			this.protocols.liveness.on(pong);
-		}
-		else if (message instanceof NewState newState) {
-			onNewState(newState);
-		}
-		else if (message instanceof NewCheckpoint newCheckpoint) {
-			this.protocols.stateTransfer.checkpoint().on(newCheckpoint);
-		}
-		else if (message instanceof NewPages newPages) {
-			this.protocols.stateTransfer.checkpoint().on(newPages);
-		}
-		else if (message instanceof CheckpointTaken checkpointTaken) {
-			this.protocols.checkpoints.on(checkpointTaken);
-		}
-		else if (!this.protocols.reads.on(message)) {
-			onViewChange(message);
-		}
-	}
-
-	/** Whoever sent it is normal in its view. */
-	private void askForViewOf(PeerMessage message) {
-		if (message.header().view() > this.state.view()) {
-			this.protocols.stateTransfer.askForView(message.header().view());
-		}
-	}
-
-	private void onViewChange(PeerMessage message) {
-		if (message instanceof StartView startView) {
-			if (learn(startView.crashVector())) {
-				this.protocols.viewChange.on(startView);
-			}
-		}
-		else if (message instanceof GetView getView) {
-			this.protocols.viewChange.on(getView);
-		}
-		else if (message instanceof IncarnationResponse response) {
-			learn(response.crashVector());
-		}
-		else if (message instanceof RecoveryResponse) {
-			this.state.network().ignored(message, "this replica has already recovered");
-		}
-		else if (message instanceof StartViewChange startViewChange) {
-			if (hasVote(message)) {
-				this.protocols.viewChange.on(startViewChange);
-			}
-		}
-		else if (message instanceof DoViewChange doViewChange) {
-			if (hasVote(message) && learn(doViewChange.crashVector())) {
-				this.protocols.viewChange.on(doViewChange);
-			}
-		}
-		else {
-			throw unknown(message);
-		}
-	}
-
-	private boolean hasVote(PeerMessage message) {
-		if (this.state.isStandby()) {
-			this.state.network().ignored(message, "a standby does not take part in view changes");
-			return false;
-		}
-		return true;
-	}
-
-	/**
-	 * A message that no sub-protocol takes: whoever has added it has forgotten that.
-	 */
-	static IllegalArgumentException unknown(PeerMessage message) {
-		return new IllegalArgumentException("No handler for message type " + message.getClass().getSimpleName());
-	}
-
-	private void onRecovery(Recovery request) {
-		this.protocols.liveness.heardBlank(request.header().from());
-		if (!learn(request.crashVector())) {
-			return;
-		}
-		if (!this.state.isNormal()) {
-			this.state.network().ignored(request, "this replica is not in normal status");
-		}
-		else {
-			this.state.send(request.header().from(),
-					new RecoveryResponse(this.state.header(), request.nonce(), this.state.crashVector(),
-							this.state.isPrimary() ? this.state.log().history() : null, this.state.commitNumber()));
+		else if (isFromLatestIncarnation(message)) {
+			Sender sender = sender(header);
+			noteEpoch(message, sender);
+			route(message, sender);
 		}
 	}
 
 	/**
-	 * A piece of log, either for a log that is being taken or for the end of this
-	 * backup's own view's log, which only the view's primary is known to have.
+	 * Compare the sender's incarnation with the crash vector, and record a later one. A
+	 * superseded sender receives the crash vector, which makes it stop.
 	 */
-	private void onNewState(NewState newState) {
-		if (this.protocols.stateTransfer.on(newState) || !this.views.admitsFromPrimary(newState)) {
-			return;
-		}
-		boolean progress = this.protocols.normalCase.append(newState.parent(), newState.entries());
-		if (progress && this.state.isNormal()) {
-			this.state.commit(newState.commitNumber());
-			this.protocols.normalCase.acknowledgementDue();
-			if (newState.commitNumber() > this.state.log().opNumber()) {
-				this.protocols.stateTransfer.continueGap();
-			}
-		}
-	}
-
-	private boolean isFromLivingMember(PeerMessage message) {
+	private boolean isFromLatestIncarnation(PeerMessage message) {
 		Header header = message.header();
 		if (header.incarnation() < this.state.crashVector().get(header.from())) {
-			this.state.network().ignored(message, "it comes from an earlier incarnation of its sender");
+			ignore(message, "it is from a superseded incarnation");
 			if (this.state.status().hasLog()) {
 				this.state.send(header.from(),
 						new IncarnationResponse(this.state.header(), Header.NO_GROUP, this.state.crashVector()));
 			}
 			return false;
 		}
-		if (header.incarnation() > this.state.crashVector().get(header.from())) {
-			this.state.merge(header.from(), header.incarnation());
-			onNewIncarnation(header.from());
-		}
+		this.protocols.transitions.learnIncarnation(header.from(), header.incarnation());
 		return true;
+	}
+
+	private Sender sender(Header header) {
+		int from = header.from();
+		Participants participants = this.state.participants();
+		if (header.epoch() < this.state.epoch()) {
+			return participants.isReplaced(from) ? Sender.REPLACED_IN_EARLIER_EPOCH : Sender.EARLIER_EPOCH;
+		}
+		if (header.epoch() > this.state.epoch()) {
+			boolean next = header.epoch() == this.protocols.epochs.nextEpoch() && participants.isKnown(from);
+			return next ? Sender.NEXT_EPOCH : Sender.LATER_EPOCH;
+		}
+		if (this.state.isMember(from)) {
+			return Sender.MEMBER;
+		}
+		if (!participants.isKnown(from)) {
+			return Sender.UNKNOWN;
+		}
+		return participants.isReplaced(from) ? Sender.REPLACED : Sender.STANDBY;
 	}
 
 	/**
-	 * Take over what another member knows of lives.
-	 * @return whether this life goes on as it is: {@code false} if a later one of this
-	 * member is known
+	 * React to the epoch and view in a header, whether or not the message is handled.
 	 */
-	private boolean learn(CrashVector known) {
-		CrashVector before = this.state.crashVector();
-		if (known.equals(before)) {
-			return true;
+	private void noteEpoch(PeerMessage message, Sender sender) {
+		Header header = message.header();
+		this.state.peer(header.from()).heardInEpoch(header.epoch());
+		if (message instanceof Ping ping) {
+			this.protocols.liveness.learnBuild(ping);
 		}
-		if (known.get(this.state.self()) > this.state.incarnation()) {
-			if (this.state.status() == Status.RECOVERING) {
-				this.protocols.recovery.takeIncarnationAfter(known);
-				return false;
-			}
-			if (this.state.isStandby()) {
-				this.state.participants().losePlace();
-				return false;
-			}
-			this.state.stop(new Condition.Superseded(this.state.self()));
-			return false;
+		if (header.epoch() < this.state.epoch()) {
+			this.protocols.epochs.announceTo(header.from());
+			this.protocols.liveness.heardAlive(header.from());
 		}
-		this.state.merge(known);
-		for (Member member : this.state.configuration().members()) {
-			if (this.state.crashVector().get(member.memberId()) > before.get(member.memberId())) {
-				onNewIncarnation(member.memberId());
-			}
+		else if (message instanceof StartEpoch) {
+			// Its handler decides how to catch up
+			return;
 		}
-		return true;
+		else if (sender == Sender.LATER_EPOCH) {
+			this.protocols.epochs.heardOfLaterEpoch(header.from(), header.epoch());
+		}
+		else if (sender == Sender.NEXT_EPOCH) {
+			this.protocols.liveness.heard(header.from());
+			this.protocols.epochs.heardOfView(header.view());
+		}
+		else if (sender == Sender.MEMBER && this.state.isOut()
+				&& !(message instanceof EpochStarted || message instanceof GetEpoch)) {
+			this.protocols.transitions.followView(header.view());
+		}
 	}
 
-	private void onNewIncarnation(int memberId) {
-		this.protocols.normalCase.forget(memberId);
-		this.protocols.viewChange.onNewIncarnation(memberId);
-		this.protocols.recovery.onNewIncarnation();
+	private void route(PeerMessage message, Sender sender) {
+		Route<?> route = RoutingTable.find(message.getClass(), this.state.status(), sender);
+		if (route != null) {
+			deliver(route, message);
+		}
+		else {
+			ignore(message, "this replica does not read it from this sender in its current status and epoch");
+		}
+	}
+
+	private <M extends PeerMessage> void deliver(Route<M> route, PeerMessage received) {
+		M message = route.type().cast(received);
+		Header header = message.header();
+		if (route.shows() == Shows.NO_STATE) {
+			this.protocols.liveness.heardBlank(header.from());
+		}
+		else if (route.shows() != Shows.NOTHING) {
+			this.protocols.liveness.heard(header.from());
+			this.protocols.grant.heard(header);
+		}
+		if (route.shows() == Shows.ITS_VIEW) {
+			this.protocols.stateTransfer.heardOfNormalView(header.view());
+		}
+		Function<M, CrashVector> crashVector = route.crashVector();
+		if (crashVector != null && !this.protocols.transitions.learn(crashVector.apply(message))) {
+			return;
+		}
+		BiConsumer<SubProtocols, M> handler = route.handler();
+		// Merging a crash vector can complete a recovery, and so change the status
+		if (handler == null || !route.statuses().contains(this.state.status())) {
+			ignore(message, "this replica has no further use for it in its current status");
+		}
+		else if (!route.view().admits(this.state, header)) {
+			ignore(message, route.view().refusal);
+		}
+		else {
+			handler.accept(this.protocols, message);
+		}
+	}
+
+	private void ignore(PeerMessage message, String reason) {
+		this.state.network().ignored(message, reason);
+	}
+
+	/**
+	 * Handle a message from a client that is connected to this replica.
+	 */
+	void on(long origin, ClientMessage message) {
+		if (message instanceof Request request) {
+			this.protocols.requests.on(origin, request);
+		}
+		else if (message instanceof LocateGroup locate) {
+			this.protocols.joining.on(origin, locate);
+		}
+		else if (message instanceof LocatePrimary) {
+			// Without a quorum, there may be a later view or no primary at all
+			boolean known = this.state.isNormal()
+					&& this.protocols.liveness.reachable() >= this.state.quorums().needed();
+			int primary = known ? this.state.primary() : -1;
+			this.state.network()
+				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),
+						this.state.view(), primary));
+		}
+		else {
+			onForwardable(this.protocols, origin, message);
+		}
+	}
+
+	/**
+	 * Handle a client's message that another replica forwarded, or the response to one
+	 * that this replica forwarded.
+	 */
+	static void onForward(SubProtocols protocols, Forward forward) {
+		ClientMessage message = forward.message();
+		long origin = ReplyRoutes.ofMember(forward.header().from());
+		if (message instanceof Request request) {
+			protocols.requests.onForwarded(origin, request, forward.answered());
+		}
+		else if (!onForwardable(protocols, origin, message)) {
+			protocols.routes.deliver(message);
+		}
+	}
+
+	private static boolean onForwardable(SubProtocols protocols, long origin, ClientMessage message) {
+		if (message instanceof QueryRequest query) {
+			protocols.clientReads.on(origin, query);
+		}
+		else if (message instanceof Join join) {
+			protocols.joining.on(origin, join);
+		}
+		else if (message instanceof OperatorRequest operatorRequest) {
+			protocols.operators.on(origin, operatorRequest);
+		}
+		else {
+			return false;
+		}
+		return true;
 	}
 
 }

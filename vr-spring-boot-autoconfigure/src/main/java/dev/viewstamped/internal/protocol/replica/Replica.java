@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -26,21 +27,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replica {
 
+	/** The maximum number of entries that one batch applies. */
+	private static final int EXECUTION_BUDGET = 2000;
+
 	private final ReplicaState state;
 
 	private final Storage storage;
 
 	private final SubProtocols protocols;
 
-	private final ClientMessages clients;
-
 	private final Dispatch dispatch;
-
-	private final EndOfBatch endOfBatch;
 
 	private final Conditions conditions;
 
 	private final ReportBuilder reports;
+
+	/** The epoch at the previous check of the invariants. */
+	private long checkedEpoch;
+
+	/** The view at the previous check of the invariants. */
+	private long checkedView;
+
+	/** The commit-number at the previous check of the invariants. */
+	private long checkedCommitNumber;
 
 	/**
 	 * Create a replica that has no state yet.
@@ -57,9 +66,7 @@ public final class Replica {
 		this.storage = storage;
 		this.state = new ReplicaState(options, network, time, random, storage);
 		this.protocols = new SubProtocols(this.state, stateMachine, background);
-		this.clients = new ClientMessages(this.state, this.protocols);
-		this.dispatch = new Dispatch(this.state, this.protocols, this.clients);
-		this.endOfBatch = new EndOfBatch(this.state, this.protocols);
+		this.dispatch = new Dispatch(this.state, this.protocols);
 		this.conditions = new Conditions(this.state, this.protocols);
 		this.reports = new ReportBuilder(this.state, this.protocols);
 	}
@@ -77,7 +84,7 @@ public final class Replica {
 		else {
 			this.protocols.following.start();
 		}
-		this.protocols.peers.changed();
+		this.state.participants().updatePeers();
 		tick();
 		// Nobody could be heard while the storage was read
 		this.protocols.liveness.forget();
@@ -90,7 +97,7 @@ public final class Replica {
 	public void onMessage(PeerMessage message) {
 		if (this.state.status() != Status.STOPPED) {
 			this.state.messageCame();
-			this.protocols.peers.notice();
+			this.state.participants().updatePeersIfChanged();
 			this.dispatch.on(message);
 		}
 	}
@@ -103,7 +110,7 @@ public final class Replica {
 	public void onClientMessage(long origin, ClientMessage message) {
 		if (this.state.status() != Status.STOPPED) {
 			this.state.messageCame();
-			this.clients.on(origin, message);
+			this.dispatch.on(origin, message);
 		}
 	}
 
@@ -112,7 +119,9 @@ public final class Replica {
 	 * @param origin the link
 	 */
 	public void onClientClosed(long origin) {
-		this.clients.forget(origin);
+		this.protocols.routes.forget(origin);
+		this.protocols.clientReads.forget(origin);
+		this.protocols.operators.forget(origin);
 	}
 
 	/**
@@ -145,7 +154,8 @@ public final class Replica {
 	}
 
 	/**
-	 * Time has passed. To be called every few milliseconds.
+	 * Run the timers of the sub-protocols. Call this every few milliseconds. Each timer
+	 * checks the status itself, and their order matters only where a comment says so.
 	 */
 	public void tick() {
 		if (this.state.status() == Status.STOPPED) {
@@ -153,6 +163,7 @@ public final class Replica {
 		}
 		this.state.readClock();
 		if (this.state.status() == Status.RECOVERING) {
+			// Bootstrap comes first: a replica that proposes a new group must not recover
 			if (this.state.options().located() == null) {
 				this.protocols.genesis.tick();
 			}
@@ -160,6 +171,7 @@ public final class Replica {
 				this.protocols.recovery.tick();
 			}
 		}
+		// State transfer precedes the view change, whose deadline depends on its progress
 		this.protocols.stateTransfer.tick();
 		this.protocols.stateServer.tick();
 		this.protocols.viewChange.tick();
@@ -169,6 +181,8 @@ public final class Replica {
 		this.protocols.reads.tick();
 		this.protocols.clientReads.tick();
 		this.protocols.epochs.tick();
+		// The upgrade timer decides whether an upgrade is due, and the next call appends
+		// it
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
@@ -178,12 +192,70 @@ public final class Replica {
 	}
 
 	/**
-	 * The inputs at hand have been handed over: send what was held back to make batches,
-	 * and execute what is committed.
-	 * @return whether there is more work to do without further input, by another call
+	 * Finish a batch of inputs: send the batched messages (§6.2), flush the log, apply
+	 * committed entries, answer reads, and check the invariants.
+	 * @return whether work remains, so that the loop must call this method again without
+	 * waiting for input
 	 */
 	public boolean flush() {
-		return this.endOfBatch.complete();
+		if (this.state.status() == Status.STOPPED) {
+			this.protocols.admission.giveUp();
+			this.protocols.reads.leftView();
+			return false;
+		}
+		if (this.protocols.admission.mustWait()) {
+			// Operator requests precede waiting commands, which could otherwise starve
+			// them
+			this.protocols.operators.proceed();
+			this.protocols.admission.resume();
+		}
+		// Send before flushing: the backups then write while the primary does, and a
+		// backup's PREPAREOK is released by this flush
+		this.protocols.normalCase.flush();
+		if (this.state.durability().flush() || this.state.quorums().size() == 1) {
+			this.protocols.normalCase.advanceCommit();
+		}
+		this.protocols.normalCase.announceCommit();
+		// Answer operators before applying: a reconfiguration may remove this replica
+		this.protocols.operators.proceed();
+		long epoch = this.state.epoch();
+		boolean more = this.protocols.execution.execute(EXECUTION_BUDGET);
+		// Announce again, because the primary announces little more than it has applied
+		this.protocols.normalCase.announceCommit();
+		this.state.participants().updatePeersIfChanged();
+		// Reads come after applying, because they wait for entries to be applied
+		this.protocols.reads.flush();
+
+		checkInvariants();
+		// A new epoch starts with messages that the next call sends
+		return more || this.protocols.admission.canResume() || epoch != this.state.epoch();
+	}
+
+	/**
+	 * Check what must hold between any two batches. A violation stops the replica.
+	 */
+	private void checkInvariants() {
+		ReplicaState state = this.state;
+		long applied = this.protocols.execution.executedNumber();
+		Checkpoint checkpoint = this.protocols.checkpoints.latest();
+		long checkpointed = (checkpoint != null) ? checkpoint.opNumber() : 0;
+		state.check(state.log().base().opNumber() <= checkpointed, "a checkpoint covers every truncated entry");
+		state.check(checkpointed <= applied, "a checkpoint covers only applied entries");
+		state.check(applied <= state.commitNumber(), "only committed entries are applied");
+		state.check(state.commitNumber() <= state.log().opNumber(), "the log has every committed entry");
+		state.check(state.durability().durableOpNumber() <= state.log().opNumber(),
+				"only entries of the current log count as durable");
+		state.check(state.lastNormalView() <= state.view(), "the last normal view is not after the view");
+		state.check(!state.isNormal() || state.lastNormalView() == state.view(),
+				"a normal replica has the log of its view");
+		state.check(state.hasGroup() || state.status() == Status.RECOVERING, "a replica with state belongs to a group");
+		state.check(state.epoch() >= this.checkedEpoch, "the epoch never decreases");
+		state.check(state.epoch() > this.checkedEpoch || state.view() >= this.checkedView,
+				"the view never decreases within an epoch");
+		state.check(state.commitNumber() >= this.checkedCommitNumber, "the commit-number never decreases");
+		this.checkedEpoch = state.epoch();
+		this.checkedView = state.view();
+		this.checkedCommitNumber = state.commitNumber();
 	}
 
 	/**

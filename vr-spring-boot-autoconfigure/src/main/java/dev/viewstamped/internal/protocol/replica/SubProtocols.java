@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.protocol.replica;
 
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
@@ -10,12 +13,11 @@ import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
-import dev.viewstamped.internal.protocol.replica.epoch.EpochGate;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.JoinRequests;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorReplies;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorRequests;
-import dev.viewstamped.internal.protocol.replica.epoch.PeerUpdates;
 import dev.viewstamped.internal.protocol.replica.epoch.Reconfiguration;
 import dev.viewstamped.internal.protocol.replica.epoch.StandbyLifecycle;
 import dev.viewstamped.internal.protocol.replica.epoch.Upgrade;
@@ -23,6 +25,7 @@ import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.replica.read.ReadLease;
@@ -40,12 +43,14 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 
 /**
  * Composition root of a replica: creates and wires its sub-protocols, such as normal
- * operation, view change and recovery. What happens in one of them and concerns several
- * others, an executed entry or a view that begins, is passed on here.
+ * operation, view change and recovery. It also passes on the events that concern several
+ * of them, which are the {@link Transitions} and the applied entries.
  */
-final class SubProtocols {
+final class SubProtocols implements Transitions.Listener {
 
 	private final ReplicaState state;
+
+	final Transitions transitions;
 
 	final FailureDetector liveness;
 
@@ -65,13 +70,13 @@ final class SubProtocols {
 
 	final CommandSequencer admission;
 
+	final LeaseGrant grant;
+
 	final Reads reads;
 
 	final ViewChange viewChange;
 
 	final UpgradeSuccession succession;
-
-	final PeerUpdates peers;
 
 	final Epochs epochs;
 
@@ -99,10 +104,9 @@ final class SubProtocols {
 
 	final GroupFence fence;
 
-	final EpochGate gate;
-
 	SubProtocols(ReplicaState state, StateMachine stateMachine, BackgroundExecutor background) {
 		this.state = state;
+		this.transitions = new Transitions(state, this);
 		this.liveness = new FailureDetector(state);
 		this.releases = new Releases(state, this.liveness);
 		this.routes = new ReplyRoutes(state);
@@ -110,18 +114,17 @@ final class SubProtocols {
 		FetchingMembers fetching = new FetchingMembers(state);
 		this.checkpoints = new Checkpoints(state, stateMachine, background, this.execution, fetching);
 		this.stateTransfer = new StateTransfer(state, this.checkpoints, new TransferSources(state, this.liveness),
-				background.forShortWork(), this::becameNormal);
+				background.forShortWork(), this.transitions);
 		this.stateServer = new StateServer(state, this.checkpoints, fetching);
 		this.normalCase = new NormalCase(state, this.stateTransfer, this.execution);
 		this.admission = new CommandSequencer(state, stateMachine, this.execution, this.normalCase, this.releases,
 				this.liveness, background.forCommands());
-		LeaseGrant grant = new LeaseGrant(state);
+		this.grant = new LeaseGrant(state);
 		ReadLease lease = new ReadLease(state);
-		this.reads = new Reads(state, this.execution, this.normalCase, lease, grant);
-		this.viewChange = new ViewChange(state, this.liveness, this.normalCase, this.stateTransfer, this.reads, grant);
-		this.peers = new PeerUpdates(state, this.liveness);
-		this.epochs = new Epochs(state, this.liveness, this.stateTransfer, this.normalCase, this.reads,
-				this::becameNormal, this.peers::changed);
+		this.reads = new Reads(state, this.execution, this.normalCase, lease, this.grant);
+		this.viewChange = new ViewChange(state, this.transitions, this.liveness, this.normalCase, this.stateTransfer,
+				this.reads, this.grant);
+		this.epochs = new Epochs(state, this.transitions, this.liveness, this.stateTransfer, this.normalCase);
 		LeadershipTransfer handOver = new LeadershipTransfer(state, this.liveness, this.releases, this.normalCase,
 				this.admission, this.viewChange);
 		this.succession = new UpgradeSuccession(state, this.releases, handOver);
@@ -140,13 +143,13 @@ final class SubProtocols {
 				handOver, replies);
 		this.joining = new JoinRequests(state, this.liveness, this.requests, this.execution, this.normalCase,
 				this.admission, this.reconfiguration);
-		this.following = new StandbyLifecycle(state, this.liveness);
+		this.following = new StandbyLifecycle(state, this.transitions, this.liveness);
 		this.restart = new Restart(state, this.checkpoints, this.execution, this.viewChange, this.epochs,
-				this::becameNormal);
-		this.genesis = new Bootstrap(state, this::becameNormal);
-		this.recovery = new CrashRecovery(state, this.stateTransfer);
+				this.transitions);
+		this.genesis = new Bootstrap(state, this.transitions);
+		this.recovery = new CrashRecovery(state, this.transitions, this.stateTransfer);
 		this.fence = new GroupFence(state, this.liveness);
-		this.gate = new EpochGate(state, this.liveness, this.epochs, this.viewChange);
+
 	}
 
 	private void executed(Entry entry) {
@@ -155,21 +158,59 @@ final class SubProtocols {
 			if (entry.operation() == Operation.ADMIT) {
 				this.following.executed(this.state.participants().membership());
 			}
-			this.peers.notice();
+			this.state.participants().updatePeersIfChanged();
 			this.epochs.executed(entry.operation());
 		}
 		this.checkpoints.executed(entry);
 	}
 
-	private void becameNormal() {
-		this.peers.notice();
+	@Override
+	public void onLeaveView() {
+		this.stateTransfer.cancel();
+		this.reads.leftView();
+	}
+
+	@Override
+	public void onNewEpoch() {
+		this.stateTransfer.forget();
+	}
+
+	@Override
+	public void onEnterNormal() {
+		// First reset what belongs to earlier views. The normal case comes last, because
+		// it may commit entries.
+		this.stateTransfer.forget();
+		this.state.participants().updatePeersIfChanged();
 		this.execution.becameNormal();
 		this.admission.enteredView();
 		this.normalCase.enteredView();
+		// These two may hold back requests or append an entry, which the resets would
+		// undo
 		this.upgrade.enteredView(this.genesis.foundingVersions());
 		this.epochs.enteredView();
+		// Announce the view last, so that STARTVIEW includes such an entry
 		this.viewChange.enteredNormally();
 		this.routes.announcePrimary();
+	}
+
+	@Override
+	public void onNewIncarnation(int memberId) {
+		this.state.peer(memberId).forgetAcknowledged();
+		this.viewChange.onNewIncarnation(memberId);
+		this.recovery.onNewIncarnation();
+	}
+
+	@Override
+	public void onSuperseded(CrashVector known) {
+		if (this.state.status() == Status.RECOVERING) {
+			this.recovery.takeIncarnationAfter(known);
+		}
+		else if (this.state.isStandby()) {
+			this.state.participants().losePlace();
+		}
+		else {
+			this.state.stop(new Condition.Superseded(this.state.self()));
+		}
 	}
 
 }

@@ -207,7 +207,7 @@ class NodeWatchTests {
 		ReplicaReport replica = new ReplicaReport(groupId, 0, Role.NONE, normal ? Status.NORMAL : Status.RECOVERING, 0,
 				-1, 0, 0, 0, configuration, new QuorumReport(size / 2 + 1, size), condition, List.of(),
 				ReplicaStatistics.NONE, true);
-		return new NodeReport("config", replica, -1, normal ? null : new Diagnosis(condition), List.of(),
+		return new NodeReport("config", replica, -1, (condition != null) ? new Diagnosis(condition) : null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null);
 	}
 

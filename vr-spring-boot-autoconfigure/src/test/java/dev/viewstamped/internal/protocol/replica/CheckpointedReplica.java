@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica;
 
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +76,9 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 		Consumer<Entry> whenExecuted = this::executed;
 		this.execution = new LogApplier(this.state, this, new ReplyRoutes(this.state), whenExecuted);
 		this.checkpoints = new Checkpoints(this.state, this, this, this.execution, new FetchingMembers(this.state));
-		this.state.join(GROUP, 0, this.state.crashVector());
-		this.state.becomeNormal(0);
-		this.execution.becameNormal();
+		Transitions transitions = new Transitions(this.state, new NormalListener(this.execution::becameNormal));
+		transitions.join(GROUP, 0, this.state.crashVector());
+		transitions.becomeNormal(0, this.state.durability()::promise);
 	}
 
 	/**

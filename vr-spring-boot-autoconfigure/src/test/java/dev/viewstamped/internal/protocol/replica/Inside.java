@@ -16,8 +16,9 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.ProtocolSection;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
@@ -205,8 +206,6 @@ public interface Inside {
 
 		private final LogApplier execution;
 
-		private final NormalCase normalCase;
-
 		private final Reads reads;
 
 		private final Map<UUID, ClientTableEntry> sessions;
@@ -217,7 +216,7 @@ public interface Inside {
 			this.state = read(replica, "state", ReplicaState.class);
 			SubProtocols protocols = read(replica, "protocols", SubProtocols.class);
 			this.execution = protocols.execution;
-			this.normalCase = protocols.normalCase;
+
 			this.reads = protocols.reads;
 			this.doViewChanges = read(read(protocols.viewChange, "doViewChanges", DoViewChanges.class), "byMember",
 					Map.class);
@@ -301,7 +300,8 @@ public interface Inside {
 		public List<Object> variables() {
 			return List.of(this.state.groupId(), this.state.view(), this.state.status(), this.state.lastNormalView(),
 					this.state.commitNumber(), this.state.log().opNumber(), this.state.log().lastViewstamp(),
-					this.state.crashVector(), read(this.normalCase, "acknowledged", Map.class),
+					this.state.crashVector(),
+					this.state.peers().stream().mapToLong(Peer::acknowledged).filter((op) -> op > 0).boxed().toList(),
 					List.copyOf(this.doViewChanges.values()));
 		}
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica;
 
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -62,6 +63,8 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	public final ReplicaState state;
 
+	public final Transitions transitions;
+
 	public final ReplyRoutes routes;
 
 	public final LogApplier execution;
@@ -87,6 +90,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	public LoneReplica(ReplicaOptions options) {
 		this.state = new ReplicaState(options, this, this, new Random(1), Storage.NONE);
+		this.transitions = new Transitions(this.state, new NormalListener(this::becameNormal));
 		this.routes = new ReplyRoutes(this.state);
 		this.execution = new LogApplier(this.state, this, this.routes, this.whenExecuted::add);
 		BackgroundExecutor background = Checkpointing.atOnce();
@@ -94,11 +98,12 @@ public final class LoneReplica implements Network, Time, StateMachine {
 				new FetchingMembers(this.state));
 		FailureDetector liveness = new FailureDetector(this.state);
 		this.stateTransfer = new StateTransfer(this.state, this.checkpoints, new TransferSources(this.state, liveness),
-				background, this::becameNormal);
+				background, this.transitions);
 		this.normalCase = new NormalCase(this.state, this.stateTransfer, this.execution);
 		LeaseGrant grant = new LeaseGrant(this.state);
 		Reads reads = new Reads(this.state, this.execution, this.normalCase, new ReadLease(this.state), grant);
-		ViewChange viewChange = new ViewChange(this.state, liveness, this.normalCase, this.stateTransfer, reads, grant);
+		ViewChange viewChange = new ViewChange(this.state, this.transitions, liveness, this.normalCase,
+				this.stateTransfer, reads, grant);
 		Releases releases = new Releases(this.state, liveness);
 		CommandSequencer admission = new CommandSequencer(this.state, this, this.execution, this.normalCase, releases,
 				new FailureDetector(this.state), background);
@@ -106,9 +111,8 @@ public final class LoneReplica implements Network, Time, StateMachine {
 				this.state, this.routes, this.execution, this.normalCase, admission, new LeadershipTransfer(this.state,
 						liveness, releases, this.normalCase, admission, viewChange)::isUnderWay,
 				this.checkpoints, releases);
-		this.state.join(GROUP, 0, this.state.crashVector());
-		this.state.becomeNormal(0);
-		becameNormal();
+		this.transitions.join(GROUP, 0, this.state.crashVector());
+		this.transitions.becomeNormal(0, this.state.durability()::promise);
 	}
 
 	public void becameNormal() {

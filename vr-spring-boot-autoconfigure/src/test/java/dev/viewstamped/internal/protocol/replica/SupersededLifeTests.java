@@ -71,15 +71,17 @@ class SupersededLifeTests {
 
 	@Test
 	void committingAsAnEarlierLifeIsCaught() {
-		NaiveRule.replace("learn(prepare.crashVector()) && ", "")
-			.and("learn(commit.crashVector()) && ", "")
+		NaiveRule
+			.replace("row(Prepare.class, ACTIVE, MEMBERS, ITS_VIEW, (m) -> m.crashVector(),",
+					"row(Prepare.class, ACTIVE, MEMBERS, ITS_VIEW, null,")
+			.and("row(Commit.class, ACTIVE, MEMBERS, ITS_VIEW, (m) -> m.crashVector(),",
+					"row(Commit.class, ACTIVE, MEMBERS, ITS_VIEW, null,")
 			.isCaughtBy(getClass(), "earlierLifeThatOnlyHearsCommitsNothing", "what it commits");
 	}
 
 	@Test
 	void goingOnAsAnEarlierLifeIsCaught() {
-		NaiveRule
-			.replace("this.state.stop(new Condition.Superseded(this.state.self())); return false;", "return false;")
+		NaiveRule.replace("else { this.state.stop(new Condition.Superseded(this.state.self())); }", "")
 			.isCaughtBy(getClass(), "earlierLifeThatComesBackStops", "what stopped it");
 	}
 

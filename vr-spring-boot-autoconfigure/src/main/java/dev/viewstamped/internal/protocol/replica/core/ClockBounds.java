@@ -1,14 +1,11 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 
 import dev.viewstamped.internal.protocol.message.Consent;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClockBounds {
 
-	private static final long UNKNOWN = Long.MIN_VALUE;
+	private static final long UNKNOWN = Peer.NEVER;
 
 	private final ReplicaState state;
-
-	private final Map<Integer, Reading> readings = new HashMap<>();
 
 	/** For which the bounds were found; {@code null} if there is a newer reading. */
 	private @Nullable Configuration configuration;
@@ -45,8 +40,7 @@ public final class ClockBounds {
 	public void on(Pong pong) {
 		long now = this.state.time().monotonicNanos();
 		if (pong.sentAtNanos() <= now) {
-			read(pong.header().from(),
-					new Reading(pong.wallClockNanos() - now, pong.wallClockNanos() - pong.sentAtNanos()));
+			read(pong.header().from(), pong.wallClockNanos() - now, pong.wallClockNanos() - pong.sentAtNanos());
 		}
 	}
 
@@ -55,12 +49,14 @@ public final class ClockBounds {
 	 * has a bound already.
 	 */
 	public void on(Consent consent, long proposedNanos) {
-		read(consent.header().from(), new Reading(consent.wallClockNanos() - this.state.time().monotonicNanos(),
-				consent.wallClockNanos() - proposedNanos));
+		read(consent.header().from(), consent.wallClockNanos() - this.state.time().monotonicNanos(),
+				consent.wallClockNanos() - proposedNanos);
 	}
 
-	private void read(int memberId, Reading reading) {
-		this.readings.put(memberId, reading);
+	private void read(int memberId, long earliest, long latest) {
+		Peer peer = this.state.peer(memberId);
+		peer.earliestClockNanos = earliest;
+		peer.latestClockNanos = latest;
 		this.configuration = null;
 	}
 
@@ -101,14 +97,14 @@ public final class ClockBounds {
 	 * the clocks of one group may differ by
 	 */
 	long aheadNanos(int memberId) {
-		Reading reading = this.readings.get(memberId);
+		Peer peer = this.state.peer(memberId);
 		long time = wallClockNanos();
-		if (reading == null || reading.earliestNanos == UNKNOWN || time == 0) {
+		if (peer.earliestClockNanos == UNKNOWN || time == 0) {
 			return 0;
 		}
 		long agreed = time - this.state.time().inputNanos();
-		long aheadNanos = reading.earliestNanos - agreed;
-		long behindNanos = agreed - reading.latestNanos;
+		long aheadNanos = peer.earliestClockNanos - agreed;
+		long behindNanos = agreed - peer.latestClockNanos;
 		// What is agreed on may differ from each clock of the quorum by the tolerance
 		return (aheadNanos > 2 * toleranceNanos()) ? aheadNanos
 				: (behindNanos > 2 * toleranceNanos()) ? -behindNanos : 0;
@@ -130,9 +126,9 @@ public final class ClockBounds {
 		int i = 0;
 		for (Member member : this.state.configuration().members()) {
 			if (member.memberId() != this.state.self()) {
-				Reading reading = this.readings.getOrDefault(member.memberId(), Reading.NONE);
-				earliest[i] = reading.earliestNanos;
-				latest[i++] = reading.latestNanos;
+				Peer peer = this.state.peer(member.memberId());
+				earliest[i] = peer.earliestClockNanos;
+				latest[i++] = peer.latestClockNanos;
 			}
 		}
 		int needed = this.state.quorums().needed();
@@ -143,15 +139,6 @@ public final class ClockBounds {
 	private static long reachedBy(int members, long[] values) {
 		Arrays.sort(values);
 		return (members > 0 && members <= values.length) ? values[values.length - members] : UNKNOWN;
-	}
-
-	/**
-	 * A member's wall clock, less the monotonic clock of this replica.
-	 */
-	private record Reading(long earliestNanos, long latestNanos) {
-
-		static final Reading NONE = new Reading(UNKNOWN, UNKNOWN);
-
 	}
 
 }

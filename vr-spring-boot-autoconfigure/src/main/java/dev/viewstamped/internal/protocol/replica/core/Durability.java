@@ -296,8 +296,8 @@ public final class Durability {
 	private static Awaited awaited(PeerMessage message) {
 		return switch (message.kind()) {
 			case PROMISE -> Awaited.ALL;
-			case LOG, LOG_ANSWER -> Awaited.VIEW;
-			case ANSWER, QUESTION, SIGN_OF_LIFE, OUTSIDE_GROUP, OTHER -> Awaited.NOTHING;
+			case LOG -> Awaited.VIEW;
+			case OUTSIDE_GROUP, OTHER -> Awaited.NOTHING;
 		};
 	}
 

@@ -1,9 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
@@ -19,7 +17,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
  */
 public final class FailureDetector {
 
-	private static final long NEVER = Long.MIN_VALUE;
+	private static final long NEVER = Peer.NEVER;
 
 	/**
 	 * This replica may stand still for one without noticing.
@@ -31,8 +29,6 @@ public final class FailureDetector {
 
 	private final ReplicaState state;
 
-	private final Map<Integer, Peer> peers = new HashMap<>();
-
 	private boolean selfStopping;
 
 	private boolean othersRunAnother;
@@ -43,19 +39,9 @@ public final class FailureDetector {
 		this.state = state;
 	}
 
-	/**
-	 * There may be others than before: from now on their silence counts.
-	 */
-	public void listenTo(List<Member> others) {
-		others.forEach((other) -> peer(other.memberId()));
-	}
-
 	private Peer peer(int memberId) {
-		Peer peer = this.peers.get(memberId);
-		if (peer == null) {
-			peer = new Peer(this.state.nowNanos());
-			this.peers.put(memberId, peer);
-		}
+		Peer peer = this.state.peer(memberId);
+		peer.monitor(this.state.nowNanos());
 		return peer;
 	}
 
@@ -87,7 +73,7 @@ public final class FailureDetector {
 	 * Whatever was heard is outdated.
 	 */
 	public void forget() {
-		this.peers.values().forEach((peer) -> {
+		this.state.peers().stream().filter(Peer::isMonitored).forEach((peer) -> {
 			peer.heardNanos = NEVER;
 			peer.blankNanos = NEVER;
 			peer.aliveNanos = this.state.nowNanos();
@@ -143,9 +129,9 @@ public final class FailureDetector {
 		if (!peer.build.equals(ping.build())) {
 			peer.build = ping.build();
 			String own = this.state.options().upgrades().build().release();
-			this.othersRunAnother = this.peers.values()
+			this.othersRunAnother = this.state.peers()
 				.stream()
-				.anyMatch((other) -> !other.build.release().equals(own));
+				.anyMatch((other) -> other.isMonitored() && !other.build.release().equals(own));
 		}
 	}
 
@@ -156,8 +142,8 @@ public final class FailureDetector {
 	public long stateQuotaBytes() {
 		long smallest = this.state.limits().stateQuotaBytes();
 		for (Member member : this.state.configuration().members()) {
-			Peer peer = this.peers.get(member.memberId());
-			if (peer != null) {
+			if (member.memberId() != this.state.self()) {
+				Peer peer = this.state.peer(member.memberId());
 				smallest = Math.min(smallest, peer.stateQuotaBytes);
 			}
 		}
@@ -257,40 +243,6 @@ public final class FailureDetector {
 	private boolean isRecent(long sinceNanos, int timeouts) {
 		return sinceNanos != NEVER
 				&& this.state.nowNanos() - sinceNanos <= timeouts * this.state.timing().viewChangeTimeoutNanos();
-	}
-
-	/**
-	 * What is known of another replica.
-	 */
-	private static final class Peer {
-
-		/** When it was last heard as one that has state. */
-		private long heardNanos = NEVER;
-
-		/** When it was last heard as one without state. */
-		private long blankNanos = NEVER;
-
-		/** When it said last what it runs. */
-		private long pingNanos = NEVER;
-
-		/** When it lived last, or may have without a chance to be heard. */
-		private long aliveNanos;
-
-		private long roundTripNanos = -1;
-
-		/** Whether it said last that it is about to stop. */
-		private boolean stopping;
-
-		/** What it runs, as it said last. */
-		private Build build = Build.OLDEST;
-
-		/** The state quota in its latest heartbeat. */
-		private long stateQuotaBytes = Long.MAX_VALUE;
-
-		private Peer(long aliveNanos) {
-			this.aliveNanos = aliveNanos;
-		}
-
 	}
 
 }

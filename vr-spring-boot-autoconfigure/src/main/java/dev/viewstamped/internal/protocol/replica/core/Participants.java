@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -46,6 +47,15 @@ public final class Participants {
 
 	private boolean placeLost;
 
+	/** The replicas that the network was last asked to connect to. */
+	private List<Member> exchanged;
+
+	/** The replaced members that the network was last informed of. */
+	private Set<Integer> former = Set.of();
+
+	/** The protocol version that the network was last asked to require. */
+	private int protocol;
+
 	/**
 	 * @param begin how the epoch in force began
 	 */
@@ -54,6 +64,7 @@ public final class Participants {
 		this.epochBegin = begin;
 		this.executedMembership = begin;
 		this.current = begin;
+		this.exchanged = (state.options().located() != null) ? List.of() : others();
 	}
 
 	/**
@@ -91,7 +102,7 @@ public final class Participants {
 	 * A later epoch was heard of that the log is to be fetched for.
 	 * @param membership who takes part in it; {@code null} if none is any more
 	 */
-	public void moveTo(@Nullable Membership membership) {
+	void moveTo(@Nullable Membership membership) {
 		this.moving = membership;
 		this.othersOf = null;
 	}
@@ -104,11 +115,32 @@ public final class Participants {
 	}
 
 	/**
-	 * Whether the replicas to exchange messages with may be others than at the last call
-	 * of {@link #others()}.
+	 * Inform the network if the agreed protocol version or the membership has changed.
+	 * This is cheap enough to call for every message.
 	 */
-	public boolean haveOthersChanged() {
-		return this.othersOf != membership();
+	public void updatePeersIfChanged() {
+		int agreed = membership().versions().protocol();
+		if (agreed != this.protocol) {
+			this.protocol = agreed;
+			this.state.network().require(agreed);
+		}
+		if (this.othersOf != membership()) {
+			updatePeers();
+		}
+	}
+
+	/**
+	 * Start monitoring the {@link #others()}, and have the network connect to them.
+	 */
+	public void updatePeers() {
+		List<Member> peers = others();
+		peers.forEach((other) -> this.state.peer(other.memberId()).monitor(this.state.nowNanos()));
+		Set<Integer> replaced = membership().replaced();
+		if (!peers.equals(this.exchanged) || !replaced.equals(this.former)) {
+			this.exchanged = peers;
+			this.former = replaced;
+			this.state.network().exchangeWith(peers, replaced);
+		}
 	}
 
 	/**
@@ -116,7 +148,7 @@ public final class Participants {
 	 * epoch before, and standbys, also of an epoch that the log is being fetched for.
 	 */
 	public List<Member> others() {
-		if (haveOthersChanged()) {
+		if (this.othersOf != membership()) {
 			Membership current = membership();
 			this.othersOf = current;
 			Map<Integer, Member> byId = new TreeMap<>();
@@ -130,6 +162,13 @@ public final class Participants {
 			this.others = List.copyOf(byId.values());
 		}
 		return this.others;
+	}
+
+	/**
+	 * Whether a replica is one of the {@link #others()}.
+	 */
+	public boolean isKnown(int memberId) {
+		return others().stream().anyMatch((other) -> other.memberId() == memberId);
 	}
 
 	/**

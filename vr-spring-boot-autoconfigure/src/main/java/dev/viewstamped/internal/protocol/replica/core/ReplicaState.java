@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -12,18 +15,30 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
-import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables that make up a replica's state in the paper (§4, figure 2), shared by the
- * sub-protocols. The methods hold what must never go back.
+ * The state that all sub-protocols of a replica share: the variables of the paper (§4,
+ * figure 2), a {@link Peer} for every other replica, and the settings, clocks and
+ * network. Status, view, epoch and incarnations are read here and changed by
+ * {@link Transitions}.
  */
-public final class ReplicaState extends ReplicaContext {
+public final class ReplicaState {
+
+	private final ReplicaOptions options;
+
+	private final Network network;
+
+	private final Time time;
+
+	private final RandomGenerator random;
 
 	private final Durability durability;
 
@@ -36,6 +51,10 @@ public final class ReplicaState extends ReplicaContext {
 	private final Participants participants;
 
 	private final Log log = new Log();
+
+	private final Map<Integer, Peer> peers = new HashMap<>();
+
+	private long nowNanos;
 
 	private Configuration configuration;
 
@@ -62,18 +81,78 @@ public final class ReplicaState extends ReplicaContext {
 	private @Nullable Header header;
 
 	public ReplicaState(ReplicaOptions options, Network network, Time time, RandomGenerator random, Storage storage) {
-		super(options, network, time, random);
+		this.options = options;
+		this.network = network;
+		this.time = time;
+		this.random = random;
+		this.nowNanos = time.monotonicNanos();
+		this.self = options.memberId();
 
 		this.configuration = options.configuration();
 		GroupLocation located = options.located();
 		this.participants = new Participants(this,
 				(located != null) ? located.membership() : Membership.first(this.configuration));
 		this.quorums = new Quorums(this.configuration.size());
-		this.self = options.memberId();
 		this.crashVector = CrashVector.of(new long[this.configuration.maxMemberId() + 1]);
 		this.durability = new Durability(this, network, storage);
 		this.formation = new BootstrapConsent(this);
 		this.clocks = new ClockBounds(this);
+	}
+
+	public ReplicaOptions options() {
+		return this.options;
+	}
+
+	public ReplicaTiming timing() {
+		return this.options.timing();
+	}
+
+	public ReplicaLimits limits() {
+		return this.options.limits();
+	}
+
+	public Network network() {
+		return this.network;
+	}
+
+	public Time time() {
+		return this.time;
+	}
+
+	public RandomGenerator random() {
+		return this.random;
+	}
+
+	/**
+	 * The monotonic clock when the input came that is being handled.
+	 */
+	public long nowNanos() {
+		return this.nowNanos;
+	}
+
+	/**
+	 * Read the monotonic clock.
+	 */
+	public void readClock() {
+		this.nowNanos = this.time.monotonicNanos();
+	}
+
+	/**
+	 * A message has come: take the time at which that was noticed, which costs nothing.
+	 */
+	public void messageCame() {
+		this.nowNanos = Math.max(this.nowNanos, this.time.inputNanos());
+	}
+
+	public UUID randomId() {
+		return new UUID(this.random.nextLong(), this.random.nextLong());
+	}
+
+	/**
+	 * A duration lengthened by up to a quarter, so that members do not act in step.
+	 */
+	public long withJitter(long nanos) {
+		return nanos + this.random.nextLong(Math.max(1, nanos / 4));
 	}
 
 	public Durability durability() {
@@ -98,6 +177,22 @@ public final class ReplicaState extends ReplicaContext {
 
 	public Log log() {
 		return this.log;
+	}
+
+	/**
+	 * Return the record of another replica, creating it on first use.
+	 */
+	public Peer peer(int memberId) {
+		Peer peer = this.peers.get(memberId);
+		if (peer == null) {
+			peer = new Peer();
+			this.peers.put(memberId, peer);
+		}
+		return peer;
+	}
+
+	public Collection<Peer> peers() {
+		return this.peers.values();
 	}
 
 	/**
@@ -127,42 +222,11 @@ public final class ReplicaState extends ReplicaContext {
 	}
 
 	/**
-	 * Take no further part in the epoch in force, as a later one is known. What was
-	 * promised in it stays.
-	 */
-	public void transition() {
-		if (this.status != Status.STOPPED) {
-			this.status = Status.TRANSITIONING;
-			changed();
-		}
-	}
-
-	/**
-	 * The new group has what this replica has, which is no member any more.
-	 */
-	public void retire() {
-		if (this.status == Status.TRANSITIONING) {
-			this.status = Status.RETIRED;
-		}
-	}
-
-	/**
 	 * Whether this replica is in an epoch in which it takes no part: it was replaced, or
 	 * is not the life that the epoch began with.
 	 */
 	public boolean isOut() {
 		return !this.participants.isMoving() && (this.status == Status.TRANSITIONING || this.status == Status.RETIRED);
-	}
-
-	/**
-	 * Follow the views of an epoch in which this replica takes no part, to know the
-	 * primary.
-	 */
-	public void followView(long newView) {
-		if (isOut() && newView > this.view) {
-			this.view = newView;
-			changed();
-		}
 	}
 
 	/**
@@ -177,27 +241,6 @@ public final class ReplicaState extends ReplicaContext {
 	 */
 	public boolean isMember(int memberId) {
 		return this.configuration.contains(memberId);
-	}
-
-	/**
-	 * Go to a later epoch (§7.1.1): its configuration, and its view 0 as the last normal
-	 * view, all in one step. The log must have all up to the epoch's begin, unless the
-	 * new status says that this replica takes no part.
-	 */
-	public void enterEpoch(Membership membership, Status newStatus) {
-		if (membership.epoch() <= epoch()) {
-			throw new IllegalStateException("Epoch " + membership.epoch() + " is not after epoch " + epoch());
-		}
-		this.configuration = membership.configuration();
-		this.quorums = new Quorums(this.configuration.size());
-		this.participants.begin(membership);
-		this.view = 0;
-		this.lastNormalView = 0;
-		this.status = newStatus;
-		for (int i = 0; i < this.configuration.size(); i++) {
-			merge(this.configuration.members().get(i).memberId(), membership.incarnations().get(i));
-		}
-		changed();
 	}
 
 	public long view() {
@@ -258,82 +301,38 @@ public final class ReplicaState extends ReplicaContext {
 		return this.stopCondition;
 	}
 
-	/**
-	 * Become a member of a group with an incarnation of its own.
-	 */
-	public void join(UUID group, long ownIncarnation, CrashVector known) {
+	void setIdentity(UUID group, long ownIncarnation) {
 		this.groupId = group;
 		this.incarnation = ownIncarnation;
-		this.crashVector = known.with(this.self, ownIncarnation);
 		changed();
 	}
 
-	/**
-	 * Be the replica again that an earlier process of the same life was, which has left
-	 * its promises. Its log follows.
-	 */
-	public void resume(PersistentState promises) {
-		if (promises.configuration().epoch() != epoch()) {
-			this.configuration = promises.configuration();
-			this.quorums = new Quorums(this.configuration.size());
-		}
-		join(promises.groupId(), promises.incarnation(), promises.crashVector());
-		this.view = promises.view();
-		this.lastNormalView = promises.lastNormalView();
-		this.status = Status.VIEW_CHANGE;
+	void setCrashVector(CrashVector known) {
+		this.crashVector = known;
 	}
 
-	/**
-	 * Follow a group as a standby, from an empty log on. The view to enter is told by the
-	 * group.
-	 */
-	public void follow(UUID group, long ownIncarnation, CrashVector known) {
-		join(group, ownIncarnation, known);
-		this.status = Status.VIEW_CHANGE;
+	void setConfiguration(Configuration newConfiguration) {
+		this.configuration = newConfiguration;
+		this.quorums = new Quorums(newConfiguration.size());
+		changed();
 	}
 
-	/**
-	 * Give up what was learned of a group that this replica has not entered yet.
-	 */
-	public void leaveUnentered() {
-		if (this.status != Status.RECOVERING) {
-			throw new IllegalStateException("A replica in status " + this.status.label() + " cannot leave its group");
-		}
-		join(Header.NO_GROUP, 0, CrashVector.of(new long[this.crashVector.length()]));
-	}
-
-	public void merge(CrashVector known) {
-		this.crashVector = this.crashVector.merge(known);
-	}
-
-	public void merge(int memberId, long knownIncarnation) {
-		this.crashVector = this.crashVector.with(memberId, knownIncarnation);
-	}
-
-	/**
-	 * Leave the view for a later one, without its log.
-	 */
-	public void enterView(long newView) {
-		if (newView <= this.view) {
-			throw new IllegalStateException("View " + newView + " is not after view " + this.view);
-		}
+	void setView(long newView, long newLastNormalView) {
 		this.view = newView;
-		this.status = Status.VIEW_CHANGE;
+		this.lastNormalView = newLastNormalView;
+		changed();
+	}
+
+	/** A stopped replica stays stopped, even if a transition was already in progress. */
+	void setStatus(Status newStatus) {
+		if (this.status != Status.STOPPED) {
+			this.status = newStatus;
+			changed();
+		}
+	}
+
+	void countViewChange() {
 		this.viewChanges++;
-		changed();
-	}
-
-	/**
-	 * Become normal in a view whose log is now this replica's log.
-	 */
-	public void becomeNormal(long newView) {
-		if (newView < this.view) {
-			throw new IllegalStateException("View " + newView + " is before view " + this.view);
-		}
-		this.view = newView;
-		this.lastNormalView = newView;
-		this.status = Status.NORMAL;
-		changed();
 	}
 
 	/**
@@ -353,6 +352,30 @@ public final class ReplicaState extends ReplicaContext {
 			changed();
 			this.stopCondition = condition;
 		}
+	}
+
+	/**
+	 * Assert an invariant, in production too. A violation is a bug in this library, and
+	 * continuing could corrupt the state of the group. The replica therefore stops, and
+	 * the exception aborts the current input. No valid message, however late or
+	 * duplicated, may be able to violate an invariant. Nothing is checked once the
+	 * replica has stopped.
+	 * @param holds whether the invariant holds
+	 * @param invariant what must be true, as a constant string
+	 */
+	public void check(boolean holds, String invariant) {
+		if (!holds && this.status != Status.STOPPED) {
+			throw stopForViolationOf(invariant);
+		}
+	}
+
+	private IllegalStateException stopForViolationOf(String invariant) {
+		IllegalStateException violation = new IllegalStateException(
+				"Protocol invariant violated: " + invariant + " (status " + this.status.label() + ", epoch " + epoch()
+						+ ", view " + this.view + ", last normal view " + this.lastNormalView + ", op-number "
+						+ this.log.opNumber() + ", commit-number " + this.commitNumber + ")");
+		stop(new Condition.Failed(Condition.Failed.Activity.EVENT_LOOP, 0, violation));
+		return violation;
 	}
 
 	private void changed() {

@@ -1,8 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 import dev.viewstamped.Viewstamp;
@@ -11,10 +9,10 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class EpochAnnouncements {
 
 	private final ReplicaState state;
-
-	/** The latest epoch in which each replica was heard. */
-	private final Map<Integer, Long> heardIn = new HashMap<>();
-
-	/** When each replica was told of the epoch in force. */
-	private final Map<Integer, Long> toldNanos = new HashMap<>();
 
 	/**
 	 * The log up to the begin of the epoch in force; {@code null} in the first one, and
@@ -45,19 +37,12 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * A replica was heard in an epoch.
-	 */
-	void heard(int memberId, long epoch) {
-		this.heardIn.merge(memberId, epoch, Math::max);
-	}
-
-	/**
 	 * The replica is in another epoch.
 	 * @param history the log up to its begin
 	 */
 	void entered(History history) {
 		this.begin = history;
-		this.toldNanos.clear();
+		this.state.peers().forEach((peer) -> peer.announcedAt(Peer.NEVER));
 		this.repeatedNanos = this.state.nowNanos();
 	}
 
@@ -78,11 +63,12 @@ final class EpochAnnouncements {
 	 */
 	void tell(int memberId) {
 		History history = begin();
-		Long told = this.toldNanos.get(memberId);
+		Peer peer = this.state.peer(memberId);
 		long pauseNanos = this.state.timing().heartbeatIntervalNanos() / 2;
 		if (history != null && memberId != this.state.self() && this.state.status() != Status.RECOVERING
-				&& (told == null || this.state.nowNanos() - told >= pauseNanos)) {
-			this.toldNanos.put(memberId, this.state.nowNanos());
+				&& (peer.announcedNanos() == Peer.NEVER
+						|| this.state.nowNanos() - peer.announcedNanos() >= pauseNanos)) {
+			peer.announcedAt(this.state.nowNanos());
 			this.state.send(memberId,
 					new StartEpoch(this.state.header(), this.state.participants().membership(), history));
 		}
@@ -138,7 +124,7 @@ final class EpochAnnouncements {
 	}
 
 	private boolean isKnownIn(int memberId) {
-		return this.heardIn.getOrDefault(memberId, 0L) >= this.state.epoch();
+		return this.state.peer(memberId).epoch() >= this.state.epoch();
 	}
 
 }

@@ -15,11 +15,11 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.transfer.LogTarget;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +46,7 @@ public final class Epochs {
 
 	private final NormalCase normalCase;
 
-	private final Reads reads;
-
-	private final Runnable whenNormal;
-
-	private final Runnable whenMembersChanged;
+	private final Transitions transitions;
 
 	private final EpochAnnouncements announcements;
 
@@ -64,27 +60,21 @@ public final class Epochs {
 
 	private long askedNanos;
 
-	/**
-	 * @param whenNormal runs when the replica has become normal in a view
-	 * @param whenMembersChanged runs when there are others to exchange messages with
-	 */
-	public Epochs(ReplicaState state, FailureDetector liveness, StateTransfer stateTransfer, NormalCase normalCase,
-			Reads reads, Runnable whenNormal, Runnable whenMembersChanged) {
+	public Epochs(ReplicaState state, Transitions transitions, FailureDetector liveness, StateTransfer stateTransfer,
+			NormalCase normalCase) {
 		this.state = state;
 		this.liveness = liveness;
 		this.stateTransfer = stateTransfer;
 		this.normalCase = normalCase;
-		this.reads = reads;
-		this.whenNormal = whenNormal;
-		this.whenMembersChanged = whenMembersChanged;
+		this.transitions = transitions;
 		this.announcements = new EpochAnnouncements(state);
 	}
 
 	/**
-	 * Tells others of the epoch in force.
+	 * Send STARTEPOCH to a replica that is still in an earlier epoch.
 	 */
-	EpochAnnouncements announcements() {
-		return this.announcements;
+	public void announceTo(int memberId) {
+		this.announcements.tell(memberId);
 	}
 
 	/**
@@ -144,7 +134,7 @@ public final class Epochs {
 	 * A later epoch has begun, or the sender wants to know whether this replica has begun
 	 * it.
 	 */
-	void on(StartEpoch message) {
+	public void on(StartEpoch message) {
 		Membership membership = message.membership();
 		int from = message.header().from();
 		if (membership.epoch() != message.header().epoch()) {
@@ -205,11 +195,7 @@ public final class Epochs {
 		}
 		else {
 			this.next = message;
-			this.state.transition();
-			this.state.participants().moveTo(membership);
-			this.whenMembersChanged.run();
-			this.stateTransfer.cancel();
-			this.reads.leftView();
+			this.transitions.leaveEpoch(membership);
 			this.stateTransfer.begin(target(message, 0, message.history(), start.opNumber(), message.header().from()));
 			if (message.header().view() > 0 && nextEpoch() == membership.epoch()) {
 				this.stateTransfer.askForView(message.header().view());
@@ -220,7 +206,7 @@ public final class Epochs {
 	/**
 	 * The log of a later view of the epoch that this replica fetches the log for.
 	 */
-	void on(StartView message) {
+	public void on(StartView message) {
 		StartEpoch current = this.next;
 		long view = message.header().view();
 		LogTarget target = this.stateTransfer.target();
@@ -240,7 +226,7 @@ public final class Epochs {
 	 * The epoch that this replica fetches the log for is in a view: what of the log is
 	 * still kept there may begin after the epoch did.
 	 */
-	void heardOfView(long view) {
+	public void heardOfView(long view) {
 		LogTarget target = this.stateTransfer.target();
 		if (target != null && view > target.view()) {
 			this.stateTransfer.askForView(view);
@@ -287,20 +273,18 @@ public final class Epochs {
 		}
 	}
 
-	void on(EpochStarted message) {
-		if (message.header().epoch() == this.state.epoch() && this.state.isMember(message.header().from())) {
-			this.started.put(message.header().from(), message.header().incarnation());
-			if (message.checked()) {
-				this.state.participants().heardChecked();
-			}
-			considerRest();
+	public void on(EpochStarted message) {
+		this.started.put(message.header().from(), message.header().incarnation());
+		if (message.checked()) {
+			this.state.participants().heardChecked();
 		}
+		considerRest();
 	}
 
 	/**
 	 * A message of a later epoch, other than those that tell of it.
 	 */
-	void heardOfLaterEpoch(int from, long epoch) {
+	public void heardOfLaterEpoch(int from, long epoch) {
 		boolean due = this.state.nowNanos() - this.askedNanos >= this.state.timing().heartbeatIntervalNanos() / 4;
 		if (epoch > nextEpoch() && due) {
 			this.askedNanos = this.state.nowNanos();
@@ -329,25 +313,21 @@ public final class Epochs {
 		boolean whole = this.state.participants().executedMembership().epoch() >= membership.epoch();
 		this.next = null;
 		this.started.clear();
-		this.stateTransfer.forget();
-		this.reads.leftView();
-		this.state.participants().moveTo(null);
+		this.transitions.enterEpoch(membership);
+		Runnable persistAndAnnounce = () -> {
+			// An incarnation that has to recover must restart from its previous state
+			if (listed && whole) {
+				this.state.durability().promise();
+			}
+			this.state.participants().updatePeers();
+			this.announcements.entered(begin);
+			announce();
+		};
 		if (replaced || !listed) {
-			this.state.enterEpoch(membership, Status.TRANSITIONING);
+			persistAndAnnounce.run();
 		}
 		else {
-			this.state.enterEpoch(membership, Status.VIEW_CHANGE);
-			this.state.becomeNormal(0);
-		}
-		// A life that is to recover comes back as what it was before
-		if (listed && whole) {
-			this.state.durability().promise();
-		}
-		this.whenMembersChanged.run();
-		this.announcements.entered(begin);
-		announce();
-		if (this.state.isNormal()) {
-			this.whenNormal.run();
+			this.transitions.becomeNormal(0, persistAndAnnounce);
 		}
 	}
 
@@ -373,7 +353,7 @@ public final class Epochs {
 					this.state.view());
 		}
 		else if (this.state.participants().isChecked()) {
-			this.state.retire();
+			this.transitions.retire();
 		}
 	}
 

@@ -1,15 +1,11 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
-import java.util.List;
-
-import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +24,16 @@ public final class StandbyLifecycle {
 
 	private final ReplicaState state;
 
+	private final Transitions transitions;
+
 	private final FailureDetector liveness;
 
 	/** When a member was in contact last. */
 	private long heardNanos;
 
-	public StandbyLifecycle(ReplicaState state, FailureDetector liveness) {
+	public StandbyLifecycle(ReplicaState state, Transitions transitions, FailureDetector liveness) {
 		this.state = state;
+		this.transitions = transitions;
 		this.liveness = liveness;
 		this.heardNanos = state.nowNanos();
 	}
@@ -46,12 +45,7 @@ public final class StandbyLifecycle {
 		GroupLocation located = this.state.options().located();
 		Standby self = (located != null) ? located.membership().standby(this.state.self()) : null;
 		if (located != null && self != null) {
-			CrashVector known = CrashVector.of();
-			List<Member> members = located.membership().configuration().members();
-			for (int i = 0; i < members.size(); i++) {
-				known = known.with(members.get(i).memberId(), located.membership().incarnations().get(i));
-			}
-			this.state.follow(located.groupId(), self.incarnation(), known);
+			this.transitions.startAsStandby(located.groupId(), self.incarnation(), located.membership().crashVector());
 		}
 	}
 

@@ -1,9 +1,13 @@
 package dev.viewstamped.internal.protocol.replica.log;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.HeapSize;
+import org.jspecify.annotations.Nullable;
 
 /**
  * In-memory store of the log's entries as a list of fixed-size chunks, which makes
@@ -11,12 +15,12 @@ import dev.viewstamped.internal.protocol.model.Entry;
  */
 final class LogChunks {
 
-	private static final int SIZE = LogChunk.SIZE;
+	private static final int SIZE = 256;
 
 	/** How many chunks at the end are of entries that someone may soon ask for. */
 	private static final int UNPACKED_CHUNKS = 16;
 
-	private final List<LogChunk> chunks = new ArrayList<>();
+	private final List<Chunk> chunks = new ArrayList<>();
 
 	private final ArrayPool arrays = new ArrayPool();
 
@@ -68,7 +72,7 @@ final class LogChunks {
 	void add(Entry entry) {
 		long opNumber = entry.opNumber();
 		if (index(opNumber) == this.chunks.size()) {
-			this.chunks.add(new LogChunk());
+			this.chunks.add(new Chunk());
 			if (this.chunks.size() > UNPACKED_CHUNKS) {
 				this.chunks.get(this.chunks.size() - 1 - UNPACKED_CHUNKS).pack(this.arrays);
 			}
@@ -95,7 +99,7 @@ final class LogChunks {
 			chunk(op).removeFirst(slot(op));
 		}
 		int emptied = index(throughOpNumber + 1);
-		List<LogChunk> gone = this.chunks.subList(0, emptied);
+		List<Chunk> gone = this.chunks.subList(0, emptied);
 		gone.forEach((chunk) -> chunk.release(this.arrays));
 		gone.clear();
 		this.arrays.shrinkTo(this.chunks.size());
@@ -113,7 +117,7 @@ final class LogChunks {
 		this.bytes = 0;
 	}
 
-	private LogChunk chunk(long opNumber) {
+	private Chunk chunk(long opNumber) {
 		return this.chunks.get(index(opNumber));
 	}
 
@@ -123,6 +127,117 @@ final class LogChunks {
 
 	private int slot(long opNumber) {
 		return (int) ((opNumber - this.originOpNumber) % SIZE);
+	}
+
+	/**
+	 * A fixed-size block of consecutive entries of the in-memory log, which can be packed
+	 * into one byte array to reduce garbage collection.
+	 */
+	private static final class Chunk {
+
+		/**
+		 * An entry, its slot and the header of its payload's array, as a 64-bit JVM lays
+		 * them out.
+		 */
+		private static final long BYTES_PER_ENTRY = 80 + 4 + 16;
+
+		/** Empty while the entries are packed. */
+		private @Nullable Entry[] entries = new @Nullable Entry[SIZE];
+
+		private @Nullable PackedEntries packed;
+
+		private long payloadBytes;
+
+		private long bytes;
+
+		/**
+		 * Memory that the entries take. What is packed takes less.
+		 */
+		long bytes() {
+			return this.bytes;
+		}
+
+		long bytesOf(int slot) {
+			return bytesWith((this.packed != null) ? this.packed.payloadLength(slot) : entry(slot).payload().length);
+		}
+
+		private static long bytesWith(int payloadLength) {
+			return BYTES_PER_ENTRY + ((HeapSize.ofArray(payloadLength) + 7L) & ~7L);
+		}
+
+		Entry get(int slot) {
+			return (this.packed != null) ? this.packed.get(slot) : entry(slot);
+		}
+
+		private Entry entry(int slot) {
+			return Objects.requireNonNull(this.entries[slot]);
+		}
+
+		void add(int slot, Entry entry) {
+			this.entries[slot] = entry;
+			this.payloadBytes += entry.payload().length;
+			this.bytes += bytesWith(entry.payload().length);
+		}
+
+		/**
+		 * Remove the first entry. If it is packed, its bytes stay for as long as the
+		 * chunk does.
+		 */
+		void removeFirst(int slot) {
+			this.bytes -= bytesOf(slot);
+			if (this.packed == null) {
+				remove(slot);
+			}
+		}
+
+		/**
+		 * Remove the last entry.
+		 * @param slot its slot
+		 */
+		void removeLast(int slot) {
+			unpack();
+			this.bytes -= bytesOf(slot);
+			remove(slot);
+		}
+
+		private void remove(int slot) {
+			this.payloadBytes -= entry(slot).payload().length;
+			this.entries[slot] = null;
+		}
+
+		/**
+		 * Hardly anybody will ask for the entries any more, and no more will come.
+		 * @param arrays where to take memory from
+		 */
+		void pack(ArrayPool arrays) {
+			boolean complete = this.packed == null && !Arrays.asList(this.entries).contains(null);
+			if (complete && PackedEntries.isWorthIt(SIZE, this.payloadBytes)) {
+				this.packed = new PackedEntries(this.entries, this.payloadBytes, arrays);
+				this.entries = new @Nullable Entry[0];
+			}
+		}
+
+		/**
+		 * All entries are gone, and so will this chunk be.
+		 * @param arrays takes its memory
+		 */
+		void release(ArrayPool arrays) {
+			if (this.packed != null) {
+				arrays.give(this.packed.array());
+			}
+		}
+
+		private void unpack() {
+			PackedEntries present = this.packed;
+			if (present != null) {
+				this.packed = null;
+				this.entries = new @Nullable Entry[SIZE];
+				for (int slot = 0; slot < SIZE; slot++) {
+					this.entries[slot] = present.get(slot);
+				}
+			}
+		}
+
 	}
 
 }

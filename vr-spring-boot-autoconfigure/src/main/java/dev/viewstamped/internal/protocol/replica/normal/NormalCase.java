@@ -1,11 +1,10 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -13,6 +12,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -33,9 +33,6 @@ public final class NormalCase {
 	private final CommitAnnouncements announcements;
 
 	private final LogApplier execution;
-
-	/** What each member has acknowledged in this view, by member id. */
-	private final Map<Integer, Long> acknowledged = new HashMap<>();
 
 	private long lastSentNanos;
 
@@ -65,7 +62,7 @@ public final class NormalCase {
 	 */
 	public void enteredView() {
 		long now = this.state.nowNanos();
-		this.acknowledged.clear();
+		this.state.peers().forEach(Peer::forgetAcknowledged);
 		this.announcements.enteredView();
 
 		this.lastSentNanos = now;
@@ -166,13 +163,6 @@ public final class NormalCase {
 		}
 	}
 
-	/**
-	 * A member has lost what it acknowledged.
-	 */
-	public void forget(int memberId) {
-		this.acknowledged.remove(memberId);
-	}
-
 	public boolean hasRoom() {
 		return this.state.log().opNumber() - this.state.commitNumber() < this.state.limits().maxRequestsInFlight();
 	}
@@ -199,6 +189,7 @@ public final class NormalCase {
 	 * An entry was appended by this primary.
 	 */
 	void appended() {
+		this.state.check(this.state.isPrimary(), "only the primary appends new entries");
 		if (this.state.log().opNumber() == this.state.commitNumber() + 1) {
 			this.lastProgressNanos = this.state.nowNanos();
 		}
@@ -211,6 +202,8 @@ public final class NormalCase {
 	 * The primary of this backup's view asks for entries to be appended.
 	 */
 	public void on(Prepare prepare) {
+		this.state.check(this.state.isBackup() && prepare.header().view() == this.state.view(),
+				"only a backup of its view handles a PREPARE");
 		this.lastHeardPrimaryNanos = this.state.nowNanos();
 		append(prepare.parent(), prepare.entries());
 		learnCommit(prepare.earlyCommit(), prepare.commitNumber());
@@ -237,6 +230,8 @@ public final class NormalCase {
 	 * The primary of this backup's view tells what is committed.
 	 */
 	public void on(Commit commit) {
+		this.state.check(this.state.isBackup() && commit.header().view() == this.state.view(),
+				"only a backup of its view handles a COMMIT");
 		this.lastHeardPrimaryNanos = this.state.nowNanos();
 		this.primaryOpNumber = Math.max(this.primaryOpNumber, commit.opNumber());
 		learnCommit(commit.earlyCommit(), commit.commitNumber());
@@ -268,10 +263,25 @@ public final class NormalCase {
 	 * A backup has acknowledged entries of this primary's view.
 	 */
 	public void on(PrepareOk prepareOk) {
-		int from = prepareOk.header().from();
-		if (prepareOk.opNumber() > acknowledged(from) && prepareOk.opNumber() <= this.state.log().opNumber()) {
-			this.acknowledged.put(from, prepareOk.opNumber());
+		this.state.check(this.state.isPrimary() && prepareOk.header().view() == this.state.view(),
+				"only the primary of its view counts a PREPAREOK");
+		Peer backup = this.state.peer(prepareOk.header().from());
+		if (prepareOk.opNumber() > backup.acknowledged() && prepareOk.opNumber() <= this.state.log().opNumber()) {
+			backup.acknowledge(prepareOk.opNumber());
 			advanceCommit();
+		}
+	}
+
+	/**
+	 * Append the entries that this backup requested from its primary to fill a gap.
+	 */
+	public void on(NewState newState) {
+		if (append(newState.parent(), newState.entries())) {
+			this.state.commit(newState.commitNumber());
+			this.acknowledgementDue = true;
+			if (newState.commitNumber() > this.state.log().opNumber()) {
+				this.stateTransfer.continueGap();
+			}
 		}
 	}
 
@@ -280,7 +290,7 @@ public final class NormalCase {
 	 * as far as they go.
 	 * @return whether there was something to append
 	 */
-	public boolean append(Viewstamp parent, List<Entry> entries) {
+	private boolean append(Viewstamp parent, List<Entry> entries) {
 		Log log = this.state.log();
 		if (parent.opNumber() > log.opNumber()) {
 			this.stateTransfer.fillGap();
@@ -301,10 +311,6 @@ public final class NormalCase {
 			}
 		}
 		return log.opNumber() > opNumberBefore;
-	}
-
-	public void acknowledgementDue() {
-		this.acknowledgementDue = true;
 	}
 
 	public void tick() {
@@ -348,6 +354,7 @@ public final class NormalCase {
 					: acknowledged(memberId);
 		}
 		long committed = this.state.quorums().reachedByQuorum(reached);
+		this.state.check(committed <= this.state.log().opNumber(), "a quorum acknowledges only entries of this log");
 		if (committed > this.state.commitNumber()) {
 			this.state.commit(committed);
 			this.lastProgressNanos = this.state.nowNanos();
@@ -355,7 +362,7 @@ public final class NormalCase {
 	}
 
 	private long acknowledged(int memberId) {
-		return this.acknowledged.getOrDefault(memberId, 0L);
+		return this.state.peer(memberId).acknowledged();
 	}
 
 	private void sendPrepares() {

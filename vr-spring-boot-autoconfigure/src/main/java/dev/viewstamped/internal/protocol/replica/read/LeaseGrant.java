@@ -62,7 +62,7 @@ public final class LeaseGrant {
 	 * A message came. If the holder says that it has left the view, it has given up its
 	 * lease.
 	 */
-	void heard(Header header) {
+	public void heard(Header header) {
 		boolean left = header.epoch() > this.holder.epoch()
 				|| (header.epoch() == this.holder.epoch() && header.view() > this.holder.view());
 		if (left && header.from() == this.holder.from() && header.incarnation() == this.holder.incarnation()) {

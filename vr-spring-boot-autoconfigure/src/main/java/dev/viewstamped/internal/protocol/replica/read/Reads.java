@@ -8,13 +8,10 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ConfirmView;
 import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
 import dev.viewstamped.internal.protocol.message.GetReadIndex;
-import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.core.ViewGate;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
@@ -43,8 +40,6 @@ public final class Reads {
 
 	private final LeaseGrant grant;
 
-	private final ViewGate views;
-
 	private final ReadIndexes indexes;
 
 	private final List<Waiting> waiting = new ArrayList<>();
@@ -71,7 +66,7 @@ public final class Reads {
 		this.execution = execution;
 		this.lease = lease;
 		this.grant = grant;
-		this.views = new ViewGate(state);
+
 		this.held = new ParkedQueries(state);
 		this.indexes = new ReadIndexes(state, normalCase, lease, this::learn);
 		this.question = state.random().nextLong(MAX_FIRST_QUESTION);
@@ -122,46 +117,23 @@ public final class Reads {
 	}
 
 	/**
-	 * A message came from a member: one that had a lease may have given it up.
+	 * Confirm the view to its primary, and grant it a lease if it asks for one.
 	 */
-	public void heard(Header header) {
-		this.grant.heard(header);
+	public void on(ConfirmView message) {
+		this.state.check(this.state.isBackup(), "only a normal backup confirms a view");
+		boolean granted = this.grant.give(message);
+		this.state.send(message.header().from(), new ConfirmViewOk(this.state.header(), message.round(), granted));
 	}
 
-	/**
-	 * Take a message if it is about reads.
-	 * @return whether it is
-	 */
-	public boolean on(PeerMessage message) {
-		if (message instanceof ConfirmView confirmView) {
-			if (this.views.admitsFromPrimary(message) && this.state.isMember()) {
-				boolean granted = this.grant.give(confirmView);
-				this.state.send(message.header().from(),
-						new ConfirmViewOk(this.state.header(), confirmView.round(), granted));
-			}
-		}
-		else if (message instanceof ConfirmViewOk confirmViewOk) {
-			if (this.views.admitsToPrimary(message)) {
-				this.indexes.on(confirmViewOk);
-			}
-		}
-		else if (message instanceof GetReadIndex getReadIndex) {
-			if (this.views.admitsToPrimary(message)) {
-				this.indexes.on(getReadIndex);
-			}
-		}
-		else if (message instanceof ReadIndex readIndex) {
-			if (this.views.admitsFromPrimary(message)) {
-				learn(readIndex);
-			}
-		}
-		else {
-			return false;
-		}
-		return true;
+	public void on(ConfirmViewOk message) {
+		this.indexes.on(message);
 	}
 
-	private void learn(ReadIndex answer) {
+	public void on(GetReadIndex message) {
+		this.indexes.on(message);
+	}
+
+	public void learn(ReadIndex answer) {
 		if (this.isAnswered || answer.round() != this.question) {
 			this.state.network().ignored(answer, "it responds to an earlier request");
 			return;

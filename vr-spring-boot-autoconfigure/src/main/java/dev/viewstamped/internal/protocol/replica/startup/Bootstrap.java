@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public final class Bootstrap {
 
 	private final ReplicaState state;
 
-	private final Runnable whenFormed;
+	private final Transitions transitions;
 
 	private final int coordinator;
 
@@ -75,9 +76,9 @@ public final class Bootstrap {
 	/** The versions of the proposal that this process made or consented to last. */
 	private Versions proposed = Versions.FIRST;
 
-	public Bootstrap(ReplicaState state, Runnable whenFormed) {
+	public Bootstrap(ReplicaState state, Transitions transitions) {
 		this.state = state;
-		this.whenFormed = whenFormed;
+		this.transitions = transitions;
 		this.coordinator = state.configuration().members().get(0).memberId();
 		this.nonce = state.randomId();
 		this.askedNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
@@ -195,7 +196,7 @@ public final class Bootstrap {
 	}
 
 	public void on(HelloResponse message) {
-		if (this.state.status() != Status.RECOVERING || !message.nonce().equals(this.nonce)) {
+		if (!message.nonce().equals(this.nonce)) {
 			this.state.network().ignored(message, "it responds to an earlier request");
 			return;
 		}
@@ -220,8 +221,7 @@ public final class Bootstrap {
 
 	public void on(Propose message) {
 		UUID group = message.header().groupId();
-		if (message.header().from() != this.coordinator || this.state.status() != Status.RECOVERING
-				|| !allMayForm(this.latest)) {
+		if (message.header().from() != this.coordinator || !allMayForm(this.latest)) {
 			this.state.network().ignored(message, "this replica is not bootstrapping a group with this sender");
 			return;
 		}
@@ -311,10 +311,8 @@ public final class Bootstrap {
 	private void form(UUID group) {
 		this.pending = null;
 		this.formed = true;
-		this.state.join(group, 0, CrashVector.of(new long[this.state.configuration().maxMemberId() + 1]));
-		this.state.becomeNormal(0);
-		this.state.durability().promise();
-		this.whenFormed.run();
+		this.transitions.join(group, 0, CrashVector.of(new long[this.state.configuration().maxMemberId() + 1]));
+		this.transitions.becomeNormal(0, this.state.durability()::promise);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
 import dev.viewstamped.internal.protocol.message.Recovery;
@@ -12,10 +13,10 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.transfer.LogTarget;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class CrashRecovery {
 
 	private final ReplicaState state;
+
+	private final Transitions transitions;
 
 	private final StateTransfer stateTransfer;
 
@@ -45,8 +48,9 @@ public final class CrashRecovery {
 
 	private long attemptNanos;
 
-	public CrashRecovery(ReplicaState state, StateTransfer stateTransfer) {
+	public CrashRecovery(ReplicaState state, Transitions transitions, StateTransfer stateTransfer) {
 		this.state = state;
+		this.transitions = transitions;
 		this.stateTransfer = stateTransfer;
 		this.nonce = state.randomId();
 		this.sentNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
@@ -86,7 +90,7 @@ public final class CrashRecovery {
 		this.nonce = this.state.randomId();
 		this.stateTransfer.forget();
 		if (this.state.hasGroup()) {
-			this.state.leaveUnentered();
+			this.transitions.join(Header.NO_GROUP, 0, CrashVector.of(new long[this.state.crashVector().length()]));
 		}
 	}
 
@@ -107,7 +111,31 @@ public final class CrashRecovery {
 		}
 	}
 
+	/**
+	 * Answer the first round of another member's recovery.
+	 */
+	public void on(IncarnationRequest request) {
+		this.state.send(request.header().from(),
+				new IncarnationResponse(this.state.header(), request.nonce(), this.state.crashVector()));
+	}
+
+	/**
+	 * Answer the second round of another member's recovery. The crash vector of the
+	 * request has already been merged.
+	 */
+	public void on(Recovery request) {
+		this.state.check(this.state.isNormal(), "only a normal replica answers RECOVERY");
+		this.state.send(request.header().from(),
+				new RecoveryResponse(this.state.header(), request.nonce(), this.state.crashVector(),
+						this.state.isPrimary() ? this.state.log().history() : null, this.state.commitNumber()));
+	}
+
 	public void on(IncarnationResponse message) {
+		if (message.header().groupId().equals(this.state.groupId())) {
+			// The first round is over, so only the crash vector is of interest
+			this.transitions.learn(message.crashVector());
+			return;
+		}
 		if (this.announced || !message.nonce().equals(this.nonce)) {
 			this.state.network().ignored(message, "it responds to an earlier request");
 			return;
@@ -128,7 +156,7 @@ public final class CrashRecovery {
 			}
 		}
 		if (answers >= this.state.quorums().neededOthersToRecover()) {
-			this.state.join(group, known.get(this.state.self()) + 1, known);
+			this.transitions.join(group, known.get(this.state.self()) + 1, known);
 			this.announced = true;
 			beginAttempt();
 			this.sentNanos = this.state.nowNanos();
@@ -143,7 +171,7 @@ public final class CrashRecovery {
 	 */
 	public void takeIncarnationAfter(CrashVector known) {
 		UUID group = this.state.groupId();
-		this.state.join(group, known.get(this.state.self()) + 1, this.state.crashVector().merge(known));
+		this.transitions.join(group, known.get(this.state.self()) + 1, this.state.crashVector().merge(known));
 		beginAttempt();
 	}
 

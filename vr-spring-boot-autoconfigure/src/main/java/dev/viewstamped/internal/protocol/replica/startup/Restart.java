@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
@@ -40,16 +41,16 @@ public final class Restart {
 
 	private final Epochs epochs;
 
-	private final Runnable whenNormal;
+	private final Transitions transitions;
 
 	public Restart(ReplicaState state, Checkpoints checkpoints, LogApplier execution, ViewChange viewChange,
-			Epochs epochs, Runnable whenNormal) {
+			Epochs epochs, Transitions transitions) {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.execution = execution;
 		this.viewChange = viewChange;
 		this.epochs = epochs;
-		this.whenNormal = whenNormal;
+		this.transitions = transitions;
 	}
 
 	public void resume(StoredState stored) {
@@ -61,7 +62,7 @@ public final class Restart {
 					memberIds(this.state.configuration())));
 			return;
 		}
-		this.state.resume(promises);
+		this.transitions.resume(promises);
 		Checkpoint checkpoint = stored.checkpoint();
 		if (checkpoint != null) {
 			this.checkpoints.install(checkpoint);
@@ -88,7 +89,7 @@ public final class Restart {
 			this.state.commit(begin.epochStart().opNumber());
 			if (this.state.participants().isReplaced(this.state.self())) {
 				this.execution.becameNormal();
-				this.state.transition();
+				this.transitions.leaveEpoch(null);
 				return;
 			}
 		}
@@ -101,8 +102,9 @@ public final class Restart {
 			this.viewChange.leaveOwnView();
 		}
 		else {
-			this.state.becomeNormal(promises.view());
-			this.whenNormal.run();
+			this.transitions.becomeNormal(promises.view(), () -> {
+				// The disk already has this view and its log
+			});
 		}
 	}
 

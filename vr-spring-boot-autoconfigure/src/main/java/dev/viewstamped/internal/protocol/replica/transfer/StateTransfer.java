@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -37,7 +38,7 @@ public final class StateTransfer {
 
 	private final TransferSources sources;
 
-	private final Runnable whenTaken;
+	private final Transitions transitions;
 
 	private @Nullable LogTarget target;
 
@@ -59,16 +60,13 @@ public final class StateTransfer {
 
 	private boolean outdated;
 
-	/**
-	 * @param whenTaken runs when the replica has become normal in a view
-	 */
 	public StateTransfer(ReplicaState state, Checkpoints checkpoints, TransferSources sources,
-			BackgroundExecutor background, Runnable whenTaken) {
+			BackgroundExecutor background, Transitions transitions) {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
 		this.checkpoint = new CheckpointTransfer(state, checkpoints, sources, background, this);
-		this.whenTaken = whenTaken;
+		this.transitions = transitions;
 		this.lastRequestNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 		this.lastGetViewNanos = this.lastRequestNanos;
 		this.lastProgressNanos = state.nowNanos();
@@ -115,6 +113,7 @@ public final class StateTransfer {
 	 * has brought is kept as far as it fits.
 	 */
 	public void begin(LogTarget newTarget) {
+		this.state.check(!this.state.isNormal(), "a normal replica does not replace its log");
 		this.outdated = false;
 		this.common = this.state.log().history().commonWith(newTarget.history(), this.state.commitNumber());
 		this.checkpoint.keepFor(newTarget, this.common);
@@ -164,6 +163,16 @@ public final class StateTransfer {
 	}
 
 	/**
+	 * Request the log of a view in which another replica is normal, if that view is later
+	 * than this replica's.
+	 */
+	public void heardOfNormalView(long view) {
+		if (view > this.state.view()) {
+			askForView(view);
+		}
+	}
+
+	/**
 	 * Ask for the log of a later view that was heard of.
 	 */
 	public void askForView(long view) {
@@ -176,13 +185,13 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Take entries for the target.
-	 * @return whether there is a target, and so the message was meant for it
+	 * Add received entries to those that were fetched for the target.
 	 */
-	public boolean on(NewState newState) {
+	public void on(NewState newState) {
 		LogTarget current = this.target;
 		if (current == null) {
-			return false;
+			this.state.network().ignored(newState, "this replica is not fetching a log");
+			return;
 		}
 		boolean progress = false;
 		for (Entry entry : newState.entries()) {
@@ -199,7 +208,6 @@ public final class StateTransfer {
 		else {
 			this.state.network().ignored(newState, "it contains no entries that follow those already fetched");
 		}
-		return true;
 	}
 
 	/**
@@ -288,20 +296,22 @@ public final class StateTransfer {
 		}
 		this.state.log().replaceAfter(keep, suffix);
 		forget();
+		Runnable persist = () -> {
+			this.state.commit(current.commitNumber());
+			if (held != null) {
+				this.state.durability().install(held, suffix);
+			}
+			else {
+				this.state.durability().replace(keep, suffix);
+			}
+		};
 		Membership later = current.membership();
 		if (later != null) {
-			this.state.participants().moveTo(null);
-			this.state.enterEpoch(later, Status.VIEW_CHANGE);
-		}
-		this.state.becomeNormal(current.view());
-		this.state.commit(current.commitNumber());
-		if (held != null) {
-			this.state.durability().install(held, suffix);
+			this.transitions.becomeNormal(later, current.view(), persist);
 		}
 		else {
-			this.state.durability().replace(keep, suffix);
+			this.transitions.becomeNormal(current.view(), persist);
 		}
-		this.whenTaken.run();
 	}
 
 	/** Op-number after which the entries of the target's log are fetched. */

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
@@ -37,7 +38,7 @@ public final class ViewChange {
 
 	private final StateTransfer stateTransfer;
 
-	private final Reads reads;
+	private final Transitions transitions;
 
 	private final LeaseGrant grant;
 
@@ -62,13 +63,13 @@ public final class ViewChange {
 	/** When the primary's process was found to be gone. */
 	private long goneNanos = NEVER;
 
-	public ViewChange(ReplicaState state, FailureDetector liveness, NormalCase normalCase, StateTransfer stateTransfer,
-			Reads reads, LeaseGrant grant) {
+	public ViewChange(ReplicaState state, Transitions transitions, FailureDetector liveness, NormalCase normalCase,
+			StateTransfer stateTransfer, Reads reads, LeaseGrant grant) {
 		this.state = state;
 		this.liveness = liveness;
 		this.normalCase = normalCase;
 		this.stateTransfer = stateTransfer;
-		this.reads = reads;
+		this.transitions = transitions;
 		this.grant = grant;
 		this.votes = new Votes(state);
 		this.abdication = new StepDown(state, liveness, normalCase, reads, this.votes);
@@ -193,10 +194,7 @@ public final class ViewChange {
 
 	public void on(StartView message) {
 		long view = message.header().view();
-		if (message.header().from() != this.state.configuration().primary(view)) {
-			this.state.network().ignored(message, "its sender is not the primary of that view");
-			return;
-		}
+
 		if (view == this.state.view() && this.state.isBackup()) {
 			if (message.history().opNumber() > this.state.log().opNumber()) {
 				this.stateTransfer.fillGap();
@@ -311,6 +309,7 @@ public final class ViewChange {
 	}
 
 	private void takePart() {
+		this.state.check(this.state.status() == Status.VIEW_CHANGE, "DOVIEWCHANGE is sent only during a view change");
 		if (this.state.isStandby()) {
 			return;
 		}
@@ -323,10 +322,8 @@ public final class ViewChange {
 	}
 
 	private void leaveFor(long view) {
-		this.stateTransfer.cancel();
-		this.state.enterView(view);
+		this.transitions.enterView(view);
 		beginWaiting();
-		this.reads.leftView();
 	}
 
 	private void beginWaiting() {
@@ -371,6 +368,7 @@ public final class ViewChange {
 	}
 
 	private StartView startView() {
+		this.state.check(this.state.isPrimary(), "only the primary sends STARTVIEW");
 		return new StartView(this.state.header(), this.state.crashVector(), this.state.log().history(),
 				this.state.commitNumber());
 	}

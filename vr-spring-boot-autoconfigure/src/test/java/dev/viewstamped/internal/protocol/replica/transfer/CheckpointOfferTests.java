@@ -115,7 +115,7 @@ class CheckpointOfferTests {
 	 */
 	@Test
 	void checkpointOfALaterViewOfTheNextEpochReplacesOneThatIsGone() {
-		this.replica.state.enterView(2);
+		this.replica.transitions.enterView(2);
 		Configuration members = this.replica.state.configuration();
 		transfer().begin(new LogTarget(0, HISTORY, 20, 1, () -> true, null,
 				Membership.first(new Configuration(1, members.members()))));
@@ -148,8 +148,8 @@ class CheckpointOfferTests {
 		assertThat(asked()).as("fetched").isEmpty();
 		transfer().checkpoint().on(message(0, 1, new Viewstamp(0, 0, 20)));
 		assertThat(asked()).isEmpty();
-		this.replica.state.enterView(1);
-		this.replica.state.becomeNormal(1);
+		this.replica.transitions.enterView(1);
+		this.replica.transitions.becomeNormal(1, this.replica.state.durability()::promise);
 		transfer().checkpoint().on(message(1, 2, new Viewstamp(0, 0, 20)));
 		assertThat(asked()).containsExactly(new Viewstamp(0, 0, 20));
 	}
@@ -168,7 +168,7 @@ class CheckpointOfferTests {
 	}
 
 	private void begin(@Nullable Runnable whenFarBehind) {
-		this.replica.state.enterView(2);
+		this.replica.transitions.enterView(2);
 		transfer().begin(new LogTarget(2, HISTORY, 20, 1, () -> true, whenFarBehind));
 	}
 

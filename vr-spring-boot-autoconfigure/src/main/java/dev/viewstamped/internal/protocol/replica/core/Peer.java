@@ -1,0 +1,114 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import dev.viewstamped.internal.protocol.model.Build;
+
+/**
+ * What this replica knows about one other member or standby. Times are readings of this
+ * replica's monotonic clock. Tallies that last for one round, such as the votes of a view
+ * change, belong to their sub-protocols.
+ */
+public final class Peer {
+
+	/** The time of an event that has not happened. */
+	public static final long NEVER = Long.MIN_VALUE;
+
+	/**
+	 * The highest op-number that the peer acknowledged to this replica as primary. It
+	 * never exceeds this replica's op-number. It is reset in every view, and when the
+	 * peer restarts without its state.
+	 */
+	private long acknowledged;
+
+	/** The latest epoch from which the peer sent a message. It never decreases. */
+	private long epoch;
+
+	/** When this replica last sent STARTEPOCH to the peer in the current epoch. */
+	private long announcedNanos = NEVER;
+
+	/**
+	 * When the peer last sent a message as a replica with state. At most one of this
+	 * field and {@link #blankNanos} differs from {@link #NEVER}.
+	 */
+	long heardNanos = NEVER;
+
+	/** When the peer last sent a message as a replica without state. */
+	long blankNanos = NEVER;
+
+	/**
+	 * When the peer's current silence started: at its last message of any kind, or when
+	 * this replica started or resumed monitoring it. {@link #NEVER} until it is
+	 * monitored.
+	 */
+	long aliveNanos = NEVER;
+
+	/** When the peer last sent a ping. A restart without state resets it. */
+	long pingNanos = NEVER;
+
+	/** Whether the peer announced in its last ping that it is about to stop. */
+	boolean stopping;
+
+	/** The release and versions in the peer's last ping. */
+	Build build = Build.OLDEST;
+
+	/**
+	 * The state quota in the peer's last ping. It still counts while the peer is down.
+	 */
+	long stateQuotaBytes = Long.MAX_VALUE;
+
+	/** The latest round-trip time, or -1 if none was measured. */
+	long roundTripNanos = -1;
+
+	/**
+	 * The lower bound of the peer's wall clock, as an offset from this replica's
+	 * monotonic clock. Both bounds are {@link #NEVER} until the first reading.
+	 */
+	long earliestClockNanos = NEVER;
+
+	/** The upper bound of that offset. The bounds differ by one round trip. */
+	long latestClockNanos = NEVER;
+
+	Peer() {
+	}
+
+	public long acknowledged() {
+		return this.acknowledged;
+	}
+
+	public void acknowledge(long opNumber) {
+		this.acknowledged = opNumber;
+	}
+
+	public void forgetAcknowledged() {
+		this.acknowledged = 0;
+	}
+
+	public long epoch() {
+		return this.epoch;
+	}
+
+	public void heardInEpoch(long senderEpoch) {
+		this.epoch = Math.max(this.epoch, senderEpoch);
+	}
+
+	public long announcedNanos() {
+		return this.announcedNanos;
+	}
+
+	public void announcedAt(long nanos) {
+		this.announcedNanos = nanos;
+	}
+
+	/**
+	 * Start measuring the peer's silence, unless that has already started.
+	 */
+	void monitor(long nowNanos) {
+		if (!isMonitored()) {
+			this.aliveNanos = nowNanos;
+		}
+	}
+
+	boolean isMonitored() {
+		return this.aliveNanos != NEVER;
+	}
+
+}
