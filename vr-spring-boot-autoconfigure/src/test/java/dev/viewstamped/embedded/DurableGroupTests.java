@@ -60,7 +60,7 @@ class DurableGroupTests {
 			Awaitility.await().atMost(PATIENCE).until(() -> storage(cluster).syncCount() > 0);
 			assertThat(storage(cluster).location()).isEqualTo(this.directory.resolve("member-1").toString());
 			assertThat(output)
-				.contains("keeps its state on disk, in " + this.directory.resolve("member-1") + ". The data survives");
+				.contains("keeps its state on disk in " + this.directory.resolve("member-1") + ". The data survives");
 		}
 		assertThat(this.directory.resolve("member-2")).isNotEmptyDirectory();
 		try (EmbeddedVrCluster cluster = cluster()) {

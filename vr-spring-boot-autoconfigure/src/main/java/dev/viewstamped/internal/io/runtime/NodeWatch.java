@@ -96,23 +96,23 @@ final class NodeWatch {
 		StorageReport storage = report.storage();
 		boolean member = replica.configuration().contains(replica.memberId());
 		String node = member ? "Member " + replica.memberId() + " of " + size
-				: "Standby " + replica.memberId() + " beside " + size + " members";
+				: "Standby " + replica.memberId() + " (alongside " + size + " members)";
 		this.log.info(node + " in group '" + report.group() + "' keeps "
-				+ ((storage != null) ? "its state on disk, in " + storage.location() + ". " + durability(spare)
-						: "everything in memory, and nothing on disk. " + survival(size, spare)));
+				+ ((storage != null) ? "its state on disk in " + storage.location() + ". " + durability(spare)
+						: "its state in memory only. " + survival(size, spare)));
 	}
 
 	private static String durability(int spare) {
-		return "The data survives a stop of all members" + ((spare == 0) ? ", and is lost with this directory"
-				: ", and the loss of the directories of at most " + spare + " at a time");
+		return "The data survives an outage of all members" + ((spare == 0) ? ", but is lost if this directory is lost"
+				: " and the loss of up to " + spare + " of their directories at a time");
 	}
 
 	private static String survival(int size, int spare) {
 		if (size == 1) {
 			return "The data is lost when this process stops";
 		}
-		return (spare == 0) ? "The data is lost when any member stops" : "No data is lost while at most " + spare
-				+ " of " + size + " members are down or recovering at a time; when more are, it may be lost";
+		return (spare == 0) ? "The data is lost when any member stops" : "No data is lost as long as at most " + spare
+				+ " of " + size + " members are down or recovering at a time. Beyond that, data may be lost";
 	}
 
 	private void logGroup(NodeReport report, ReplicaReport replica) {
@@ -121,9 +121,10 @@ final class NodeWatch {
 		}
 		this.group = replica.groupId();
 		if (replica.membership().formedGroup()) {
-			this.log.warn(name(report) + ": Formed a new, empty group " + hex(replica.groupId()) + " at members "
+			this.log.warn(name(report) + ": Formed a new, empty group " + hex(replica.groupId())
+					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList()
-					+ ", none of which had any state. If there was data before, it is lost");
+					+ " had any state. Any earlier data is lost");
 		}
 		else {
 			this.log.info(name(report) + ": Recovered the state of group " + hex(replica.groupId()));

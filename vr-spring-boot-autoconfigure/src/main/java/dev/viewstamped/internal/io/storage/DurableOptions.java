@@ -15,7 +15,7 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 
 	public DurableOptions {
 		if (segmentBytes < 1 || batchBytes < 1 || checkpointBytes < 1 || checkpointBytesPerSecond < 1) {
-			throw new IllegalArgumentException("Sizes must be positive");
+			throw new IllegalArgumentException("All sizes must be positive");
 		}
 	}
 

@@ -35,7 +35,7 @@ final class QueryTable extends PendingTable<PendingQuery> {
 			case TOO_LARGE -> reject(query, CommandRejectedException.Reason.TOO_LARGE,
 					"either the query (" + query.payload().length
 							+ " bytes) is larger than the replica accepts, or its result exceeds "
-							+ QueryReply.MAX_RESULT_BYTES + " bytes. Request less data per query");
+							+ QueryReply.MAX_RESULT_BYTES + " bytes");
 			case UNKNOWN_COMMAND -> reject(query, CommandRejectedException.Reason.UNKNOWN_COMMAND,
 					"the replica has no handler for it. Add one to every replica");
 		}

@@ -51,7 +51,7 @@ final class Dispatch {
 
 	void on(PeerMessage message) {
 		if (message.header().from() == this.state.self()) {
-			ignore(message, "it names this member as its sender");
+			ignore(message, "its sender has this member's own ID");
 		}
 		else if (message.kind() == Kind.OUTSIDE_GROUP) {
 			onOutsideGroup(message);

@@ -36,7 +36,7 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 
 	private static String remedy(StateArea share) {
 		return switch (share) {
-			case SESSIONS -> "Store less in sessions, shorten their timeout";
+			case SESSIONS -> "Store less data in sessions, shorten their timeout";
 			case OUTBOX -> "Fix the listener that is failing or falling behind";
 			case TIMERS -> "Cancel timers";
 			case APPLICATION, LOCKS -> "Remove entries";

@@ -127,7 +127,8 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 				|| CompletionStage.class.isAssignableFrom(returned) || Flow.Publisher.class.isAssignableFrom(returned)
 				|| isReactiveStream(returned)) {
 			throw invalid(
-					"it suspends or returns a future or publisher, so the call would return before the work is done",
+					"it is a suspending function or returns a future or publisher, so the call would return "
+							+ "before the work is done",
 					"Do the work in the method itself, and block until it is done");
 		}
 	}

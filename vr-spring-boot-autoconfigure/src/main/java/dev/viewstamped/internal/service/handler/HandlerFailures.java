@@ -82,7 +82,7 @@ public final class HandlerFailures {
 		if (failure instanceof UnwritableResultException) {
 			return this.mapper.encodeFailure("unwritable-result",
 					"The result of the %s '%s' cannot be written as JSON: %s".formatted(kind, handler.name(),
-							FailureCode.of(failure).message().replaceFirst("^.*? cannot be written as JSON: ", "")));
+							FailureCode.of(failure).message()));
 		}
 		FailureCode code = FailureCode.of(failure);
 		HttpError error = HttpError.of(failure);

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.service.json.ExactJson;
 import dev.viewstamped.internal.service.json.JsonType;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import dev.viewstamped.internal.service.json.UnwritableJsonException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DatabindException;
@@ -158,6 +159,9 @@ public final class PayloadMapper {
 		}
 		try {
 			return type.result().writeExactly(SUCCESS, value, RoundTripCheck.Purpose.READ);
+		}
+		catch (UnwritableJsonException ex) {
+			throw new UnwritableResultException(ex.getReason(), ex);
 		}
 		catch (RuntimeException ex) {
 			throw new UnwritableResultException(String.valueOf(ex.getMessage()), ex);

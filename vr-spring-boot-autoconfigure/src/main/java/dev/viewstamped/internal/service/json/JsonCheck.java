@@ -59,18 +59,23 @@ public final class JsonCheck {
 	 * @return the reason, or {@code null} if nothing is
 	 */
 	public @Nullable String problemWith(JavaType type) {
+		Problem problem = find(type);
+		return (problem != null) ? problem.toString() : null;
+	}
+
+	private @Nullable Problem find(JavaType type) {
 		if (type.hasRawClass(Object.class)) {
-			return "Object is not specific enough to be read from JSON";
+			return new Problem("", "Object is not specific enough to be read from JSON");
 		}
 		if (!this.visited.add(type) || this.visited.size() > MAX_TYPES) {
 			return null;
 		}
 		if (type.hasRawClass(IdentityHashMap.class) || type.hasRawClass(WeakHashMap.class)) {
-			return "%s depends on the identity of its keys, which JSON does not preserve"
-				.formatted(type.getRawClass().getName());
+			return new Problem("", "%s depends on the identity of its keys, which JSON does not preserve"
+				.formatted(type.getRawClass().getName()));
 		}
 		JavaType content = type.getContentType();
-		String inside = (content != null) ? problemAt("[]", content) : null;
+		Problem inside = (content != null) ? problemAt("[]", content) : null;
 		if (inside != null) {
 			return inside;
 		}
@@ -80,32 +85,29 @@ public final class JsonCheck {
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
 			String message = (ex instanceof JacksonException jackson) ? jackson.getOriginalMessage() : ex.getMessage();
-			return "%s cannot be written to and read from JSON: %s".formatted(type.toCanonical(), message);
+			return new Problem("",
+					"%s cannot be written to and read from JSON: %s".formatted(type.toCanonical(), message));
 		}
 	}
 
-	private @Nullable String problemAt(String step, JavaType type) {
+	private @Nullable Problem problemAt(String step, JavaType type) {
 		this.foundObject |= type.hasRawClass(Object.class);
-		String problem = type.hasRawClass(Object.class) ? null : problemWith(type);
-		if (problem == null) {
-			return null;
-		}
-		return problem.startsWith("at ") ? "at " + step + (problem.startsWith("at [") ? "" : ".") + problem.substring(3)
-				: "at " + step + ": " + problem;
+		Problem problem = type.hasRawClass(Object.class) ? null : find(type);
+		return (problem != null) ? problem.below(step) : null;
 	}
 
-	private @Nullable String problemWithProperties(BeanDeserializerBase bean) {
+	private @Nullable Problem problemWithProperties(BeanDeserializerBase bean) {
 		for (Field field : RoundTripCheck.fieldsOf(bean.handledType())) {
 			if (field.getType().getName().equals("kotlin.Lazy")) {
-				return "at %s: a lazy property cannot be stored. Annotate it with @delegate:Transient"
-					.formatted(field.getName().replace("$delegate", ""));
+				return new Problem(field.getName().replace("$delegate", ""),
+						"a lazy property cannot be stored. Annotate it with @delegate:Transient");
 			}
 		}
 		for (Iterator<SettableBeanProperty> properties = bean.properties(); properties.hasNext();) {
 			SettableBeanProperty property = properties.next();
 			boolean customized = property.getAnnotation(JsonDeserialize.class) != null
 					|| property.getAnnotation(JsonTypeInfo.class) != null;
-			String problem = (customized || property.isIgnorable()) ? null : problemOf(property);
+			Problem problem = (customized || property.isIgnorable()) ? null : problemOf(property);
 			if (problem != null) {
 				return problem;
 			}
@@ -114,13 +116,13 @@ public final class JsonCheck {
 	}
 
 	/** An abstract collection can be filled, but not passed to a constructor. */
-	private @Nullable String problemOf(SettableBeanProperty property) {
+	private @Nullable Problem problemOf(SettableBeanProperty property) {
 		JavaType type = property.getType();
 		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()
 				&& !property.hasValueTypeDeserializer()
 				&& property.getValueDeserializer() instanceof ValueInstantiator.Gettable container
 				&& container.getValueInstantiator() != null && !container.getValueInstantiator().canInstantiate()) {
-			return "at %s: %s".formatted(property.getName(), abstractTypeProblem(type));
+			return new Problem(property.getName(), abstractTypeProblem(type));
 		}
 		return problemAt(property.getName(), type);
 	}
@@ -129,12 +131,12 @@ public final class JsonCheck {
 		return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
 	}
 
-	private @Nullable String problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
+	private @Nullable Problem problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
 		if (type.getRawClass().isSealed() && !type.isEnumType() && !RoundTripCheck.isOfPlatform(type.getRawClass())
 				&& deserializer instanceof TypeWrappedDeserializer) {
 			for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
 				boolean concrete = permitted.isSealed() || !Modifier.isAbstract(permitted.getModifiers());
-				String problem = concrete ? problemAt(permitted.getSimpleName(), this.mapper.constructType(permitted))
+				Problem problem = concrete ? problemAt(permitted.getSimpleName(), this.mapper.constructType(permitted))
 						: null;
 				if (problem != null) {
 					return problem;
@@ -147,11 +149,11 @@ public final class JsonCheck {
 			return problemWithProperties(bean);
 		}
 		if (deserializer instanceof AbstractDeserializer) {
-			return abstractTypeProblem(type);
+			return new Problem("", abstractTypeProblem(type));
 		}
 		if (deserializer instanceof BeanDeserializerBase bean && !canInstantiate(type, bean.getValueInstantiator())) {
-			return "%s cannot be read from JSON because it has no usable constructor%s"
-				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass()));
+			return new Problem("", "%s cannot be read from JSON because it has no usable constructor%s"
+				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass())));
 		}
 		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
 	}
@@ -173,6 +175,26 @@ public final class JsonCheck {
 			.flatMap((constructor) -> Arrays.stream(constructor.getParameters()))
 			.anyMatch((parameter) -> !parameter.isNamePresent());
 		return missing ? ": it was compiled without -parameters" : "";
+	}
+
+	/**
+	 * A problem with a type or with a part of it.
+	 *
+	 * @param path the path to the part, or empty for the type itself
+	 * @param reason what is wrong
+	 */
+	private record Problem(String path, String reason) {
+
+		Problem below(String step) {
+			String separator = (this.path.isEmpty() || this.path.startsWith("[")) ? "" : ".";
+			return new Problem(step + separator + this.path, this.reason);
+		}
+
+		@Override
+		public String toString() {
+			return this.path.isEmpty() ? this.reason : "at " + this.path + ": " + this.reason;
+		}
+
 	}
 
 }

@@ -18,7 +18,6 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -117,7 +116,9 @@ public final class JsonType {
 	 */
 	void check(Object value, byte[] bytes, int start, Purpose purpose) {
 		Difference difference = RoundTripCheck.compare(value, read(bytes, start), purpose);
-		Assert.isTrue(difference == null, () -> refusal(String.valueOf(difference)));
+		if (difference != null) {
+			throw new UnwritableJsonException(this, difference.toString(), null);
+		}
 	}
 
 	/**
@@ -129,12 +130,8 @@ public final class JsonType {
 			return writing.get();
 		}
 		catch (JacksonException | StackOverflowError ex) {
-			throw new IllegalArgumentException(refusal(ExactJson.explain(ex)), ex);
+			throw new UnwritableJsonException(this, ExactJson.explain(ex), ex);
 		}
-	}
-
-	private String refusal(String reason) {
-		return "%s cannot be written as JSON: %s".formatted(this, reason);
 	}
 
 	/**

@@ -159,8 +159,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 			return factory.get();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new StartupException("The replicated map or value '%s' cannot have %s as its '%s'".formatted(name,
-					type.getTypeName(), what), ex.getMessage() + ".", ex);
+			throw new StartupException("The replicated map or value '%s' cannot use %s as its '%s' argument"
+				.formatted(name, type.getTypeName(), what), ex.getMessage() + ".", ex);
 		}
 	}
 
@@ -197,8 +197,10 @@ public final class ReplicatedMaps implements ReplicatedState {
 	private static void checkType(String name, String what, Type type) {
 		Objects.requireNonNull(type, () -> "'%s' of '%s' must not be null".formatted(what, name));
 		if (type instanceof Class<?> raw && raw.isPrimitive()) {
-			throw new StartupException("The replicated map or value '%s' cannot have the primitive type %s as its '%s'"
-				.formatted(name, raw, what), "Use the wrapper class of %s.".formatted(raw));
+			throw new StartupException(
+					"The replicated map or value '%s' cannot use the primitive type %s as its '%s' argument"
+						.formatted(name, raw, what),
+					"Use the wrapper class of %s.".formatted(raw));
 		}
 	}
 

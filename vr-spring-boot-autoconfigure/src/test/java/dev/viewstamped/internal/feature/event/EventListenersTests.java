@@ -176,7 +176,7 @@ class EventListenersTests {
 					AsyncMethod    | it is annotated with @Async, so the call would return before the work is done
 					AsyncClass     | it is annotated with @Async
 					AsyncInherited | it is annotated with @Async
-					Deferring      | it suspends or returns a future or publisher
+					Deferring      | it is a suspending function or returns a future or publisher
 					Returning      | it returns a value, which would be ignored. Change its return type to void
 					""")
 	void wrongListenerIsExplained(String type, String message) throws ReflectiveOperationException {

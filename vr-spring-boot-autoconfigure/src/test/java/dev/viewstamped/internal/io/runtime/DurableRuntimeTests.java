@@ -82,7 +82,7 @@ class DurableRuntimeTests {
 			assertThat(replica(runtime).membership().formedGroup()).isFalse();
 			assertThat(replica(runtime).view()).isPositive();
 		}
-		assertThat(output).contains("keeps its state on disk, in " + this.path)
+		assertThat(output).contains("keeps its state on disk in " + this.path)
 			.containsOnlyOnce("Formed a new, empty group");
 	}
 

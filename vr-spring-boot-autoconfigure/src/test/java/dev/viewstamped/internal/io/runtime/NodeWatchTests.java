@@ -146,12 +146,12 @@ class NodeWatchTests {
 	@Test
 	void firstLineSaysWhatIsLostWhen(CapturedOutput output) {
 		new NodeWatch(logger, SECOND).accept(report(1, null), 0);
-		assertThat(output).contains("Member 0 of 1 in group 'config' keeps everything in memory, and nothing on disk. "
+		assertThat(output).contains("Member 0 of 1 in group 'config' keeps its state in memory only. "
 				+ "The data is lost when this process stops");
 		new NodeWatch(logger, SECOND).accept(report(2, null), 0);
 		assertThat(output).contains("The data is lost when any member stops");
 		new NodeWatch(logger, SECOND).accept(report(3, null), 0);
-		assertThat(output).contains("No data is lost while at most 1 of 3 members are down");
+		assertThat(output).contains("No data is lost as long as at most 1 of 3 members are down");
 	}
 
 	@Test
@@ -161,15 +161,15 @@ class NodeWatchTests {
 		new NodeWatch(logger, SECOND).accept(
 				new NodeReport(report.group(), report.replica(), -1, null, report.links(), report.counters(), storage),
 				0);
-		assertThat(output).contains("Member 0 of 3 in group 'config' keeps its state on disk, in /data. The data "
-				+ "survives a stop of all members, and the loss of the directories of at most 1 at a time");
+		assertThat(output).contains("Member 0 of 3 in group 'config' keeps its state on disk in /data. The data "
+				+ "survives an outage of all members and the loss of up to 1 of their directories at a time");
 	}
 
 	@Test
 	void newGroupIsNamedWithTheMember(CapturedOutput output) {
 		this.watch.accept(report(3, null), 0);
 		assertThat(output).contains("Member 0 of group 'config': Formed a new, empty group "
-				+ "00000000000000070000000000000007 at members [0, 1, 2], none of which had any state");
+				+ "00000000000000070000000000000007 because none of the members [0, 1, 2] had any state");
 	}
 
 	@Test

@@ -109,8 +109,7 @@ class ReplicaRuntimeTests {
 		assertThat(replica.role()).isEqualTo(Role.PRIMARY);
 		assertThat(replica.groupId()).isNotEqualTo(Header.NO_GROUP);
 		assertThat(this.runtime.report().condition()).isNull();
-		assertThat(output).contains("Formed a new, empty group")
-			.contains("keeps everything in memory, and nothing on disk");
+		assertThat(output).contains("Formed a new, empty group").contains("keeps its state in memory only");
 	}
 
 	@Test
@@ -283,7 +282,7 @@ class ReplicaRuntimeTests {
 			logging.setLogLevel("dev.viewstamped.internal.protocol.replica", null);
 		}
 		assertThat(output)
-			.contains("Ignored PrepareOk from member 0 in epoch 3, view 4: it names this member as its sender");
+			.contains("Ignored PrepareOk from member 0 in epoch 3, view 4: its sender has this member's own ID");
 	}
 
 	static int scheduledTasks(GroupThreads threads) {

@@ -104,7 +104,7 @@ class QueryTableTests {
 		CommandRejectedException tooLarge = outcome.failure(CommandRejectedException.class);
 		assertThat(tooLarge.isRetryable()).isFalse();
 		assertThat(tooLarge.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE);
-		assertThat(tooLarge).hasMessageContaining("result").hasMessageContaining("Request less data per query");
+		assertThat(tooLarge).hasMessageContaining("result").hasMessageContaining("or its result exceeds");
 	}
 
 	@Test

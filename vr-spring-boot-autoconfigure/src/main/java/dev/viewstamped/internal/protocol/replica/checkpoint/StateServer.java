@@ -76,7 +76,7 @@ public final class StateServer {
 		this.fetching.asksFor(from, checkpoint);
 		NewPages answer = answer(checkpoint, message);
 		if (answer.pages().isEmpty()) {
-			this.state.network().ignored(message, "the checkpoint has no such pages");
+			this.state.network().ignored(message, "the checkpoint does not contain the requested pages");
 		}
 		else {
 			this.state.send(from, answer);

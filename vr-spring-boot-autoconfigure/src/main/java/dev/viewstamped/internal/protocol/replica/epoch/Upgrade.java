@@ -266,8 +266,7 @@ public final class Upgrade {
 		}
 		long leftNanos = leftNanos();
 		if (leftNanos == UpgradeOptions.NEVER) {
-			return "an operator to have the group go on to " + next + " (" + this.state.options().advice().upgrade()
-					+ ")";
+			return "an operator to upgrade the group to " + next + " (" + this.state.options().advice().upgrade() + ")";
 		}
 		long seconds = leftNanos / 1_000_000_000;
 		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass before the group upgrades to "

@@ -31,12 +31,11 @@ class UpgradeTests {
 	void operatorLearnsWhoKeepsTheGroupFromGoingOn() {
 		replace(UpgradeOptions.NEVER, 1, 2);
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
-		assertThat(upgrade(0).waitingFor())
-			.isEqualTo("member 0 at h0:1 runs a release that can do no more than protocol 9. "
-					+ "Others can do protocol 12 and application level 1");
-		assertThat(ask(0).message()).isEqualTo("The group stays with protocol 9: member 0 at h0:1 runs a release "
-				+ "that can do no more than protocol 9. Others can do protocol 12 and application level 1. "
-				+ "Replace these by the newer release, and ask again.");
+		assertThat(upgrade(0).waitingFor()).isEqualTo("member 0 at h0:1 runs a release that only supports up to "
+				+ "protocol 9. Other replicas support protocol 12 and application level 1");
+		assertThat(ask(0).message()).isEqualTo("The group remains on protocol 9: member 0 at h0:1 runs a release "
+				+ "that only supports up to protocol 9. Other replicas support protocol 12 and application level 1. "
+				+ "Upgrade the outdated replicas and retry the request.");
 		OperatorReply reply = ask(1);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).isEqualTo("The group remains on protocol 9 because its primary, member 0, runs "
@@ -48,9 +47,8 @@ class UpgradeTests {
 		replace(UpgradeOptions.NEVER, 1, 2, 0);
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
 		int primary = this.group.primary();
-		assertThat(upgrade(primary))
-			.isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER, "an operator to have the group go on to "
-					+ "protocol 12 and application level 1 (finalize the upgrade)"));
+		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER,
+				"an operator to upgrade the group to protocol 12 and application level 1 (finalize the upgrade)"));
 		OperatorReply reply = ask(0);
 		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 12 and application level 1.");
@@ -62,8 +60,9 @@ class UpgradeTests {
 	void operatorLearnsHowLongTheGroupWaits() {
 		replace(600_000_000_000L, 1, 2, 0);
 		this.group.run(30_000_000_000L);
-		assertThat(upgrade(this.group.primary()).waitingFor()).isEqualTo("9 min to pass until the group goes on to "
-				+ "protocol 12 and application level 1; until then each copy can be replaced by the release before");
+		assertThat(upgrade(this.group.primary()).waitingFor()).isEqualTo("9 min to pass before the group upgrades "
+				+ "to protocol 12 and application level 1; until then, any replica can be rolled back to the "
+				+ "previous release");
 	}
 
 	@Test
