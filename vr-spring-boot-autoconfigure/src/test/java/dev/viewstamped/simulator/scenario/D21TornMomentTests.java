@@ -48,7 +48,7 @@ class D21TornMomentTests {
 			.replace("this.executedNumber = opNumber; executed(membership);",
 					"this.executedNumber = opNumber - 1; executed(membership);")
 			.isCaughtBy(getClass(), "memberGoesOnFromACheckpointThatIsTakenUnderLoad", "S1-NO-GAP",
-					"S4-APPLIED-EXECUTED", "S10-APPLIED-ONCE", "No op");
+					"S4-APPLIED-EXECUTED", "S10-APPLIED-ONCE", "is not in the log");
 	}
 
 }
