@@ -38,6 +38,7 @@ import org.springframework.util.unit.DataSize;
  * @param checkpoint Checkpoints of the state.
  * @param log Bounds of the log.
  * @param limits Limits of single messages.
+ * @param handlers Threads that run command and query handlers.
  * @param reads How queries are answered.
  * @param transport Links between members.
  * @param drain What this application does for the group before it stops.
@@ -51,7 +52,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
 		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
 		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
-		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Reads reads,
+		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
 		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
 		@DefaultValue Application application, @DefaultValue Locks locks) {
 
@@ -210,6 +211,17 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		public record StateShares(@DefaultValue("25") int sessions, @DefaultValue("10") int outbox,
 				@DefaultValue("15") int timers) {
 		}
+
+	}
+
+	/**
+	 * Threads that run command and query handlers.
+	 *
+	 * @param inline Whether handlers that have been fast so far may run on the replica's
+	 * event loop. When disabled, they always run on pooled threads, where a slow handler
+	 * cannot delay heartbeats, at the cost of throughput.
+	 */
+	public record Handlers(@DefaultValue("true") boolean inline) {
 
 	}
 

@@ -37,9 +37,10 @@ public record GroupSettings(ClientOptions client, TransportSettings transport, M
 	 * @param join how the replica joins a running group, or {@code null} if it never does
 	 * @param drainTimeout how long a stop waits until the other members no longer need
 	 * this replica
+	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 */
 	public record LocalReplica(ReplicaOptions options, @Nullable StorageSettings storage, @Nullable JoinSettings join,
-			Duration drainTimeout) {
+			Duration drainTimeout, boolean inlineHandlers) {
 	}
 
 }

@@ -99,7 +99,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.maps = new ReplicatedMaps(mapper);
 		this.handlers = new HandlerRegistry(mapper, replica != null);
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),
-				System::nanoTime, () -> {
+				replica != null && replica.inlineHandlers(), System::nanoTime, () -> {
 					replica().handOver();
 					onFatalError.run();
 				});
@@ -109,7 +109,7 @@ public final class ReplicaGroup implements AutoCloseable {
 						replica.join(), this.threads, onFatalError)
 				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
 						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
-		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service,
+		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service::isHandling,
 				settings.requestTimeout(), maxCommandBytes, observer);
 	}
 

@@ -83,6 +83,26 @@ class ReplicaGroupTests {
 	}
 
 	@Test
+	void fastCommandsMoveToTheEventLoop() {
+		try (ReplicaGroup group = startThreadReporter()) {
+			Awaitility.await()
+				.atMost(PATIENCE)
+				.pollInterval(Duration.ofMillis(1))
+				.until(() -> group.operations().execute(new ReportThread()), "vr-loop"::equals);
+		}
+	}
+
+	@Test
+	void fastCommandsStayOnThePoolWhenInlineHandlersAreDisabled() {
+		this.environment.setProperty("vr.handlers.inline", "false");
+		try (ReplicaGroup group = startThreadReporter()) {
+			for (int i = 0; i < 200; i++) {
+				assertThat(group.operations().execute(new ReportThread())).startsWith("vr-command-");
+			}
+		}
+	}
+
+	@Test
 	void startsAndStopsItsPartsInOrder(CapturedOutput output) {
 		try (ReplicaGroup group = builder().extension(recorder("leader", Stage.APPLICATION))
 			.extension(recorder("locks", Stage.SERVICE))
@@ -183,6 +203,14 @@ class ReplicaGroupTests {
 				.create(false));
 	}
 
+	private ReplicaGroup startThreadReporter() {
+		ReplicaGroup group = builder().build();
+		group.register(List.of(CandidateBean.of("reporter", new ThreadReporter())));
+		group.start();
+		awaitPrimary(group);
+		return group;
+	}
+
 	private static ReplicaGroupBuilder withFeatures(ReplicaGroupBuilder builder) {
 		return builder.extension(TimerExtension::new)
 			.extension((group) -> new LockExtension(group, PATIENCE, () -> "test", PATIENCE))
@@ -236,6 +264,18 @@ class ReplicaGroupTests {
 	}
 
 	record Expired(String item) {
+	}
+
+	record ReportThread() implements Command<String> {
+	}
+
+	static class ThreadReporter {
+
+		@ReplicatedCommand
+		String report(ReportThread command) {
+			return Thread.currentThread().getName();
+		}
+
 	}
 
 	static class Shop {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * and returned is what its log entry carries, and what every replica applies. So handlers
  * need not be deterministic.
  */
-public final class ServiceStateMachine implements StateMachine, LocalService {
+public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * How often {@link #watch()} is to be called within the time limit of a command.
@@ -56,6 +56,8 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	private final int maxReplyBytes;
 
 	private final StateShares shares;
+
+	private final boolean inlineHandlers;
 
 	private final LongSupplier nanoTime;
 
@@ -99,13 +101,15 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	 * @param maps the replicated maps of the handlers
 	 * @param maxReplyBytes the maximum size of a command's result
 	 * @param shares the parts of the state quota that features may use
+	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param nanoTime the clock that measures how long handlers take
 	 * @param onFatalError called on any thread when the process should be restarted,
 	 * because a handler ran out of memory or because timed-out handlers ignore interrupts
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			StateShares shares, LongSupplier nanoTime, Runnable onFatalError) {
+			StateShares shares, boolean inlineHandlers, LongSupplier nanoTime, Runnable onFatalError) {
 		this.shares = shares;
+		this.inlineHandlers = inlineHandlers;
 		this.maxReplyBytes = maxReplyBytes;
 		this.registry = registry;
 		this.mapper = mapper;
@@ -191,7 +195,10 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 		return this.events;
 	}
 
-	@Override
+	/**
+	 * Return whether the calling thread is inside a handler. May be called on any thread.
+	 * @return {@code true} inside a handler
+	 */
 	public boolean isHandling() {
 		return this.maps.handlers().isRunning();
 	}
@@ -259,7 +266,7 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 	private HandlerResult execute(Handler handler, byte[] command, Invocation invocation, @Nullable DueTimer timer,
 			StateQuota quota) {
 		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
-		boolean inline = handler.cost().isSmall() && !suspicious;
+		boolean inline = mayRunInline(handler) && !suspicious;
 		StateMaps state = this.head.maps();
 		UnitOfWork work = new UnitOfWork(inline ? (map) -> state.map(map).entries() : state.snapshot()::map);
 		CallContext context = new CallContext(invocation, this.timers, this.events, timer, work, quota);
@@ -275,6 +282,10 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 
 		this.running = run;
 		return HandlerResult.by(() -> run.run(this.nanoTime));
+	}
+
+	private boolean mayRunInline(Handler handler) {
+		return this.inlineHandlers && handler.cost().isSmall();
 	}
 
 	@Override
@@ -352,7 +363,7 @@ public final class ServiceStateMachine implements StateMachine, LocalService {
 		if (poll != null) {
 			return reader.answer(handler, poll, () -> newsFor(poll));
 		}
-		return handler.cost().isSmall() ? HandlerResult.of(reader.answer(handler, query))
+		return mayRunInline(handler) ? HandlerResult.of(reader.answer(handler, query))
 				: HandlerResult.by(() -> reader.answer(handler, query));
 	}
 

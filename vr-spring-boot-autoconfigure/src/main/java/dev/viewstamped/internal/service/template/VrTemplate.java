@@ -2,6 +2,7 @@ package dev.viewstamped.internal.service.template;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
@@ -11,13 +12,12 @@ import dev.viewstamped.Query;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.ReadToken;
-import dev.viewstamped.internal.service.execution.LocalService;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.MessageType;
@@ -43,7 +43,7 @@ public class VrTemplate implements VrOperations {
 
 	private final HandlerRegistry registry;
 
-	private final LocalService service;
+	private final BooleanSupplier insideHandler;
 
 	private final Duration requestTimeout;
 
@@ -58,19 +58,19 @@ public class VrTemplate implements VrOperations {
 	/**
 	 * Create a template.
 	 * @param client the client of the group
-	 * @param mapper writes commands and queries, reads results
-	 * @param registry has the names of commands and queries
-	 * @param service the service of this process, if it has a replica
+	 * @param mapper encodes commands and queries, and decodes results
+	 * @param registry provides the names of commands and queries
+	 * @param insideHandler whether the calling thread is running a handler
 	 * @param requestTimeout how long a call waits
-	 * @param maxCommandBytes size of the largest command or query that is sent, in bytes
-	 * @param observer told of each call once it is over
+	 * @param maxCommandBytes the maximum size of a command or query
+	 * @param observer notified when a call completes
 	 */
-	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, LocalService service,
+	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
 			Duration requestTimeout, int maxCommandBytes, CommandObserver observer) {
 		this.client = client;
 		this.mapper = mapper;
 		this.registry = registry;
-		this.service = service;
+		this.insideHandler = insideHandler;
 		this.requestTimeout = requestTimeout;
 		this.maxCommandBytes = maxCommandBytes;
 		this.observer = observer;
@@ -172,7 +172,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private void checkNotHandling() {
-		if (this.service.isHandling()) {
+		if (this.insideHandler.getAsBoolean()) {
 			throw new IllegalStateException("A handler cannot send commands or queries or acquire locks, because "
 					+ "its replica would deadlock. Call the other handler's method directly, or send the command "
 					+ "from outside the handler");

@@ -119,7 +119,8 @@ public final class GroupSettingsFactory {
 	}
 
 	private LocalReplica replica(ReplicaOptions options, @Nullable JoinSettings join) {
-		return new LocalReplica(options, this.settings.storage(), join, this.properties.drain().timeout());
+		return new LocalReplica(options, this.settings.storage(), join, this.properties.drain().timeout(),
+				this.properties.handlers().inline());
 	}
 
 	private GroupSettings settings(int memberId, int memberCount, MemberAddresses addresses,

@@ -62,7 +62,7 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, System::nanoTime, () -> {
+			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, true, System::nanoTime, () -> {
 			});
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,

@@ -63,6 +63,14 @@ class ConcurrentQueryTests {
 	}
 
 	@Test
+	void fastQueriesStayOnThePoolWhenInlineHandlersAreDisabled() {
+		ServiceReplica pooled = ServiceReplica.withPooledHandlers(Store::new);
+		for (int i = 0; i < 100; i++) {
+			elsewhere(pooled.service().answer(pooled.payload(new Find())));
+		}
+	}
+
+	@Test
 	void failureOfAQueryIsItsResult() {
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> value(elsewhere(answer(new Fail(false)))))

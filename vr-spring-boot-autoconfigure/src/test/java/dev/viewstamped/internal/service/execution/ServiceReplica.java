@@ -76,14 +76,15 @@ public final class ServiceReplica {
 	 * @param nanoTime the clock that says how long handlers take
 	 */
 	ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
-		this(nanoTime, (copy) -> List.of(release.apply(copy.maps)));
+		this(true, nanoTime, (copy) -> List.of(release.apply(copy.maps)));
 	}
 
-	private ServiceReplica(LongSupplier nanoTime, Function<ServiceReplica, List<Object>> release) {
+	private ServiceReplica(boolean inlineHandlers, LongSupplier nanoTime,
+			Function<ServiceReplica, List<Object>> release) {
 
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
-				nanoTime, this.fatalErrors::incrementAndGet);
+				inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
 		List<CandidateBean> beans = new ArrayList<>();
 		for (Object bean : release.apply(this)) {
 			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));
@@ -104,7 +105,15 @@ public final class ServiceReplica {
 	 * @param release creates the beans with the handlers
 	 */
 	public static ServiceReplica withBeans(Function<ServiceReplica, List<Object>> release) {
-		return new ServiceReplica(new AtomicLong()::incrementAndGet, release);
+		return new ServiceReplica(true, new AtomicLong()::incrementAndGet, release);
+	}
+
+	/**
+	 * Create a replica whose handlers are fast, but must not run on the event loop.
+	 * @param release creates the bean with the handlers
+	 */
+	static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
+		return new ServiceReplica(false, () -> 0, (replica) -> List.of(release.apply(replica.maps)));
 	}
 
 	/**
@@ -113,7 +122,7 @@ public final class ServiceReplica {
 	 * @param timeout how long each of them waits
 	 */
 	public VrTemplate template(VrClient client, Duration timeout) {
-		return new VrTemplate(client, this.mapper, this.registry, LocalService.NONE, timeout, 1 << 20,
+		return new VrTemplate(client, this.mapper, this.registry, () -> false, timeout, 1 << 20,
 				(command, outcome, nanos) -> {
 				});
 	}

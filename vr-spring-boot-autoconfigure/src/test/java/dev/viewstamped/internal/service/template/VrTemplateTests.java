@@ -25,7 +25,6 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.service.execution.LocalService;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.template.FakeVrClient.Asked;
@@ -59,21 +58,12 @@ class VrTemplateTests {
 
 	private final AtomicBoolean handling = new AtomicBoolean();
 
-	private final LocalService service = new LocalService() {
-
-		@Override
-		public boolean isHandling() {
-			return VrTemplateTests.this.handling.get();
-		}
-
-	};
-
 	private final List<String> observed = new ArrayList<>();
 
 	private final VrTemplate template = template(Duration.ofSeconds(5));
 
 	private VrTemplate template(Duration timeout) {
-		return new VrTemplate(this.client, this.mapper, this.registry, this.service, timeout, 1000,
+		return new VrTemplate(this.client, this.mapper, this.registry, this.handling::get, timeout, 1000,
 				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)));
 	}
 
@@ -269,7 +259,7 @@ class VrTemplateTests {
 
 	@Test
 	void observerThatThrowsDoesNotBreakTheCall(CapturedOutput output) {
-		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.service,
+		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.handling::get,
 				Duration.ofSeconds(5), 1000, (command, outcome, nanos) -> {
 					throw new IllegalStateException("no meter");
 				});
