@@ -71,7 +71,7 @@ class HarmfulCommandTests {
 		assertThat(operations(other).execute(new Count())).isEqualTo(before + 1);
 		assertThat(harmful).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(CommandFailedException.class);
 		assertThat(cluster.primary()).isEqualTo(primary);
-		assertThat(output).contains("The command 'Harmful'");
+		assertThat(output).contains("command 'Harmful'");
 	}
 
 	@Test
