@@ -193,7 +193,7 @@ class D27DeterminismTests {
 	@Test
 	void skippingACommandOnOneReplicaIsCaught() {
 		NaiveRule
-			.replace("stop(\"Committed op \" + entry.opNumber() + \" could not be applied\", ex); return null;",
+			.replace("this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex)); return null;",
 					"return NOTHING;")
 			.isCaughtBy(getClass(), "replicaThatCannotExecuteACommandStops", "NO-GAP", "AGREEMENT");
 	}

@@ -147,7 +147,7 @@ class D30AbdicationTests {
 
 	@Test
 	void waitingForEverForADiskIsCaught() {
-		NaiveRule.replace("if (stalledNanos > this.limitNanos)", "if (false)")
+		NaiveRule.replace("stalledNanos > this.limitNanos", "false")
 			.isCaughtBy(getClass(), "memberWhoseDiskHangsForLongStops", "LIVENESS");
 	}
 

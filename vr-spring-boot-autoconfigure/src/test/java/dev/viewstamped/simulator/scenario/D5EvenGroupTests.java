@@ -30,8 +30,8 @@ class D5EvenGroupTests {
 	 * A replica tells in its report how many it waits for, and would give itself away: it
 	 * tells the right number here, so that one sees what the wrong one does.
 	 */
-	private static final NaiveRule HIDDEN = F_AND_ONE.and("this.state.quorums().needed(),",
-			"this.state.configuration().size() / 2 + 1,");
+	private static final NaiveRule HIDDEN = F_AND_ONE.and("new QuorumReport(this.state.quorums().needed(),",
+			"new QuorumReport(this.state.configuration().size() / 2 + 1,");
 
 	/**
 	 * Half of the members is no quorum, neither to commit nor to begin a view.

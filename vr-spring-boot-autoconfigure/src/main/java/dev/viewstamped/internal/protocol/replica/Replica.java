@@ -204,13 +204,11 @@ public final class Replica {
 			return false;
 		}
 		if (this.protocols.admission.mustWait()) {
-			// Operator requests precede waiting commands, which could otherwise starve
-			// them
+			// Operator requests go first, so that waiting commands cannot starve them
 			this.protocols.operators.proceed();
 			this.protocols.admission.resume();
 		}
-		// Send before flushing: the backups then write while the primary does, and a
-		// backup's PREPAREOK is released by this flush
+		// Send before flushing the log, so that the backups write while the primary does
 		this.protocols.normalCase.flush();
 		if (this.state.durability().flush() || this.state.quorums().size() == 1) {
 			this.protocols.normalCase.advanceCommit();

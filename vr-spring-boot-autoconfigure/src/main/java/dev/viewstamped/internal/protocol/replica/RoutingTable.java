@@ -70,7 +70,7 @@ import static dev.viewstamped.internal.protocol.replica.RoutingTable.ViewRule.TO
  * <li>what the message {@linkplain Shows shows} about its sender,</li>
  * <li>the crash vector that is merged before the handler runs, if it carries one,</li>
  * <li>the {@linkplain ViewRule view rule}, and</li>
- * <li>the handler.</li>
+ * <li>the handler, or {@code null} if the earlier columns are the only effect.</li>
  * </ol>
  * {@link Dispatch} first checks the group ID and the sender's incarnation, and then
  * evaluates the columns from left to right. For example, a replica in a view change
@@ -106,9 +106,7 @@ final class RoutingTable {
 	private static final Set<Sender> NEXT_SOURCES = EnumSet.of(Sender.MEMBER, Sender.STANDBY, Sender.REPLACED,
 			Sender.NEXT_EPOCH);
 
-	/**
-	 * Possible followers that have missed this epoch, or that this replica has missed.
-	 */
+	/** Standbys that are not known here yet, and replicas that missed this epoch. */
 	private static final Set<Sender> NEWCOMERS = EnumSet.of(Sender.UNKNOWN, Sender.EARLIER_EPOCH);
 
 	private static final Set<Sender> EARLIER = EnumSet.of(Sender.EARLIER_EPOCH, Sender.REPLACED_IN_EARLIER_EPOCH);
