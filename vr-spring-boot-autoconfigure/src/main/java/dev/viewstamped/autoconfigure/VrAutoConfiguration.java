@@ -113,7 +113,8 @@ public final class VrAutoConfiguration {
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
 			.create(this.context instanceof WebApplicationContext);
 		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
-			.listening(this.context instanceof WebServerApplicationContext)
+			// A client does not need the web server classes
+			.listening(settings.replica() != null && this.context instanceof WebServerApplicationContext)
 			.guards(guards.orderedStream().toList())
 			.observers(observers.orderedStream().toList())
 			.onFatalError(liveness::report)
@@ -136,8 +137,7 @@ public final class VrAutoConfiguration {
 	}
 
 	private EventExtension events(ReplicaGroup group) {
-		// The outbox needs the group's own locks, even if the application replaces the
-		// bean
+		// The outbox uses the group's own locks, not a bean that replaces them
 		return new EventExtension(group, locksOf(group),
 				ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO));
 	}

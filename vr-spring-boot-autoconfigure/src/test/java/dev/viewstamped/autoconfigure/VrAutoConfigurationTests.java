@@ -13,6 +13,8 @@ import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.spring.config.LocalHosts;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,6 +74,17 @@ class VrAutoConfigurationTests {
 				assertThat(context.getBean(VrConnectionDetails.class)).isSameAs(connectionDetails);
 				assertThat(context.getBean(VrOperations.class)).isSameAs(operations);
 				assertThat(context.getBean(ReplicatedLocks.class)).isSameAs(locks);
+			});
+	}
+
+	@Test
+	void meterRegistryMayDependOnTheGroup() {
+		this.contextRunner.withConfiguration(AutoConfigurations.of(VrMetricsAutoConfiguration.class))
+			.withUserConfiguration(DependentRegistry.class)
+			.withPropertyValues("vr.timing.request-timeout=60s")
+			.run((context) -> {
+				context.getBean(ReplicatedLocks.class).lock("any").close();
+				assertThat(context.getBean(MeterRegistry.class).find("vr.request").timers()).isNotEmpty();
 			});
 	}
 
@@ -224,6 +239,16 @@ class VrAutoConfigurationTests {
 				.hasMessageStartingWith("Property '" + property.substring(0, property.indexOf('=')) + "'")
 				.hasMessageContaining(reason);
 		});
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class DependentRegistry {
+
+		@Bean
+		MeterRegistry registry(ReplicatedState state) {
+			return new SimpleMeterRegistry();
+		}
+
 	}
 
 }

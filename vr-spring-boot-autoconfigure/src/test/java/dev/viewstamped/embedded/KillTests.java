@@ -32,6 +32,7 @@ class KillTests {
 			.property("spring.main.lazy-initialization", true)
 			.build()) {
 			cluster.start();
+			assertThat(cluster.status(cluster.primary()).isPrimary()).isTrue();
 			Leader first = cluster.replica(0).getBean(Leader.class);
 			Leader second = cluster.replica(1).getBean(Leader.class);
 			Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> first.hasLed() || second.hasLed());

@@ -234,7 +234,7 @@ class ReplicatedSessionRepositoryTests {
 		}
 		session.setAttribute("large", new byte[600_000]);
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.repository.save(session))
-			.withMessageContaining("at most 4194304");
+			.withMessageContaining("the limit is 4194304");
 		assertThat(find(id).getAttributeNames()).hasSize(6);
 		this.repository.deleteById(id);
 		assertThat(this.repository.findById(id)).isNull();
