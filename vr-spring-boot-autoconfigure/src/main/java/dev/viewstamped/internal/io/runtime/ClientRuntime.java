@@ -89,14 +89,6 @@ public final class ClientRuntime implements NodeRuntime {
 		}
 	}
 
-	/**
-	 * Whether the loop runs.
-	 * @return {@code true} from the start until the client stops
-	 */
-	public synchronized boolean isRunning() {
-		return this.started && this.loop.isRunning();
-	}
-
 	@Override
 	public NodeReport report() {
 		return this.status.report();
