@@ -60,7 +60,8 @@ class MutationTests {
 			Mutation.of("takes two logs for the same too far",
 					NaiveRule.replace("Math.min(mine.lastOpNumber(), theirs.lastOpNumber())",
 							"Math.max(mine.lastOpNumber(), theirs.lastOpNumber())"),
-					"NOT-STOPPED", "ONE-LOG-IN-VIEW", "AGREEMENT", "HELD-BY-QUORUM", "NO-GAP-ON-DISK"),
+					"NOT-STOPPED", "ONE-LOG-IN-VIEW", "AGREEMENT", "HELD-BY-QUORUM", "NO-GAP-ON-DISK",
+					"VIEW-HAS-COMMITTED"),
 			Mutation.of("forms a group without consent",
 					NaiveRule.replace(
 							"this.sentNanos = this.state.nowNanos(); this.state.participants().broadcast(made);",
@@ -115,7 +116,7 @@ class MutationTests {
 					NaiveRule.replace("long opNumber = ClientReads.this.execution.executedNumber(); byte[] present",
 							"long opNumber = ClientReads.this.state.commitNumber(); byte[] present"),
 					"READ-VALUE", "READ-COMMITTED")
-				.from(50),
+				.from(59),
 			Mutation.of("tells a client that timed out that nothing happened",
 					NaiveRule.replace("if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
 			Mutation
@@ -125,14 +126,14 @@ class MutationTests {
 			Mutation
 				.of("goes on to newer versions without asking standbys",
 						NaiveRule.replace("liveness.silentNanos(standby.memberId()) <= goneNanos", "false"), "ALL-CAN")
-				.from(16),
+				.from(22),
 			Mutation
 				.of("shows commands a level that a view change may take back",
 						NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
 							.and("this.execution.executedMembership().versions().level()",
 									"this.execution.lastMembership().versions().level()"),
 						"LEVEL-AGREED")
-				.from(10),
+				.from(12),
 			Mutation.of("uses a request-number again",
 					NaiveRule.replace("this.inFlight.remove(request); this.repliedNanos = now;", """
 							this.inFlight.remove(request);
@@ -150,11 +151,11 @@ class MutationTests {
 			Mutation
 				.of("repeats a timer whose command was given up",
 						NaiveRule.replace("this.context.removeTimer(record);", ""), "TIMER-ONCE")
-				.from(366),
+				.from(606),
 			Mutation
 				.of("ends the leases of locks early",
 						NaiveRule.replace("return nanos + nanos / DRIFT_PART;", "return nanos / 10;"), "ONE-HOLDER")
-				.from(102),
+				.from(222),
 			Mutation.of("checks a command against the quota without the state",
 					NaiveRule.replace("countedBytes(reserved), size.totalBytes(), this.quotaBytes",
 							"0, size.totalBytes(), this.quotaBytes"),
