@@ -9,7 +9,7 @@
 	<version>0.2.0-SNAPSHOT</version>
 	<packaging>pom</packaging>
 	<name>Viewstamped Replication for Spring Boot</name>
-	<description>Three copies of a Spring Boot service that act as one</description>
+	<description>Replicates the state of a Spring Boot application with Viewstamped Replication</description>
 	<url>${project.home}</url>
 	<licenses>
 		<license>
@@ -46,10 +46,9 @@
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
-		<!-- Tests load many classes and end soon: room for these, their names and their code, so that none is compiled twice and
-			nothing is collected for them, and large pages where the system has any. -->
+		<!-- Test JVMs are short-lived and load many classes. Reserve enough space for classes, symbols and compiled code to avoid recompilation and extra garbage collections, and use large pages if available. -->
 		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
-		<!-- The simulator, which has its turn after the other tests. -->
+		<!-- The simulator tests, which run after the other tests. -->
 		<excluded.tests>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</excluded.tests>
 	</properties>
 
@@ -109,14 +108,13 @@
 
 	<profiles>
 		<profile>
-			<!-- What a change needs first, in less than a minute: the core's tests without the tag "slow". Of the simulator
-				these are its stories and a few random runs. Nobody looks for nulls or at the format, which takes a while. -->
+			<!-- Quick feedback in less than a minute: the core tests that are not tagged "slow", including the simulator's scenarios and a few random runs. Skips the null and format checks, which are slow. -->
 			<id>quick</id>
 			<properties>
 				<null.checks>-parameters</null.checks>
 				<spring-javaformat.skip>true</spring-javaformat.skip>
 				<excludedGroups>slow</excludedGroups>
-				<!-- What needs an application or another framework, and the searches, is not even compiled. -->
+				<!-- The state space searches and the tests that need an application or another framework are not compiled. -->
 				<excluded.tests>%regex[(com/example|dev/viewstamped/(autoconfigure|embedded|faults|integration|internal/spring|internal/feature/(kubernetes|session)|manifests|sample|session|shedlock|simulator/search))/.*]</excluded.tests>
 			</properties>
 			<build>
@@ -134,7 +132,7 @@
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-surefire-plugin</artifactId>
 						<configuration>
-							<!-- None of these waits -->
+							<!-- None of these tests waits -->
 							<forkCount>2</forkCount>
 							<systemPropertyVariables>
 								<quick>true</quick>
@@ -146,7 +144,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- What Maven Central asks for besides the jars; see CONTRIBUTING.md. -->
+			<!-- The artifacts that Maven Central requires in addition to the jars. See CONTRIBUTING.md. -->
 			<id>release</id>
 			<properties>
 				<release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
@@ -177,7 +175,7 @@
 						</executions>
 					</plugin>
 					<plugin>
-						<!-- Publishes POMs with values in place of properties, and without what only the build needs. -->
+						<!-- Publishes POMs with resolved properties and without build-only sections. -->
 						<groupId>org.codehaus.mojo</groupId>
 						<artifactId>flatten-maven-plugin</artifactId>
 						<version>1.7.3</version>
@@ -241,7 +239,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Signs what is released, with the key that is named by -Dgpg.keyname. -->
+			<!-- Signs the release artifacts with the key that -Dgpg.keyname specifies. -->
 			<id>sign</id>
 			<activation>
 				<property>
@@ -266,7 +264,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- This system beside its peers. Runs no tests; see docs/benchmark.md. -->
+			<!-- Compares this library with other systems. Runs no tests. See docs/benchmark.md. -->
 			<id>benchmark</id>
 			<properties>
 				<maven.test.skip>true</maven.test.skip>
@@ -276,7 +274,7 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- The sample beside the Config Server of Spring Cloud. Runs no other tests; see docs/config-server.md. -->
+			<!-- Compares the sample with Spring Cloud Config Server. Runs no other tests. See docs/config-server.md. -->
 			<id>config-server</id>
 			<properties>
 				<skipTests>true</skipTests>
@@ -286,14 +284,14 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- Only the replacement of a group's processes by those of another build; see CONTRIBUTING.md. -->
+			<!-- Runs only the test of a rolling upgrade between two builds. See CONTRIBUTING.md. -->
 			<id>upgrade</id>
 			<properties>
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
 		<profile>
-			<!-- Only locks, jobs and timers of a group whose processes are killed, stopped and cut off; see
+			<!-- Runs only the tests of locks, jobs and timers in a group whose processes are killed, paused and partitioned. See
 				CONTRIBUTING.md. -->
 			<id>locks</id>
 			<properties>
@@ -301,14 +299,14 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- Only the group with small heaps that is flooded with visitors and large commands; see CONTRIBUTING.md. -->
+			<!-- Runs only the test that floods a group that has small heaps with visitors and large commands. See CONTRIBUTING.md. -->
 			<id>quota</id>
 			<properties>
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
 		<profile>
-			<!-- Only the group whose processes come and go as those of a StatefulSet do. Needs root and network
+			<!-- Runs only the test that starts and stops a group's processes as a StatefulSet would. Requires root and network
 				namespaces. -->
 			<id>emulator</id>
 			<properties>
@@ -435,7 +433,7 @@
 					<parameters>true</parameters>
 					<showWarnings>true</showWarnings>
 					<compilerArgs>
-						<!-- The examples of the README, which are test classes, have several classes in a file. -->
+						<!-- The README examples are test classes that declare several classes per file. -->
 						<arg>-Xlint:all,-processing,-auxiliaryclass</arg>
 						<arg>-Werror</arg>
 						<arg>-XDcompilePolicy=simple</arg>
@@ -465,7 +463,7 @@
 				</configuration>
 				<executions>
 					<execution>
-						<!-- Tests declare no settings and no auto-configurations -->
+						<!-- Tests declare no configuration properties or auto-configurations -->
 						<id>default-testCompile</id>
 						<configuration>
 							<proc>none</proc>
@@ -481,12 +479,10 @@
 						<include>**/*Tests.java</include>
 					</includes>
 					<trimStackTrace>false</trimStackTrace>
-					<!-- For two processors, as many tests wait now and then; and the short classes last, which are those of
-						the first packages -->
+					<!-- Tuned for two processors, given that many tests spend time waiting. The short test classes, which are in the first packages, run last. -->
 					<forkCount>3</forkCount>
 					<runOrder>reversealphabetical</runOrder>
-					<!-- Most of what tests run is over before it is worth the second compiler, a collector with
-						threads of its own, and a look at classes that the compiler has just written. -->
+					<!-- Most test code is too short-lived to benefit from the C2 compiler or a concurrent garbage collector, and freshly compiled classes need no bytecode verification. -->
 					<argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine>
 					<excludes>
 						<exclude>${excluded.tests}</exclude>

@@ -3,13 +3,13 @@
 		xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 
-	<!-- Without the project's parent on purpose: the versions that Spring Boot manages must not reach the peers. -->
+	<!-- Deliberately without the project's parent, so that the versions that Spring Boot manages do not affect the other systems. -->
 	<groupId>dev.viewstamped.benchmark</groupId>
 	<artifactId>vr-benchmark</artifactId>
 	<version>0.2.0-SNAPSHOT</version>
 	<packaging>pom</packaging>
 	<name>Viewstamped Replication for Spring Boot: benchmark</name>
-	<description>This system, its peers and the physical floor, measured side by side</description>
+	<description>Measures this library, comparable systems and the physical floor side by side</description>
 
 	<modules>
 		<module>load</module>
@@ -28,7 +28,7 @@
 	<properties>
 		<maven.compiler.release>17</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-		<!-- The build that is measured, which may be an earlier one: see compare -->
+		<!-- The build to measure, which may be an earlier one. See the compare script. -->
 		<vr.version>${project.version}</vr.version>
 		<spring-boot.version>4.1.0</spring-boot.version>
 		<slf4j.version>2.0.17</slf4j.version>
@@ -126,14 +126,14 @@
 					<parameters>true</parameters>
 					<showWarnings>true</showWarnings>
 					<compilerArgs>
-						<!-- Class files of peers refer to annotations that they do not bring along. -->
+						<!-- Class files of the other systems refer to annotations that are not on their class path. -->
 						<arg>-Xlint:all,-processing,-classfile</arg>
 						<arg>-Werror</arg>
 					</compilerArgs>
 				</configuration>
 			</plugin>
 			<plugin>
-				<!-- Where the class path of each system is written, for the processes that the benchmark starts. -->
+				<!-- Location of each system's class path file, which the benchmark uses to start its processes. -->
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>
 				<version>3.8.1</version>

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# spring-cloud-config 5.1.0: what the Config Server has for a profile wins over the
-# application-PROFILE.properties that is packed into the client. Not if the profile has a
-# '+' in it, which Spring Boot allows: the client looks for the profile in the names of the
-# server's sources, takes it for a regular expression, and does not find it. Then the packed
-# value wins, without a word.
+# spring-cloud-config 5.1.0: the Config Server's values for a profile override the
+# application-PROFILE.properties that is packaged with the client. This fails if the profile
+# contains a '+', which Spring Boot allows. The client treats the profile as a regular
+# expression when it searches the names of the server's sources, so it finds no match. The
+# packaged value then wins silently.
 #
 # Seen: "eu: server" and "a+b: packed", with the same files for both profiles.
 set -euo pipefail

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # spring-cloud-config 5.1.0: a refresh replaces and adds property sources, but never removes
 # one. If the server no longer sends a source, the running client keeps its values. If the
-# server sends the source without properties, they are gone.
+# server sends the source without properties, the values are removed.
 #
-# Seen: "omitted: dev" and "empty: base"; a source that is added later wins as it should.
+# Seen: "omitted: dev" and "empty: base". A source that is added later takes precedence, as
+# it should.
 set -euo pipefail
 
 work=$(mktemp -d)

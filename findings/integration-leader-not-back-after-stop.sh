@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# spring-integration-jdbc 7.2.0: a LockRegistryLeaderInitiator on a JdbcLockRegistry frees
-# its lock when it is stopped, and leads again when it is started. Not if it has lost the
-# role before and got it back, because the loss leaves the lock counted once too often in the
-# process. Then stop leaves the lock in the table until it expires, and the initiator does
-# not lead when it is started again, although nobody else has the lock.
+# spring-integration-jdbc 7.2.0: a LockRegistryLeaderInitiator on a JdbcLockRegistry
+# releases its lock when it is stopped, and leads again when it is restarted. This fails if
+# it previously lost and regained the role, because the loss leaves the local hold count one
+# too high. Stopping then leaves the lock in the table until it expires, and the restarted
+# initiator does not lead, although no other process holds the lock.
 #
-# Seen: the lock is free after the first stop. It is not after a loss (the pool has no
-# connection for longer than the lock lasts), the return and another stop, and nobody leads
-# in the 10 seconds after the next start.
+# Seen: the lock is free after the first stop. It is still held after the initiator loses
+# the role (the pool has no connection for longer than the lock's time to live), regains it
+# and stops again. There is no leader in the 10 seconds after the next start.
 set -euo pipefail
 
 work=$(mktemp -d)

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# jackson-databind 3.1.4: an object that has a renamed property under both names, as two
-# releases of an application leave it behind, is read by the name that comes last. If the
-# class also has a constructor that takes some other property, the name that comes FIRST
-# counts, and the later value is dropped without an error.
+# jackson-databind 3.1.4: two releases of an application can leave an object that has a
+# renamed property under both names. Jackson normally uses the name that comes last. If the
+# class also has a constructor that takes some other property, Jackson uses the name that
+# comes FIRST and silently drops the later value.
 #
-# Seen: "field: second" for a class without constructor parameters, "field: first" for the
-# same class with a constructor for another property, wherever that property stands.
+# Seen: "field: second" for a class without constructor parameters, and "field: first" for
+# the same class with a constructor for another property, regardless of that property's
+# position.
 set -euo pipefail
 
 work=$(mktemp -d)

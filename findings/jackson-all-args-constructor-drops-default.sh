@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # jackson-databind 3.1.8: a bean with a no-args constructor and a field initializer loses
-# that default once it also has a public constructor for all fields, and is compiled with
+# that default if it also has a public all-args constructor and is compiled with
 # -parameters. Jackson then calls that constructor with 0 for an absent property, although
-# nothing is annotated. The same source gives another value without -parameters.
+# nothing is annotated. The same source produces a different value without -parameters.
 #
 # Seen: 500 without -parameters, 0 with it.
 set -euo pipefail

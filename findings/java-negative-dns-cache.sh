@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# OpenJDK 17.0.15 and Temurin 25: -Dsun.net.inetaddr.negative.ttl=0 does nothing. A name
-# that was unknown once stays unknown for 10 seconds, because the file java.security of
-# each JDK sets networkaddress.cache.negative.ttl=10, and the system property counts only
-# where that is not set. Its twin -Dsun.net.inetaddr.ttl=0 works, because java.security
-# has networkaddress.cache.ttl as a comment. Only the security property helps.
+# OpenJDK 17.0.15 and Temurin 25: -Dsun.net.inetaddr.negative.ttl=0 has no effect. A failed
+# lookup is cached for 10 seconds, because each JDK's java.security file sets
+# networkaddress.cache.negative.ttl=10, and the system property applies only if that is not
+# set. Its counterpart -Dsun.net.inetaddr.ttl=0 works, because networkaddress.cache.ttl is
+# commented out in java.security. Only the security property disables the negative cache.
 #
 # Seen: "known now: false" with the system property, "known now: true" with the security
-# property, and "moved: true" with the twin.
+# property, and "moved: true" with -Dsun.net.inetaddr.ttl=0.
 set -euo pipefail
 
 work=$(mktemp -d)

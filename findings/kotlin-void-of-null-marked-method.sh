@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# kotlin-compiler 2.3.21, jspecify 1.0.0: a generic method in Java that returns "R", called
-# from Kotlin with Void for R, returns null, as it must. If its class is @NullMarked, Kotlin
-# checks that null wherever the result is assigned or returned, also without a declared
-# type, and throws a NullPointerException AFTER the method has done its work. The compiler
-# says nothing, and a bound "R extends @Nullable Object" does not help. So marking a library
-# breaks code in Kotlin that compiles as before: "fun delete(id) = client.execute(Delete(id))".
+# kotlin-compiler 2.3.21, jspecify 1.0.0: a generic Java method that returns "R" must return
+# null when Kotlin calls it with Void for R. If its class is @NullMarked, Kotlin inserts a
+# null check wherever the result is assigned or returned, even without a declared type, and
+# throws a NullPointerException AFTER the method has done its work. The compiler gives no
+# warning, and the bound "R extends @Nullable Object" does not help. Adding @NullMarked to a
+# library therefore breaks Kotlin code that still compiles, such as "fun delete(id) =
+# client.execute(Delete(id))".
 #
 # Seen: the call works if its result is ignored, or if the method is @NullUnmarked.
 set -euo pipefail

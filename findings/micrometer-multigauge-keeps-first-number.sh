@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# micrometer-core 1.18.0: MultiGauge.register(rows), called again with new numbers for the
-# same tags, takes over which rows there are and not their numbers. A gauge that is
-# refreshed from a query, as the class is meant for, shows the first result for ever.
+# micrometer-core 1.18.0: when MultiGauge.register(rows) is called again with new numbers
+# for the same tags, it updates the set of rows but not their numbers. A gauge that is
+# refreshed from a query, which is the intended use of the class, shows the first result
+# forever.
 #
-# Seen: 1 after 1 and then 2 were registered; 2 only with register(rows, true).
+# Seen: the gauge shows 1 after registering 1 and then 2. It shows 2 only with
+# register(rows, true).
 set -euo pipefail
 
 work=$(mktemp -d)

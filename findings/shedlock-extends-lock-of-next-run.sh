@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# shedlock-provider-jdbc-template 7.2.1: a run that takes longer than its lock lasts cannot
-# extend the lock any more, which tells it that another run may begin. Not if another one has
-# begun on the same host: the table knows the holder of a lock by the name of the host, so the
-# old run extends the lock of the new one and is told that all is well. When the old run ends,
-# it frees that lock, and a third one begins beside the second.
+# shedlock-provider-jdbc-template 7.2.1: a run that outlasts its lock can no longer extend
+# it, which signals that another run may start. This fails if another run has started on the
+# same host. The table identifies the holder by host name, so the old run successfully
+# extends the new run's lock. When the old run ends, it releases that lock, and a third run
+# starts concurrently with the second.
 #
-# Seen: extend refuses if there is no next run or if that is on another host, and succeeds if
-# it is on the same one.
+# Seen: extend fails if there is no next run or if that run is on another host, and succeeds
+# if it is on the same host.
 set -euo pipefail
 
 work=$(mktemp -d)

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # tomcat-embed-core 11.0.27: closeServerSocketGraceful, which Spring Boot's graceful
-# shutdown calls, goes on with the requests that it has read. It closes the connections that
-# wait at the port, and accepts one more of these only to close it. Their callers have sent
-# their requests, and cannot know whether these were executed.
+# shutdown calls, completes the requests that Tomcat has already read. It closes the
+# connections in the accept queue, and accepts one of them only to close it. Those callers
+# have already sent their requests and cannot know whether they were executed.
 #
 # Seen: "The caller that was served: HTTP/1.1 200", and "A caller that waited: no answer"
-# for each of the three behind it.
+# for each of the three queued callers.
 set -euo pipefail
 
 work=$(mktemp -d)

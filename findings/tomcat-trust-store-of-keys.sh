@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# tomcat-embed-core 11.0.22: a key store that holds a certificate only together with its
-# private key does as a trust store for Java's own TrustManagerFactory, which trusts that
-# certificate. Tomcat refuses to start with the same store as its trust store, though the
-# same application can dial with it.
+# tomcat-embed-core 11.0.22: a key store that holds a certificate only as part of a private
+# key entry works as a trust store for Java's own TrustManagerFactory, which trusts that
+# certificate. Tomcat refuses to start with the same trust store, although the application
+# can use it for outbound connections.
 #
 # Seen: "Java trusts 1 certificate", and "the trustAnchors parameter must be non-empty" from
-# Tomcat. Once the certificate is there as a trusted one too, Tomcat starts.
+# Tomcat. Tomcat starts once the certificate is also added as a trusted entry.
 set -euo pipefail
 
 work=$(mktemp -d)

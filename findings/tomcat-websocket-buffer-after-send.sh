@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# tomcat-embed-websocket 11.0.27: a ByteBuffer that was sent with sendBinary is rewound to
-# its first byte, wherever its position was before. Who sends the same buffer to a second
-# session sends what lies before the position too.
+# tomcat-embed-websocket 11.0.27: sendBinary rewinds a ByteBuffer to its first byte,
+# regardless of its earlier position. Sending the same buffer to a second session therefore
+# also sends the bytes before that position.
 #
-# Seen: of "headerbody", sent twice from position 6 on, "body" arrives, and then
+# Seen: when "headerbody" is sent twice from position 6, "body" arrives first, and then
 # "headerbody".
 set -euo pipefail
 

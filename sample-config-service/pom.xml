@@ -23,7 +23,7 @@
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-starter</artifactId>
 		</dependency>
-		<!-- The successor of the deprecated spring-boot-starter-web; both bring the same modules. -->
+		<!-- The successor of the deprecated spring-boot-starter-web; both include the same modules. -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
@@ -54,7 +54,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Most of the time goes into the first start of a process -->
+					<!-- Most of the time is spent on the first start of a process -->
 					<forkCount>1</forkCount>
 				</configuration>
 				<executions>
@@ -77,7 +77,7 @@
 
 	<profiles>
 		<profile>
-			<!-- Checks what the other modules have put into the directory of the release. -->
+			<!-- Checks the artifacts that the other modules wrote to the release directory. -->
 			<id>release</id>
 			<build>
 				<plugins>
@@ -92,7 +92,7 @@
 									<goal>test</goal>
 								</goals>
 								<configuration>
-									<!-- Also where the tests of the code are left out. -->
+									<!-- Runs even when the unit tests are skipped. -->
 									<skipTests>false</skipTests>
 									<includes combine.self="override">
 										<include>**/release/ReleaseVerification.java</include>
@@ -110,7 +110,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Replaces processes of a commit by those of another one, or of the present sources. -->
+			<!-- Replaces processes built from one commit with processes built from another commit or from the current sources. -->
 			<id>upgrade</id>
 			<properties>
 				<from>caca2246</from>
@@ -142,8 +142,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- A container image as target/sample-config-service-image.tar, made without a container engine, with what
-				the sample needs in a cluster. -->
+			<!-- Builds the container image target/sample-config-service-image.tar without a container engine. The image includes the dependencies that the sample needs in a cluster. -->
 			<id>image</id>
 			<properties>
 				<image.base>eclipse-temurin:17-jre</image.base>
@@ -175,7 +174,7 @@
 						<version>3.5.2</version>
 						<executions>
 							<execution>
-								<!-- Before the phase in which the image is checked. -->
+								<!-- Runs before the phase that checks the image. -->
 								<phase>prepare-package</phase>
 								<goals>
 									<goal>buildTar</goal>
@@ -214,7 +213,7 @@
 									<goal>test</goal>
 								</goals>
 								<configuration>
-									<!-- Also where the tests of the code are left out. -->
+									<!-- Runs even when the unit tests are skipped. -->
 									<skipTests>false</skipTests>
 									<includes combine.self="override">
 										<include>**/image/ImageVerification.java</include>

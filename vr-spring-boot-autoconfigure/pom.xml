@@ -143,7 +143,7 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<executions>
 					<execution>
-						<!-- Many runs of the same code, which are worth the second compiler, if it inlines less. -->
+						<!-- The simulator runs the same code many times, so the C2 compiler pays off, provided that it inlines less. -->
 						<id>simulator</id>
 						<phase>integration-test</phase>
 						<goals>
@@ -208,7 +208,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Only the simulator: -Dseeds=N -DfirstSeed=S makes N runs, -Dseed=S makes one and prints its events. -->
+			<!-- Runs only the simulator. -Dseeds=N -DfirstSeed=S runs N seeds, and -Dseed=S runs one seed and prints its events. -->
 			<id>simulate</id>
 			<properties>
 				<seeds>20000</seeds>

@@ -11,7 +11,7 @@
 
 	<artifactId>vr-spring-boot-starter</artifactId>
 	<name>Viewstamped Replication for Spring Boot: starter</name>
-	<description>Starter that gathers what a replicated application needs</description>
+	<description>Starter with the dependencies of a replicated application</description>
 
 	<dependencies>
 		<dependency>
@@ -46,7 +46,7 @@
 
 	<profiles>
 		<profile>
-			<!-- Maven Central wants sources and Javadoc also of a jar that has no classes. -->
+			<!-- Maven Central requires sources and Javadoc even for a jar without classes. -->
 			<id>release</id>
 			<properties>
 				<maven.source.forceCreation>true</maven.source.forceCreation>
@@ -72,7 +72,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Starts an application on each release of Spring Boot that it may be on, from the same artifacts:
+			<!-- Starts an application on each supported Spring Boot release, using the same artifacts:
 				mvn -pl vr-spring-boot-starter -am -DskipTests -Pboot-versions verify -->
 			<id>boot-versions</id>
 			<build>

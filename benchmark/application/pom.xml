@@ -11,7 +11,7 @@
 
 	<artifactId>vr-benchmark-application</artifactId>
 	<name>Viewstamped Replication for Spring Boot: benchmark, application</name>
-	<description>Uses nothing of this system but its public API, so that it also compiles with earlier versions</description>
+	<description>Uses only the public API of this library, so that it also compiles with earlier versions</description>
 
 	<dependencyManagement>
 		<dependencies>
@@ -43,7 +43,7 @@
 			<artifactId>spring-boot-starter-websocket</artifactId>
 		</dependency>
 		<dependency>
-			<!-- Not for the rows beside the peers, whose web requests it would slow down. -->
+			<!-- Not used in the rows that are compared with other systems, because it would slow down their web requests. -->
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
 			<optional>true</optional>

@@ -13,7 +13,7 @@
 	<name>Viewstamped Replication for Spring Boot: benchmark, locks of others</name>
 
 	<properties>
-		<!-- The one whose Spring Integration is 7.2 -->
+		<!-- The version that manages Spring Integration 7.2 -->
 		<spring-boot.version>4.2.0</spring-boot.version>
 	</properties>
 
@@ -56,7 +56,7 @@
 			<version>5.9.0</version>
 		</dependency>
 		<dependency>
-			<!-- What its servers need besides -->
+			<!-- Additional dependencies of its servers -->
 			<groupId>io.dropwizard.metrics</groupId>
 			<artifactId>metrics-core</artifactId>
 			<version>4.2.37</version>

@@ -3,12 +3,12 @@
 		xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 
-	<!-- Without the project's parent on purpose: the versions that it manages must not reach the real Config Server. -->
+	<!-- Deliberately without the project's parent, so that the versions that it manages do not affect the real Config Server. -->
 	<groupId>dev.viewstamped.comparison</groupId>
 	<artifactId>config-server-comparison</artifactId>
 	<version>0.2.0-SNAPSHOT</version>
 	<name>Viewstamped Replication for Spring Boot: the sample beside Spring Cloud Config Server</name>
-	<description>The real Config Server and its client in this JVM, the sample in processes of its own</description>
+	<description>Runs the real Config Server and its client in this JVM, and the sample in separate processes</description>
 
 	<properties>
 		<maven.compiler.release>17</maven.compiler.release>
@@ -38,7 +38,7 @@
 
 	<dependencies>
 		<dependency>
-			<!-- Only so that its jar is there before this module runs. -->
+			<!-- Declared only so that its jar is built before this module runs. -->
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>sample-config-service</artifactId>
 			<version>${project.version}</version>

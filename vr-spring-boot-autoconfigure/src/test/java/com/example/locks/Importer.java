@@ -13,7 +13,7 @@ class Importer implements LeaderLifecycle {
 
 	@Override
 	public void stop() {
-		System.out.println("This copy does not import any more");
+		System.out.println("This instance stopped importing");
 	}
 
 }

@@ -14,7 +14,7 @@ class Report {
 	@Scheduled(cron = "0 0 3 * * *")
 	@SchedulerLock(name = "report", lockAtLeastFor = "1m")
 	void print() {
-		System.out.println("Once a night, at one copy");
+		System.out.println("Once a night, on one instance");
 	}
 
 }

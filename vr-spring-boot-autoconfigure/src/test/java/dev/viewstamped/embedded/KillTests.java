@@ -43,7 +43,7 @@ class KillTests {
 			int port = URI.create(cluster.baseUrl(member)).getPort();
 			long startNanos = System.nanoTime();
 			cluster.kill(member);
-			assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).as("no wait for the group to time out")
+			assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).as("no wait for a failure timeout")
 				.isLessThan(Duration.ofSeconds(5));
 			assertThatIOException().isThrownBy(() -> new Socket("localhost", port).close());
 			for (Thread thread : leader.threads) {

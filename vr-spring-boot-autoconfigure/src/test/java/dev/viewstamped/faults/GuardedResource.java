@@ -113,8 +113,8 @@ final class GuardedResource implements AutoCloseable {
 			return REFUSED;
 		}
 		if (value != counter.value + 1) {
-			this.violations.add("%s writes %d after %d: somebody else was let in since it read".formatted(hold, value,
-					counter.value));
+			this.violations.add("%s writes %d after %d: another holder entered since it read the counter"
+				.formatted(hold, value, counter.value));
 		}
 		counter.value = value;
 		return "done";

@@ -30,7 +30,7 @@ record HoldHistory(List<Hold> holds, List<Fault> faults) {
 						.formatted(TimeUnit.NANOSECONDS.toMicros(last.until() - next.from()), last, next));
 				}
 				if (next.number() < last.number()) {
-					violations.add("The later holder has the lower number:%n  %s%n  %s".formatted(last, next));
+					violations.add("The later holder has the lower fencing token:%n  %s%n  %s".formatted(last, next));
 				}
 				last = (next.until() > last.until()) ? next : last;
 			}

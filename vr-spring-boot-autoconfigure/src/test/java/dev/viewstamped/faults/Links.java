@@ -132,7 +132,7 @@ final class Links implements AutoCloseable {
 			socket.close();
 		}
 		catch (IOException ex) {
-			throw new IllegalStateException("A socket cannot be closed", ex);
+			throw new IllegalStateException("Failed to close a socket", ex);
 		}
 	}
 

@@ -51,7 +51,7 @@ final class LocalProcess {
 	 */
 	void checkAlive() {
 		if (!this.process.isAlive()) {
-			throw new IllegalStateException(this + " has ended with " + this.process.exitValue());
+			throw new IllegalStateException(this + " exited with " + this.process.exitValue());
 		}
 	}
 
@@ -59,7 +59,7 @@ final class LocalProcess {
 	void stop() throws InterruptedException {
 		this.process.destroy();
 		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
-			throw new IllegalStateException(this + " does not stop");
+			throw new IllegalStateException(this + " did not stop");
 		}
 	}
 
@@ -78,7 +78,7 @@ final class LocalProcess {
 			.start()
 			.waitFor();
 		if (exit != 0) {
-			throw new IllegalStateException("kill -" + signal + " of " + this + " ended with " + exit);
+			throw new IllegalStateException("kill -" + signal + " of " + this + " exited with " + exit);
 		}
 	}
 

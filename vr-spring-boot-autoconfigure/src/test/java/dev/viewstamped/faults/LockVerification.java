@@ -94,7 +94,7 @@ class LockVerification {
 		awaitAll(group, resource);
 		long until = System.nanoTime();
 		this.faults.add(new Fault(trouble.what(), victim, from, until));
-		System.out.printf("%-10s %d: %5d ms until all threads have had a lock again, %7d holds so far, %d refused%n",
+		System.out.printf("%-10s %d: %5d ms until every thread acquired a lock again, %7d holds so far, %d refused%n",
 				trouble.what(), victim, TimeUnit.NANOSECONDS.toMillis(until - over), resource.holds().size(),
 				resource.refused());
 	}
@@ -117,7 +117,7 @@ class LockVerification {
 			}
 			TimeUnit.SECONDS.sleep(1);
 			throw new AssertionError(
-					"These threads, as process-thread, have had no lock for %s; their stacks are in %s: %s"
+					"These threads (process-thread) have not acquired a lock for %s. Their stacks are in %s: %s"
 						.formatted(PATIENCE, group.folder(), forgotten(resource.latest(), now)),
 					ex);
 		}
@@ -134,8 +134,7 @@ class LockVerification {
 		HoldHistory history = new HoldHistory(resource.holds(), this.faults);
 		Idle idle = history.longestIdle(begin);
 		this.faults.forEach(System.out::println);
-		System.out.printf("%d holds. Longest time that somebody waited for a lock without a holder: %s%n",
-				history.holds().size(), idle);
+		System.out.printf("%d holds. Longest wait for a lock that had no holder: %s%n", history.holds().size(), idle);
 		assertThat(resource.violations()).isEmpty();
 		assertThat(history.violations()).isEmpty();
 		assertThat(Duration.ofNanos(idle.nanos())).isLessThanOrEqualTo(LEASE.plusSeconds(1));

@@ -294,7 +294,7 @@ class QuotaVerification {
 	}
 
 	private void report(Path folder) throws IOException {
-		System.out.println("Responses (0 is none): " + this.responses);
+		System.out.println("Responses by status (0 means no response): " + this.responses);
 		for (String name : Objects.requireNonNull(folder.toFile().list((parent, file) -> file.startsWith("gc-")))) {
 			IntSummaryStatistics used = FULL_COLLECTION.matcher(Files.readString(folder.resolve(name)))
 				.results()

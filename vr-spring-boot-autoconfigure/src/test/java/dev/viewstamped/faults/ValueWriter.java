@@ -87,7 +87,7 @@ final class ValueWriter {
 			Response response = QuotaVerification.retry(() -> this.browser.get(replica, "/values/" + key.name));
 			boolean expected = (response.status() == 404) ? key.acknowledged.isEmpty() : key.mayHave(response.body());
 			assertThat(expected)
-				.withFailMessage("Replica %d answers %d '%.40s' for %s, whose acknowledged version is '%s'", replica,
+				.withFailMessage("Replica %d returned %d '%.40s' for %s, but the acknowledged version is '%s'", replica,
 						response.status(), response.body(), key.name, key.acknowledged)
 				.isTrue();
 		}

@@ -47,7 +47,7 @@ final class AccessRules {
 			String name = object.getMetadata().getName();
 			require(fits, object.getKind() + " " + name + ": its namespace is " + own);
 			require(own != null || namespace.equals(name),
-					object.getKind() + " " + name + ": a group in another namespace has one of the same name");
+					object.getKind() + " " + name + ": a group in another namespace would use the same name");
 		}
 	}
 
@@ -72,7 +72,7 @@ final class AccessRules {
 			.forEach((right) -> require(false, "Role: does not grant " + right));
 		granted.stream()
 			.filter((right) -> !needed.contains(right))
-			.forEach((right) -> require(false, "Role: grants what nobody uses: " + right));
+			.forEach((right) -> require(false, "Role: grants an unused permission: " + right));
 	}
 
 	private static Set<String> rights(PolicyRule rule) {
@@ -94,7 +94,7 @@ final class AccessRules {
 				"StatefulSet: there is no ServiceAccount " + name);
 		boolean mounted = !Boolean.FALSE.equals(this.manifests.pod().getAutomountServiceAccountToken());
 		require(mounted == this.manifests.usesApi(), "StatefulSet: automountServiceAccountToken is " + mounted
-				+ ", but the pods " + (mounted ? "ask the API server for nothing" : "ask the API server"));
+				+ ", but the pods " + (mounted ? "do not use the API server" : "use the API server"));
 	}
 
 	private void marker() {
@@ -102,8 +102,9 @@ final class AccessRules {
 			this.manifests.find(ConfigMap.class, ApiAccess.MARKER)
 				.ifPresentOrElse(
 						(marker) -> require(marker.getData().isEmpty(),
-								"ConfigMap " + ApiAccess.MARKER + ": each apply would set back what members wrote"),
-						() -> require(false, "ConfigMap " + ApiAccess.MARKER + ": there is none"));
+								"ConfigMap " + ApiAccess.MARKER
+										+ ": each apply would overwrite the value that the members wrote"),
+						() -> require(false, "ConfigMap " + ApiAccess.MARKER + ": missing"));
 		}
 	}
 
@@ -122,17 +123,18 @@ final class AccessRules {
 
 	private void policy(ValidatingAdmissionPolicy policy) {
 		ValidatingAdmissionPolicySpec spec = policy.getSpec();
-		require("Fail".equals(spec.getFailurePolicy()), "ValidatingAdmissionPolicy: lets through what it cannot check");
+		require("Fail".equals(spec.getFailurePolicy()),
+				"ValidatingAdmissionPolicy: admits requests that it cannot check");
 		String name = this.manifests.statefulSet().getMetadata().getName();
 		spec.getMatchConstraints().getResourceRules().forEach((rule) -> {
 			require(Set.copyOf(rule.getResources()).equals(Set.of("statefulsets", "statefulsets/scale"))
 					&& rule.getResourceNames().equals(List.of(name)) && rule.getOperations().equals(List.of("UPDATE")),
-					"ValidatingAdmissionPolicy: does not match each change of the size of " + name);
+					"ValidatingAdmissionPolicy: does not match every change to the size of " + name);
 		});
 		String user = "'system:serviceaccount:' + request.namespace + ':" + this.manifests.pod().getServiceAccountName()
 				+ "'";
 		require(spec.getValidations().stream().anyMatch((validation) -> validation.getExpression().contains(user)),
-				"ValidatingAdmissionPolicy: nobody may shrink the StatefulSet");
+				"ValidatingAdmissionPolicy: no account is allowed to shrink the StatefulSet");
 	}
 
 	private String namespace() {

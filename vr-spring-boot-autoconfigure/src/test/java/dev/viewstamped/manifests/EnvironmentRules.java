@@ -34,7 +34,7 @@ final class EnvironmentRules {
 		port("http", "SERVER_PORT");
 		port("management", "MANAGEMENT_SERVER_PORT");
 		require(this.manifests.value("JAVA_TOOL_OPTIONS").contains("-Dsun.net.inetaddr.ttl="),
-				"JAVA_TOOL_OPTIONS: a pod that comes back with another address is not found for 30 seconds");
+				"JAVA_TOOL_OPTIONS: a pod that restarts with a new address is not found for 30 seconds");
 		require(this.manifests.value("SERVER_SSL_BUNDLE").isEmpty()
 				|| this.manifests.value("MANAGEMENT_SERVER_SSL_ENABLED").equals("false"),
 				"MANAGEMENT_SERVER_SSL_ENABLED: has to be false, or the probes need https");
@@ -43,7 +43,7 @@ final class EnvironmentRules {
 					(variable) -> require(
 							variable.getValueFrom() != null && variable.getValueFrom().getSecretKeyRef() != null,
 							"VR_TRANSPORT_SECRET: does not come from a Secret"),
-					() -> require(false, "VR_TRANSPORT_SECRET: not set, so the links are open to everybody"));
+					() -> require(false, "VR_TRANSPORT_SECRET: not set, so connections are not authenticated"));
 	}
 
 	private void names(Container container) {
@@ -53,11 +53,11 @@ final class EnvironmentRules {
 			String name = variable.getName();
 			require(NO_PROPERTIES.contains(name) || properties.contains(name), name + ": there is no such property");
 			require(!name.startsWith("MANAGEMENT_ENDPOINT_HEALTH_GROUP"),
-					name + ": the library says which probe asks for the group");
+					name + ": the library configures the health groups itself");
 			Matcher references = REFERENCE.matcher((variable.getValue() != null) ? variable.getValue() : "");
 			while (references.find()) {
 				require(before.contains(references.group(1)),
-						name + ": refers to " + references.group(1) + ", which does not come before");
+						name + ": refers to " + references.group(1) + ", which is not defined before it");
 			}
 			require(before.add(name), name + ": occurs twice");
 		}
@@ -72,8 +72,8 @@ final class EnvironmentRules {
 			.mapToObj((ordinal) -> pod + ordinal + host)
 			.collect(Collectors.joining(","));
 		require(expected.equals(String.join(",", members)), "VR_MEMBERS: has to be " + expected);
-		require(members.size() >= 3 && members.size() <= set.getSpec().getReplicas(), "VR_MEMBERS: the first "
-				+ members.size() + " members do not fit " + set.getSpec().getReplicas() + " pods");
+		require(members.size() >= 3 && members.size() <= set.getSpec().getReplicas(), "VR_MEMBERS: the "
+				+ members.size() + " initial members do not match the " + set.getSpec().getReplicas() + " pods");
 		require(("$(POD_NAME)" + host).equals(this.manifests.value("VR_ADDRESS")),
 				"VR_ADDRESS: has to be $(POD_NAME)" + host);
 	}

@@ -60,7 +60,7 @@ final class Kustomization {
 
 	private void render(String kind) {
 		if (!kind.equals(this.content.get("kind"))) {
-			throw new IllegalArgumentException(this.directory + " is no " + kind);
+			throw new IllegalArgumentException(this.directory + " is not a " + kind);
 		}
 		for (Object resource : list("resources")) {
 			Path path = this.directory.resolve((String) resource).normalize();

@@ -34,7 +34,7 @@ final class NetworkRules {
 						name + ": the pods have no port '" + port.getPort().getStrVal() + "'"));
 			policy.getSpec()
 				.getIngress()
-				.forEach((rule) -> require(!rule.getFrom().isEmpty(), name + ": lets everybody in"));
+				.forEach((rule) -> require(!rule.getFrom().isEmpty(), name + ": allows traffic from anywhere"));
 		}
 		boolean in = policies.stream()
 			.flatMap((policy) -> policy.getSpec().getIngress().stream())
@@ -42,11 +42,11 @@ final class NetworkRules {
 		boolean out = policies.stream()
 			.flatMap((policy) -> policy.getSpec().getEgress().stream())
 			.anyMatch((rule) -> selectsPods(rule.getTo()) && has(rule.getPorts(), HTTP, "TCP"));
-		require(in && out, "NetworkPolicy: members do not reach each other");
-		require(reaches(policies, 53, "UDP") && reaches(policies, 53, "TCP"), "NetworkPolicy: no way to DNS");
+		require(in && out, "NetworkPolicy: members cannot reach each other");
+		require(reaches(policies, 53, "UDP") && reaches(policies, 53, "TCP"), "NetworkPolicy: no egress to DNS");
 		boolean api = reaches(policies, 443, "TCP") && reaches(policies, 6443, "TCP");
 		require(api == this.manifests.usesApi(),
-				"NetworkPolicy: " + (api ? "a way to the API server that nobody uses" : "no way to the API server"));
+				"NetworkPolicy: " + (api ? "unused egress to the API server" : "no egress to the API server"));
 	}
 
 	private boolean selectsPods(List<NetworkPolicyPeer> peers) {

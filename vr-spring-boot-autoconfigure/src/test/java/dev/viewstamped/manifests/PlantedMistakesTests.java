@@ -38,7 +38,7 @@ class PlantedMistakesTests {
 					dev | base/rbac.yaml | verbs: [get, update] | verbs: [get] | does not grant update on configmaps
 					dev | components/managed-rollout/rbac.yaml | verbs: [create] | verbs: [get] | does not grant create on pods/eviction
 					production | components/strict-scale/rbac.yaml | resources: [statefulsets/scale] | resources: [statefulsets] | does not grant patch on statefulsets/scale.apps vr
-					dev | base/rbac.yaml | verbs: [get] | verbs: [get, patch] | grants what nobody uses: patch on statefulsets.apps vr
+					dev | base/rbac.yaml | verbs: [get] | verbs: [get, patch] | grants an unused permission: patch on statefulsets.apps vr
 					dev | components/managed-rollout/rbac.yaml | kind: Role\\n  name: vr-rollout | kind: Role\\n  name: another | there is no Role another
 					dev | base/statefulset.yaml | serviceAccountName: vr | serviceAccountName: default | the subject is not the ServiceAccount of the pods
 					dev | base/statefulset.yaml | /actuator/health/liveness | /actuator/health | livenessProbe: the path has to be
@@ -51,13 +51,13 @@ class PlantedMistakesTests {
 					production-with-all | components/tls/statefulset.yaml | VR_TRANSPORT_SSLBUNDLE | VR_TRANSPORT_SSL_BUNDLE | VR_TRANSPORT_SSL_BUNDLE: there is no such property
 					dev | overlays/dev/kustomization.yaml | count: 3 | count: 4 | replicas has to be an odd number
 					production | components/strict-scale/namespace.yaml | path: spec/policyName | path: /metadata/name | there is no policy NAMESPACE
-					production | components/strict-scale/namespace.yaml | kind: ValidatingAdmissionPolicy\\n | kind: AnotherPolicy\\n | a group in another namespace has one of the same name
-					production | base/statefulset.yaml | nodeTaintsPolicy: Honor | nodeTaintsPolicy: Ignore | its pod finds no place on the others
+					production | components/strict-scale/namespace.yaml | kind: ValidatingAdmissionPolicy\\n | kind: AnotherPolicy\\n | a group in another namespace would use the same name
+					production | base/statefulset.yaml | nodeTaintsPolicy: Honor | nodeTaintsPolicy: Ignore | its pod cannot be scheduled on the others
 					production | base/statefulset.yaml | -Dsun.net.inetaddr.ttl=2 | -Dsun.net.inetaddr=2 | is not found for 30 seconds
 					production | components/pvc/statefulset.yaml | mountPath: /var/lib/vr | mountPath: /data | '/var/lib/vr/data' is not on a claimed volume
-					dev | base/bootstrap-configmap.yaml | kind: ConfigMap | kind: ConfigMap\\ndata: { state: NEW } | each apply would set back
-					dev | base/networkpolicy.yaml | port: 53 | port: 54 | no way to DNS
-					minimal | overlays/minimal/statefulset.yaml | automountServiceAccountToken: false | automountServiceAccountToken: true | ask the API server for nothing
+					dev | base/bootstrap-configmap.yaml | kind: ConfigMap | kind: ConfigMap\\ndata: { state: NEW } | each apply would overwrite
+					dev | base/networkpolicy.yaml | port: 53 | port: 54 | no egress to DNS
+					minimal | overlays/minimal/statefulset.yaml | automountServiceAccountToken: false | automountServiceAccountToken: true | do not use the API server
 					""")
 	void isFound(String overlay, String file, String before, String after, String problem) {
 		Path directory = Overlays.copyOf(overlay, this.scratch);

@@ -70,7 +70,7 @@ final class WorkloadRules {
 		this.manifests.container()
 			.getPorts()
 			.forEach((port) -> require(port.getName() != null && names.add(port.getName()),
-					"StatefulSet: port " + port.getContainerPort() + " has no name of its own"));
+					"StatefulSet: port " + port.getContainerPort() + " has no unique name"));
 		require(names.containsAll(Set.of("http", "management")), "StatefulSet: the ports are " + names);
 	}
 
@@ -82,7 +82,7 @@ final class WorkloadRules {
 			IntOrString target = (port.getTargetPort() != null) ? port.getTargetPort()
 					: new IntOrString(port.getPort());
 			require(this.manifests.hasPort(target), name + ": the pods have no port '" + target.getValue() + "'");
-			require("http".equals(target.getStrVal()), name + ": only the port 'http' is for others");
+			require("http".equals(target.getStrVal()), name + ": only the port 'http' may be exposed");
 		}
 	}
 
@@ -105,7 +105,7 @@ final class WorkloadRules {
 			require(spec.getMinAvailable() == null && new IntOrString(1).equals(spec.getMaxUnavailable()),
 					"PodDisruptionBudget: maxUnavailable has to be 1");
 			require("IfHealthyBudget".equals(spec.getUnhealthyPodEvictionPolicy()),
-					"PodDisruptionBudget: a pod that is not ready may hold what the others need");
+					"PodDisruptionBudget: a pod that is not ready may hold state that the others need");
 		}
 	}
 
@@ -117,14 +117,14 @@ final class WorkloadRules {
 
 	private void probe(String name, Probe probe, String path) {
 		if (probe == null || probe.getHttpGet() == null) {
-			require(false, name + ": there is none");
+			require(false, name + ": missing");
 			return;
 		}
 		require(path.equals(probe.getHttpGet().getPath()),
 				name + ": the path has to be " + path + ", not " + probe.getHttpGet().getPath());
 		IntOrString port = probe.getHttpGet().getPort();
 		require(this.manifests.hasPort(port), name + ": the pods have no port '" + port.getValue() + "'");
-		require("management".equals(port.getStrVal()), name + ": does not ask the management port");
+		require("management".equals(port.getStrVal()), name + ": does not use the management port");
 	}
 
 	private void stop() {
@@ -158,7 +158,7 @@ final class WorkloadRules {
 		}
 		boolean durable = this.manifests.value("VR_STORAGE_MODE").equals("durable");
 		require(durable == stored, durable ? "StatefulSet: '" + directory + "' is not on a claimed volume"
-				: "StatefulSet: claims volumes and keeps nothing there");
+				: "StatefulSet: claims volumes but stores nothing on them");
 		require(this.manifests.container()
 			.getVolumeMounts()
 			.stream()
@@ -173,7 +173,7 @@ final class WorkloadRules {
 					"StatefulSet: the spread over " + constraint.getTopologyKey() + " is incomplete");
 			require(!"DoNotSchedule".equals(constraint.getWhenUnsatisfiable())
 					|| "Honor".equals(constraint.getNodeTaintsPolicy()),
-					"StatefulSet: while one of three nodes is down, its pod finds no place on the others");
+					"StatefulSet: while one of three nodes is down, its pod cannot be scheduled on the others");
 		}
 	}
 

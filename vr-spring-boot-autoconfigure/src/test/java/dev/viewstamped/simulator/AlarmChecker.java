@@ -76,11 +76,11 @@ final class AlarmChecker {
 			if (before != 0) {
 				Long next = this.heard.higherKey(before);
 				check(next == null || next == now.opNumber(), "S18-FEED-NO-GAP",
-						"a listener heard of op %d and then of %s, without op %d", before, now, next);
+						"a listener received op %d and then %s, but missed op %d", before, now, next);
 			}
 			Heard known = this.heard.putIfAbsent(now.opNumber(), now);
-			check(known == null || known.equals(now), "S18-FEED-SAME", "one listener heard %s, another one %s", known,
-					now);
+			check(known == null || known.equals(now), "S18-FEED-SAME",
+					"one listener received %s, but another received %s", known, now);
 			if (known == null) {
 				happened(now);
 			}
@@ -90,7 +90,7 @@ final class AlarmChecker {
 			Alarm alarm = now.after();
 			Map.Entry<Instant, Long> first = this.pending.firstEntry();
 			if (now.number() == 0) {
-				check(first != null, "S18-TIMER-ONCE", "an alarm was given up, and there is none");
+				check(first != null, "S18-TIMER-ONCE", "an alarm was dropped, but none is pending");
 				this.pending.pollFirstEntry();
 			}
 			else if (alarm == null) {
@@ -101,11 +101,11 @@ final class AlarmChecker {
 			}
 			else {
 				check(this.pending.containsValue(now.number()), "S18-TIMER-ONCE",
-						"alarm %d went off, though it was not set any more", now.number());
-				check(!alarm.wentOff().isBefore(alarm.due()), "S18-TIMER-EARLY", "alarm %d went off early: %s",
+						"alarm %d fired although it was no longer set", now.number());
+				check(!alarm.wentOff().isBefore(alarm.due()), "S18-TIMER-EARLY", "alarm %d fired early: %s",
 						now.number(), alarm);
-				check(first != null && first.getValue() == now.number(), "S18-TIMER-ORDER",
-						"alarm %d went off before %s", now.number(), first);
+				check(first != null && first.getValue() == now.number(), "S18-TIMER-ORDER", "alarm %d fired before %s",
+						now.number(), first);
 				this.pending.pollFirstEntry();
 			}
 		}

@@ -81,7 +81,7 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	 * @param outcome how
 	 */
 	public S operatorIsAnswered(Outcome outcome) {
-		eventually("the operator is answered", (cluster) -> reply() != null);
+		eventually("the operator receives a response", (cluster) -> reply() != null);
 		return tell(() -> {
 			OperatorReply reply = reply();
 			check(reply != null && reply.outcome() == outcome, "STORY", "%s should be %s", reply, outcome);

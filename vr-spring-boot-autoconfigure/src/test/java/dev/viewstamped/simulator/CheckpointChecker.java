@@ -38,7 +38,7 @@ final class CheckpointChecker {
 		Digest known = this.digests.computeIfAbsent(message.header().groupId(), (id) -> new HashMap<>())
 			.putIfAbsent(checkpoint.viewstamp(), checkpoint.digest());
 		check(known == null || known.equals(checkpoint.digest()), "S9-SAME-CHECKPOINT",
-				"member %d has %s at %s, another one %s", message.header().from(), checkpoint.digest(),
+				"member %d has %s at %s, but another member has %s", message.header().from(), checkpoint.digest(),
 				checkpoint.viewstamp(), known);
 	}
 

@@ -171,8 +171,8 @@ public final class Cluster {
 					this.time.clock(this.newcomerRandom.nextLong(1L << 40), skew, 0));
 			add(known);
 		}
-		InvariantViolation.check(known.address().equals(address), "S12-ID-REUSED", "member %d is at %s and at %s",
-				memberId, known.address(), address);
+		InvariantViolation.check(known.address().equals(address), "S12-ID-REUSED",
+				"member %d has two addresses: %s and %s", memberId, known.address(), address);
 		for (SimulatedReplica other : this.replicas) {
 			if (other != known && other.address().equals(address)) {
 				other.goAway();

@@ -151,8 +151,8 @@ final class CommitChecker {
 				canon.add(new Committed(entry, holder.logViewAt(entry, inside)));
 			}
 			Entry known = canon.get((int) holder.committed).entry();
-			check(same(known, entry), "S1-SAME-COMMITTED", "member %d committed %s, another one %s", report.memberId(),
-					entry, known);
+			check(same(known, entry), "S1-SAME-COMMITTED", "member %d committed %s, but another member committed %s",
+					report.memberId(), entry, known);
 			holder.committed++;
 		}
 		return canon.size() > size;
@@ -163,13 +163,14 @@ final class CommitChecker {
 	 */
 	private static void commitUpToBase(Holder holder, Inside inside, ReplicaReport report, List<Committed> canon) {
 		long base = inside.baseOpNumber();
-		check(base <= canon.size(), "S1-SAME-COMMITTED", "member %d has a checkpoint of op %d; committed are %d ops",
-				report.memberId(), base, canon.size());
+		check(base <= canon.size(), "S1-SAME-COMMITTED",
+				"member %d has a checkpoint of op %d, but only %d ops are committed", report.memberId(), base,
+				canon.size());
 		History history = inside.history();
 		while (holder.committed < base) {
 			Entry known = canon.get((int) holder.committed++).entry();
 			check(known.opNumber() < history.begin().opNumber() || history.contains(known), "S1-SAME-COMMITTED",
-					"member %d committed %s, another one %s", report.memberId(), history, known);
+					"member %d committed %s, but another member committed %s", report.memberId(), history, known);
 		}
 	}
 
@@ -200,8 +201,8 @@ final class CommitChecker {
 			return;
 		}
 		int count = holders(ended, groupId, canon);
-		check(count >= quorum(ended), "S2-HELD-BY-QUORUM", "%d members hold %s or lost it in a crash; a quorum is %d",
-				count, last, quorum(ended));
+		check(count >= quorum(ended), "S2-HELD-BY-QUORUM",
+				"only %d members hold %s or lost it in a crash, but a quorum is %d", count, last, quorum(ended));
 	}
 
 	private static int quorum(Configuration configuration) {

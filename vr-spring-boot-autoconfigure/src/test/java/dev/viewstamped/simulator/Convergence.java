@@ -34,7 +34,7 @@ final class Convergence {
 		Shortfall result = oneView();
 		result = (result != null) ? result : allOrNothing();
 		if (result == null && this.history.pending() > 0) {
-			result = new Shortfall("L2-LIVENESS-ANSWERED", this.history.pending() + " calls are not answered");
+			result = new Shortfall("L2-LIVENESS-ANSWERED", this.history.pending() + " calls are still pending");
 		}
 		result = (result != null) ? result : sameState();
 		return (result != null) ? result : changed();
@@ -46,7 +46,7 @@ final class Convergence {
 	 */
 	void checkViews(long views) {
 		InvariantViolation.check(views <= this.cluster.members().size() + VIEWS_AFTER_FAULTS, "L4-VIEWS-AFTER-FAULTS",
-				"%d views were begun after all faults had ended", views);
+				"%d views started after all faults had ended", views);
 	}
 
 	/**
@@ -56,7 +56,7 @@ final class Convergence {
 	@Nullable Shortfall oneView() {
 		SimulatedReplica first = null;
 		if (this.cluster.healed().boundToConverge().size() < this.cluster.quorum()) {
-			return new Shortfall("L1-LIVENESS-ONE-VIEW", "the primary reaches no quorum");
+			return new Shortfall("L1-LIVENESS-ONE-VIEW", "the primary cannot reach a quorum");
 		}
 		for (SimulatedReplica replica : this.cluster.healed().boundToConverge()) {
 			if (!replica.isUp() || !replica.isNormal()) {
@@ -150,7 +150,7 @@ final class Convergence {
 			long committed = this.cluster.checker().committed(report.groupId());
 			if (report.opNumber() != committed) {
 				return new Shortfall("L5-LIVENESS-ALL-OR-NOTHING", "member " + replica.memberId() + " has "
-						+ report.opNumber() + " entries; committed are " + committed);
+						+ report.opNumber() + " entries, but " + committed + " are committed");
 			}
 		}
 		return null;

@@ -157,8 +157,8 @@ final class DiskModel {
 		this.resumed = state != null;
 		if (state == null) {
 			check(this.damaged || !isUsed(), "S4-DISK-REMEMBERS",
-					"member %d has lost %s and a log up to %d, which were durable", this.memberId, this.kept.promises(),
-					this.kept.opNumber());
+					"member %d lost %s and a log up to op %d, although both were durable", this.memberId,
+					this.kept.promises(), this.kept.opNumber());
 			Kept had = startOver();
 			if (had.promises() != null) {
 				lost.accept(had);
@@ -170,9 +170,8 @@ final class DiskModel {
 			applyNext();
 			difference = difference(state);
 		}
-		check(difference == null, "S4-DISK-REMEMBERS",
-				"member %d has %s, which no prefix of what was stored explains: %s", this.memberId, describe(state),
-				difference);
+		check(difference == null, "S4-DISK-REMEMBERS", "member %d has %s, which matches no prefix of its writes: %s",
+				this.memberId, describe(state), difference);
 		forgetPending();
 		Checkpoint checkpoint = state.checkpoint();
 		this.lastCheckpoint = (checkpoint != null) ? checkpoint.opNumber() : 0;
@@ -201,12 +200,12 @@ final class DiskModel {
 	private @Nullable String difference(StoredState state) {
 		PersistentState promises = this.kept.promises();
 		if (promises == null || !promises.withCommitNumber(0).equals(state.promises().withCommitNumber(0))) {
-			return "promises are " + promises;
+			return "the persistent state is " + promises;
 		}
 		Checkpoint checkpoint = state.checkpoint();
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		if (base + state.entries().size() != this.kept.opNumber() || base < this.kept.baseOpNumber()) {
-			return "the log ends at op " + this.kept.opNumber() + " and begins after " + this.kept.baseOpNumber();
+			return "the log ends at op " + this.kept.opNumber() + " and starts after " + this.kept.baseOpNumber();
 		}
 		if (checkpoint != null) {
 			Viewstamp known = this.kept.viewstamp(base);

@@ -147,26 +147,27 @@ final class EpochChecker {
 		int id = report.memberId();
 		long epoch = inside.epoch();
 		Configuration members = epochs.configuration(epoch);
-		check(members != null, "S12-EFFECT-AT-COMMIT", "member %d is in epoch %d, which has not begun", id, epoch);
+		check(members != null, "S12-EFFECT-AT-COMMIT", "member %d is in epoch %d, which has not started", id, epoch);
 		checkSame(id, epochs, report.configuration());
 		Long end = epochs.start(epoch + 1);
 		// It may have stopped while it took over the log of a later one
 		boolean isWhole = report.status() != Status.STOPPED;
 		check(end == null || !isWhole || report.commitNumber() <= end, "S12-OLD-EPOCH-COMMITS",
-				"member %d, in epoch %d, knows op %d as committed; the epoch ended with op %d", id, epoch,
+				"member %d, in epoch %d, treats op %d as committed, but the epoch ended with op %d", id, epoch,
 				report.commitNumber(), end);
 		if (report.status() == Status.NORMAL) {
-			check(members != null && members.contains(id), "S12-NOT-A-MEMBER", "member %d is normal in epoch %d, of %s",
-					id, epoch, members);
+			check(members != null && members.contains(id), "S12-NOT-A-MEMBER",
+					"member %d is normal in epoch %d, whose members are %s", id, epoch, members);
 			Long listed = epochs.listedIncarnation(epoch, id);
 			check(report.role() != Role.PRIMARY || report.view() > 0 || listed == null
 					|| listed == inside.incarnation(), "S12-LISTED-LIFE",
-					"member %d, life %d, is primary of the first view of epoch %d, which began with its life %d", id,
-					inside.incarnation(), epoch, listed);
+					"member %d, incarnation %d, is primary of the first view of epoch %d, which started with its "
+							+ "incarnation %d",
+					id, inside.incarnation(), epoch, listed);
 		}
 		if (report.membership().change().phase() == GroupChange.Phase.COMPLETE) {
 			check(epochs.isChecked(report.membership().change().epoch()), "S12-COMPLETE",
-					"member %d says that epoch %d is complete, and nobody has checked it", id,
+					"member %d reports epoch %d as complete, but the epoch was never checked", id,
 					report.membership().change().epoch());
 		}
 		if (report.status() == Status.RETIRED && this.retired.add(new Listener(id, life.number(), epoch))) {
@@ -189,8 +190,8 @@ final class EpochChecker {
 
 	private static void checkSame(int id, GroupEpochs epochs, Configuration reported) {
 		Configuration known = epochs.configuration(reported.epoch());
-		check(known == null || hasSameIds(known, reported), "S12-ONE-CONFIGURATION", "member %d says %s, others say %s",
-				id, reported, known);
+		check(known == null || hasSameIds(known, reported), "S12-ONE-CONFIGURATION",
+				"member %d reports %s, but others report %s", id, reported, known);
 	}
 
 	/**
@@ -214,15 +215,15 @@ final class EpochChecker {
 				done |= heard >= members.size() / 2 + 1;
 			}
 		}
-		check(done, "S12-RETIRED-EARLY", "member %d has retired; the epochs are %s, and it heard %s", report.memberId(),
-				epochs, this.startedHeard.keySet());
+		check(done, "S12-RETIRED-EARLY", "member %d has retired; the epochs are %s, and it received %s",
+				report.memberId(), epochs, this.startedHeard.keySet());
 	}
 
 	private static void checkMember(GroupEpochs epochs, PeerMessage message) {
 		Header header = message.header();
 		Configuration members = epochs.configuration(header.epoch());
-		check(members == null || members.contains(header.from()), "S12-NOT-A-MEMBER", "%s was sent, the members are %s",
-				message, members);
+		check(members == null || members.contains(header.from()), "S12-NOT-A-MEMBER",
+				"%s was sent, but the members are %s", message, members);
 	}
 
 	/**

@@ -19,7 +19,7 @@ class EventLogTests {
 		primary.pause();
 		until("there is another primary", 1);
 		primary.resume();
-		this.simulator.until("the others ignore what it says in its view",
+		this.simulator.until("the others ignore its messages in its old view",
 				() -> this.simulator.log()
 					.text()
 					.contains("ignored, this replica is not a backup in the sender's view"),

@@ -1,7 +1,6 @@
 package dev.viewstamped.simulator;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -72,7 +71,7 @@ final class ExecutionChecker {
 		own.restored = restored.count();
 		own.checked = 0;
 		check(restored.opNumber() >= own.lastApplied, "S4-MONOTONE-EXECUTED",
-				"member %d applied op %d, and was given the state of op %d", report.memberId(), own.lastApplied,
+				"member %d applied op %d but was given the state of op %d", report.memberId(), own.lastApplied,
 				restored.opNumber());
 		check(canon(report.groupId()).isState(restored), "S9-RESTORED-STATE",
 				"member %d was given a state that the group never had: %s", report.memberId(), restored);
@@ -87,7 +86,7 @@ final class ExecutionChecker {
 		if (state != null && state.opNumber() > own.stateChecked) {
 			own.stateChecked = state.opNumber();
 			check(state.opNumber() == own.lastApplied && canon(report.groupId()).isState(state), "S9-SAME-STATE",
-					"member %d has a state after op %d that is not the model's: %s", report.memberId(), own.lastApplied,
+					"the state of member %d after op %d differs from the model: %s", report.memberId(), own.lastApplied,
 					state);
 		}
 	}
@@ -98,14 +97,15 @@ final class ExecutionChecker {
 		long op = applied.opNumber();
 		check(op > own.lastApplied, "S10-APPLIED-ONCE", "member %d applied op %d after op %d", id, op, own.lastApplied);
 		long before = canon.floor(op - 1);
-		check(before <= own.lastApplied, "S1-NO-GAP", "member %d applied op %d after op %d, without op %d", id, op,
+		check(before <= own.lastApplied, "S1-NO-GAP", "member %d applied op %d after op %d, skipping op %d", id, op,
 				own.lastApplied, before);
 		Applied known = canon.get(op);
 		if (known == null) {
 			checkNew(id, report.groupId(), canon, applied);
 		}
 		else {
-			check(known.equals(applied), "S1-AGREEMENT", "member %d applied %s, another one %s", id, applied, known);
+			check(known.equals(applied), "S1-AGREEMENT", "member %d applied %s, but another member applied %s", id,
+					applied, known);
 		}
 		own.lastApplied = op;
 	}
@@ -115,8 +115,9 @@ final class ExecutionChecker {
 		Applied last = canon.last();
 		check(last == null || last.opNumber() < op, "S1-AGREEMENT", "member %d applied %s at an op that others skipped",
 				id, applied);
-		check(canon.maxExecutedNumber() < op, "S1-AGREEMENT", "member %d applied %s; another one executed up to %d", id,
-				applied, canon.maxExecutedNumber());
+		check(canon.maxExecutedNumber() < op, "S1-AGREEMENT",
+				"member %d applied %s, but another member already applied up to op %d", id, applied,
+				canon.maxExecutedNumber());
 		if (last != null) {
 			check(applied.timestampNanos() > last.timestampNanos(), "S8-TIMESTAMPS", "%s comes after %s", applied,
 					last);
@@ -130,24 +131,26 @@ final class ExecutionChecker {
 				op);
 		canon.append(applied);
 		check(canon.lastModelResult().equals(SimulatedHandler.withoutToken(applied.result())), "S9-RESULT",
-				"member %d returned '%s', the model '%s'", id, applied.result(), canon.lastModelResult());
+				"member %d returned '%s', but the model returned '%s'", id, applied.result(), canon.lastModelResult());
 		this.listener.committed(groupId, applied);
 	}
 
 	private void checkExecuted(Progress own, ReplicaReport report) {
 		CanonicalLog canon = canon(report.groupId());
 		canon.executedUpTo(report.executedNumber());
-		check(own.lastApplied <= report.executedNumber(), "S4-APPLIED-EXECUTED", "member %d applied op %d, executed %d",
-				report.memberId(), own.lastApplied, report.executedNumber());
+		check(own.lastApplied <= report.executedNumber(), "S4-APPLIED-EXECUTED",
+				"member %d applied op %d but reports op %d as applied", report.memberId(), own.lastApplied,
+				report.executedNumber());
 		long last = canon.floor(report.executedNumber());
-		check(last == own.lastApplied, "S1-NO-GAP", "member %d executed up to %d and applied op %d last, without op %d",
-				report.memberId(), report.executedNumber(), own.lastApplied, last);
+		check(last == own.lastApplied, "S1-NO-GAP",
+				"member %d reports op %d as applied, but last applied op %d and skipped op %d", report.memberId(),
+				report.executedNumber(), own.lastApplied, last);
 	}
 
 	private void checkClientTable(ReplicaReport report, long digest) {
 		Long known = this.clientTables.putIfAbsent(new TableKey(report.groupId(), report.executedNumber()), digest);
 		check(known == null || known == digest, "S9-SAME-CLIENT-TABLE",
-				"the client table of member %d is not that of others that have executed up to %d", report.memberId(),
+				"the client table of member %d differs from that of other members at op %d", report.memberId(),
 				report.executedNumber());
 	}
 

@@ -211,7 +211,7 @@ final class FabricatedReplica implements Inside {
 	@Override
 	public Entry entry(long opNumber) {
 		if (opNumber <= this.base) {
-			throw new IllegalArgumentException("Op " + opNumber + " is gone");
+			throw new IllegalArgumentException("Op " + opNumber + " was truncated");
 		}
 		return this.log.get((int) opNumber - 1);
 	}

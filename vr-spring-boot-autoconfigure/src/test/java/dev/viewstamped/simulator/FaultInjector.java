@@ -276,7 +276,7 @@ final class FaultInjector {
 	}
 
 	private void heal() {
-		this.cluster.log().note("cut links are joined");
+		this.cluster.log().note("cut links are restored");
 		this.cluster.packets().heal();
 	}
 

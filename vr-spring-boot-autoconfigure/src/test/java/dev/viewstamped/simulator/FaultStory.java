@@ -207,7 +207,7 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 */
 	public S release(int from, int to, Class<?>... kinds) {
 		return tell(() -> {
-			check(this.script.isHeld(Place.of(from, to, kinds)), "STORY", "something should be held");
+			check(this.script.isHeld(Place.of(from, to, kinds)), "STORY", "a message should be held");
 			this.script.release(Place.of(from, to, kinds));
 		});
 	}

@@ -117,12 +117,12 @@ final class GroupEpochs {
 	private void begin(Entry entry) {
 		NextEpoch next = Inside.nextEpoch(entry);
 		long epoch = next.configuration().epoch();
-		check(epoch == entry.epoch() + 1, "S12-EPOCH-OF-OP", "%s begins epoch %d", entry, epoch);
+		check(epoch == entry.epoch() + 1, "S12-EPOCH-OF-OP", "%s starts epoch %d", entry, epoch);
 		Configuration before = this.configurations.get(entry.epoch());
 		for (Member member : next.configuration().members()) {
 			int id = member.memberId();
 			check((before != null && before.contains(id)) || this.everMembers.add(id), "S12-ID-REUSED",
-					"member %d comes again with epoch %d", id, epoch);
+					"member %d reappears in epoch %d", id, epoch);
 			bind(id, member.address());
 		}
 		this.configurations.put(epoch, next.configuration());
@@ -137,7 +137,7 @@ final class GroupEpochs {
 	void checkEntry(Entry entry) {
 		Long start = this.starts.get(entry.epoch());
 		check(entry.epoch() == 0 || (start != null && start < entry.opNumber()), "S12-EPOCH-OF-OP",
-				"%s is sent; its epoch began with op %d", entry, start);
+				"%s was sent, but its epoch started with op %d", entry, start);
 	}
 
 	/**
@@ -148,13 +148,13 @@ final class GroupEpochs {
 		Configuration said = start.membership().configuration();
 		Configuration members = this.configurations.get(said.epoch());
 		check(members != null && said.epoch() == start.header().epoch(), "S12-EFFECT-AT-COMMIT",
-				"%s is sent; the latest epoch is %d", start, latest());
+				"%s was sent, but the latest epoch is %d", start, latest());
 		check(members == null || EpochChecker.hasSameIds(members, said), "S12-ONE-CONFIGURATION",
-				"%s is sent; the members are %s", start, members);
+				"%s was sent, but the members are %s", start, members);
 		Long op = this.starts.get(said.epoch());
 		check(said.epoch() == 0 || (op != null && start.history().opNumber() == op
 				&& start.history().viewstamp(op).epoch() == said.epoch() - 1), "S12-EPOCH-START",
-				"%s is sent; the epoch began with op %d", start, op);
+				"%s was sent, but the epoch started with op %d", start, op);
 	}
 
 	/**
@@ -165,19 +165,19 @@ final class GroupEpochs {
 		check(!this.everMembers.contains(standby.memberId()) || this.configurations.values()
 			.stream()
 			.anyMatch((configuration) -> configuration.epoch() > 0 && configuration.contains(standby.memberId())),
-				"S12-ID-REUSED", "%s has the id of a founder", standby);
+				"S12-ID-REUSED", "%s has the ID of an initial member", standby);
 		bind(standby.memberId(), standby.address());
 	}
 
 	private void bind(int memberId, String address) {
 		String other = this.addresses.putIfAbsent(memberId, address);
-		check(other == null || other.equals(address), "S12-ID-REUSED", "member %d is at %s and at %s", memberId, other,
-				address);
+		check(other == null || other.equals(address), "S12-ID-REUSED", "member %d has two addresses: %s and %s",
+				memberId, other, address);
 	}
 
 	@Override
 	public String toString() {
-		return this.configurations.values() + ", begun with " + this.starts + ", checked " + this.checked;
+		return this.configurations.values() + ", started with " + this.starts + ", checked " + this.checked;
 	}
 
 }

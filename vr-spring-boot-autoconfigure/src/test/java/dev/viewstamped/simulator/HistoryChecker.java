@@ -73,17 +73,18 @@ final class HistoryChecker implements StateChecker.Listener {
 	@Override
 	public void committed(UUID groupId, Applied applied) {
 		Invocation invocation = this.commands.get(applied.command());
-		check(invocation != null, "S1-NO-PHANTOM", "nobody asked for %s", applied);
+		check(invocation != null, "S1-NO-PHANTOM", "no client requested %s", applied);
 		if (invocation == null) {
 			return;
 		}
-		check(invocation.outcome() != Outcome.DID_NOT_HAPPEN, "S10-DID-NOT-HAPPEN", "%s was executed: %s", invocation,
-				applied);
+		check(invocation.outcome() != Outcome.DID_NOT_HAPPEN, "S10-DID-NOT-HAPPEN",
+				"%s was reported as not applied, but was committed as %s", invocation, applied);
 		check(RecordingStateMachine.isAcceptable(applied.command()), "S10-REFUSED",
-				"%s should have been refused, and was executed: %s", invocation, applied);
+				"%s should have been rejected, but was committed as %s", invocation, applied);
 		long before = invocation.before().by(ANYBODY, groupId);
 		check(applied.opNumber() > before, "S13-REAL-TIME",
-				"%s was invoked after the effect of op %d had been seen, and became %s", invocation, before, applied);
+				"%s was invoked after the effect of op %d had been seen, but was committed as %s", invocation, before,
+				applied);
 		invocation.committed(applied.opNumber());
 	}
 
@@ -98,11 +99,11 @@ final class HistoryChecker implements StateChecker.Listener {
 		end(invocation, Outcome.OK);
 		Applied applied = this.canons.apply(groupId).get(viewstamp.opNumber());
 		check(applied != null && applied.command().equals(invocation.text()), "S2-ACKNOWLEDGED",
-				"%s was acknowledged as %s, where there is %s", invocation, viewstamp, applied);
+				"%s was acknowledged as %s, but that position holds %s", invocation, viewstamp, applied);
 		check(applied != null && applied.viewstamp().equals(viewstamp), "S2-ACKNOWLEDGED",
-				"%s was acknowledged as %s, and is %s", invocation, viewstamp, applied);
-		check(applied != null && applied.result().equals(result), "S10-REPLY", "%s was answered with '%s', and is %s",
-				invocation, result, applied);
+				"%s was acknowledged as %s, but was committed as %s", invocation, viewstamp, applied);
+		check(applied != null && applied.result().equals(result), "S10-REPLY",
+				"%s returned '%s', but was committed as %s", invocation, result, applied);
 		this.seen.see(ANYBODY, groupId, viewstamp.opNumber());
 		this.seen.see(new Writer(invocation.client()), groupId, viewstamp.opNumber());
 		if (this.sample != null) {
@@ -122,14 +123,15 @@ final class HistoryChecker implements StateChecker.Listener {
 		end(invocation, Outcome.OK);
 		CanonicalLog canon = this.canons.apply(groupId);
 		check(opNumber <= canon.maxExecutedNumber(), "S13-READ-COMMITTED",
-				"%s was answered at op %d; executed is op %d", invocation, opNumber, canon.maxExecutedNumber());
+				"%s was served at op %d, but only op %d has been applied", invocation, opNumber,
+				canon.maxExecutedNumber());
 		String expected = canon.valueAt(invocation.text().substring("get ".length()), opNumber);
-		check(expected.equals(result), "S13-READ-VALUE", "%s was answered with '%s' at op %d, where the value is '%s'",
+		check(expected.equals(result), "S13-READ-VALUE", "%s returned '%s' at op %d, but the value there is '%s'",
 				invocation, result, opNumber, expected);
 		Seen before = invocation.before();
 		if (invocation.consistency() == Consistency.STALE) {
 			check(opNumber >= before.by(source, groupId), "S13-STALE-MONOTONE",
-					"%s was answered at op %d by %s, which had answered at op %d before", invocation, opNumber, source,
+					"%s was served at op %d by %s, which had already served op %d", invocation, opNumber, source,
 					before.by(source, groupId));
 			this.seen.see(source, groupId, opNumber);
 		}
@@ -139,7 +141,7 @@ final class HistoryChecker implements StateChecker.Listener {
 		else {
 			long seenBefore = before.by(ANYBODY, groupId);
 			check(canon.floor(opNumber) >= canon.floor(seenBefore), "S13-LINEARIZABLE-READ",
-					"%s was answered at op %d; op %d had been seen before it was made", invocation, opNumber,
+					"%s was served at op %d, but op %d had been seen before it was invoked", invocation, opNumber,
 					seenBefore);
 			this.seen.see(ANYBODY, groupId, opNumber);
 		}
@@ -155,14 +157,14 @@ final class HistoryChecker implements StateChecker.Listener {
 	 */
 	private static void checkCausal(Invocation invocation, UUID groupId, long opNumber) {
 		int client = invocation.client();
-		check(opNumber >= invocation.afterOpNumber(), "S13-CAUSAL-READ", "%s was answered at op %d, asked for op %d",
+		check(opNumber >= invocation.afterOpNumber(), "S13-CAUSAL-READ", "%s was served at op %d, but required op %d",
 				invocation, opNumber, invocation.afterOpNumber());
 		long written = invocation.before().by(new Writer(client), groupId);
-		check(opNumber >= written, "S13-READ-YOUR-WRITES", "%s was answered at op %d; client %d had written op %d",
+		check(opNumber >= written, "S13-READ-YOUR-WRITES", "%s was served at op %d, but client %d had written op %d",
 				invocation, opNumber, client, written);
 		long read = invocation.before().by(new Reader(client), groupId);
-		check(opNumber >= read, "S13-MONOTONE-READS", "%s was answered at op %d; client %d had read op %d", invocation,
-				opNumber, client, read);
+		check(opNumber >= read, "S13-MONOTONE-READS", "%s was served at op %d, but client %d had read op %d",
+				invocation, opNumber, client, read);
 	}
 
 	private static boolean concerns(int client, @Nullable Consistency consistency, Observer observer) {
@@ -181,8 +183,8 @@ final class HistoryChecker implements StateChecker.Listener {
 	 */
 	void didNotHappen(Invocation invocation) {
 		end(invocation, Outcome.DID_NOT_HAPPEN);
-		check(invocation.committedAt() == 0, "S10-DID-NOT-HAPPEN", "%s was executed at op %d", invocation,
-				invocation.committedAt());
+		check(invocation.committedAt() == 0, "S10-DID-NOT-HAPPEN",
+				"%s was reported as not applied, but was committed at op %d", invocation, invocation.committedAt());
 	}
 
 	/**
@@ -206,7 +208,8 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	private void end(Invocation invocation, Outcome outcome) {
-		check(invocation.outcome() == Outcome.PENDING, "S10-ONE-ANSWER", "%s was ended again: %s", invocation, outcome);
+		check(invocation.outcome() == Outcome.PENDING, "S10-ONE-ANSWER", "%s completed a second time: %s", invocation,
+				outcome);
 		count(invocation, Outcome.PENDING, -1);
 		invocation.end(outcome);
 		count(invocation, outcome, 1);

@@ -105,7 +105,7 @@ final class Holder {
 	private void extend(Inside log, List<Committed> canon) {
 		if (this.agreed > 0 && !(log.opNumber() >= this.agreed && has(log, canon, this.agreed))) {
 			throw new InvariantViolation("S11-NO-COMMITTED-OP-REMOVED",
-					"a log had " + canon.get((int) this.agreed - 1) + ", and is now " + log.history());
+					"a log contained " + canon.get((int) this.agreed - 1) + ", but is now " + log.history());
 		}
 		while (this.agreed < Math.min(canon.size(), log.opNumber()) && has(log, canon, this.agreed + 1)) {
 			this.agreed++;

@@ -92,7 +92,7 @@ final class Kept {
 
 	private void checkPromised(Versions versions) {
 		check(this.promises != null && this.promises.protocol() >= versions.protocol(), "S4-PROTOCOL-ON-DISK",
-				"member %d stores what is of %s after %s", this.memberId, versions, this.promises);
+				"member %d stores data of %s while its persistent state is %s", this.memberId, versions, this.promises);
 	}
 
 	void promise(PersistentState next) {
@@ -107,8 +107,8 @@ final class Kept {
 	}
 
 	void replace(long keep, List<Entry> suffix, PersistentState next) {
-		check(keep <= opNumber(), "S8-NO-GAP-ON-DISK", "member %d keeps op %d of a log up to %d", this.memberId, keep,
-				opNumber());
+		check(keep <= opNumber(), "S8-NO-GAP-ON-DISK", "member %d retains op %d, but its log ends at op %d",
+				this.memberId, keep, opNumber());
 		cut(keep);
 		promise(next);
 		suffix.forEach(this::append);

@@ -36,8 +36,8 @@ final class KnownLives {
 			long known = inside.knownIncarnation(memberId);
 			Long before = this.incarnations.put(memberId, known);
 			check(before == null || known >= before, "S4-MONOTONE-KNOWN-INCARNATION",
-					"member %d knew of incarnation %d of member %d, and knows of %d now", report.memberId(), before,
-					memberId, known);
+					"member %d knew incarnation %d of member %d, but now knows %d", report.memberId(), before, memberId,
+					known);
 		}
 	}
 

@@ -42,11 +42,11 @@ final class LockChecker {
 	void granted(UUID groupId, String lock, long fencingNumber, Holder holder) {
 		@Nullable Grant before = this.latest.put(groupId + lock, new Grant(fencingNumber, holder));
 		if (before != null) {
-			check(fencingNumber > before.fencingNumber, "S19-FENCING", "'%s' was granted as %d after it was as %d",
-					lock, fencingNumber, before.fencingNumber);
+			check(fencingNumber > before.fencingNumber, "S19-FENCING",
+					"'%s' was granted with fencing token %d after token %d", lock, fencingNumber, before.fencingNumber);
 			check(!before.holder.isAlive() || !before.holder.user.holds(before.fencingNumber), "S19-ONE-HOLDER",
-					"'%s' was granted as %d to member %d, and member %d relies on having it as %d", lock, fencingNumber,
-					holder.process.memberId(), before.holder.process.memberId(), before.fencingNumber);
+					"'%s' was granted with token %d to member %d while member %d still holds it with token %d", lock,
+					fencingNumber, holder.process.memberId(), before.holder.process.memberId(), before.fencingNumber);
 		}
 	}
 

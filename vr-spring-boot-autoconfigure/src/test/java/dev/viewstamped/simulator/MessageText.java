@@ -144,10 +144,10 @@ final class MessageText {
 
 	private static String pageDetail(PeerMessage message) {
 		if (message instanceof GetPages get) {
-			return " of " + get.checkpoint().viewstamp() + ", question " + get.question() + " for " + get.pages();
+			return " of " + get.checkpoint().viewstamp() + ", request " + get.question() + " for " + get.pages();
 		}
 		if (message instanceof NewPages pages) {
-			return " of " + pages.checkpoint().viewstamp() + ", " + pages.pages().size() + " pages to question "
+			return " of " + pages.checkpoint().viewstamp() + ", " + pages.pages().size() + " pages for request "
 					+ pages.question() + ", " + pages.bytes() + " bytes";
 		}
 		if (message instanceof NewCheckpoint checkpoint) {

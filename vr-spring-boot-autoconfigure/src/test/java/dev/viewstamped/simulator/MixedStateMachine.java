@@ -87,7 +87,7 @@ final class MixedStateMachine implements StateMachine {
 
 	@Override
 	public byte[] giveUp() {
-		return Objects.requireNonNull(this.running, "No command runs").giveUp();
+		return Objects.requireNonNull(this.running, "No command is running").giveUp();
 	}
 
 	@Override

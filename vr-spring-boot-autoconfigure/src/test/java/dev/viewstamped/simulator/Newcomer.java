@@ -66,7 +66,7 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 		told.remove(this.address);
 		this.targets = new Targets(this.cluster, this, List.copyOf(told));
 		this.joiner = new Joiner(this, this.cluster.newClock(), this.random.split(), this.address, this.boot);
-		this.cluster.log().note("a process at " + this.address + " begins to join");
+		this.cluster.log().note("a process at " + this.address + " starts to join");
 		tick(this.life);
 	}
 
@@ -74,7 +74,7 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 	 * The process dies.
 	 */
 	void crash() {
-		this.cluster.log().note("the process at " + this.address + " that is to join crashes");
+		this.cluster.log().note("the joining process at " + this.address + " crashes");
 		end();
 	}
 

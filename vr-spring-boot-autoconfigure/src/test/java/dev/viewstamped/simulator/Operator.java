@@ -142,7 +142,7 @@ final class Operator implements LinkEnd {
 		if (this.random.nextBoolean()) {
 			SimulatedReplica primary = this.cluster.primary();
 			if (primary != null) {
-				this.cluster.log().note("member " + primary.memberId() + " is to give away its role");
+				this.cluster.log().note("member " + primary.memberId() + " is asked to transfer the leadership");
 				primary.handOver();
 			}
 			return;
@@ -317,7 +317,7 @@ final class Operator implements LinkEnd {
 		if (reply.outcome() == Outcome.NO_PRIMARY) {
 			return;
 		}
-		this.cluster.log().note("the operator is answered " + reply.outcome() + ": " + reply.message());
+		this.cluster.log().note("the operator receives " + reply.outcome() + ": " + reply.message());
 		this.lastReply = reply;
 		this.pending = null;
 		if (reply.outcome() == Outcome.ACCEPTED) {
@@ -334,7 +334,7 @@ final class Operator implements LinkEnd {
 		check(members != null && start != null && start == reply.opNumber()
 				&& new TreeSet<>(members.members().stream().map((member) -> member.address()).toList())
 					.equals(new TreeSet<>(request.members())),
-				"S12-ACCEPTED", "%s was accepted as %s; the epochs are %s", request, reply, epochs);
+				"S12-ACCEPTED", "%s was accepted as %s, but the epochs are %s", request, reply, epochs);
 	}
 
 }

@@ -224,7 +224,7 @@ public final class RecordingStateMachine implements StateMachine {
 
 	@Override
 	public byte[] giveUp() {
-		Running given = Objects.requireNonNull(this.running, "No command runs");
+		Running given = Objects.requireNonNull(this.running, "No command is running");
 		this.running = null;
 		this.counter.accept(Progress.Kind.COMMAND_GIVEN_UP);
 		return given.handler.giveUp(given.command);
@@ -256,7 +256,7 @@ public final class RecordingStateMachine implements StateMachine {
 				boolean same = actual.next() == more && (!more || (text(actual.key()).equals(text(wanted.key()))
 						&& Arrays.equals(actual.value(), wanted.value())));
 				InvariantViolation.check(same, "S16-HEAD",
-						"a command is executed on a state that is not that of the log, in map '%s'", map);
+						"a command executed on a state that does not match the log, in map '%s'", map);
 			}
 		}
 	}
@@ -291,9 +291,9 @@ public final class RecordingStateMachine implements StateMachine {
 				+ SimulatedHandler.OP_NUMBER.length;
 		long reported = this.maps.size().totalBytes() - historyBytes;
 		InvariantViolation.check(reported == this.countedBytes, "S20-STATE-SIZE",
-				"the state reports %d bytes, and its entries have %d", reported, this.countedBytes);
+				"the state reports %d bytes, but its entries have %d", reported, this.countedBytes);
 		InvariantViolation.check(this.countedBytes <= Math.max(bytesBefore, this.largestQuotaBytes), "S20-QUOTA",
-				"a command grew the state to %d bytes, and the quota is %d", this.countedBytes, this.largestQuotaBytes);
+				"a command grew the state to %d bytes, but the quota is %d", this.countedBytes, this.largestQuotaBytes);
 		if (reply.startsWith(SimulatedHandler.STATE_FULL)) {
 			this.counter.accept(Progress.Kind.COMMAND_OVER_QUOTA);
 		}

@@ -270,7 +270,8 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	private boolean ends(Invocation invocation, String how) {
 		this.cluster.log().note("client " + this.node + " " + invocation + ": " + how);
 		boolean known = this.pending.remove(invocation);
-		InvariantViolation.check(known || this.dead, "S10-ONE-ANSWER", "%s ended again: %s", invocation, how);
+		InvariantViolation.check(known || this.dead, "S10-ONE-ANSWER", "%s completed a second time: %s", invocation,
+				how);
 		return known;
 	}
 

@@ -86,7 +86,7 @@ final class SimulatedLoop {
 
 	void resume() {
 		long gapNanos = this.cluster.events().nowNanos() - this.pausedAtNanos;
-		this.cluster.log().note("member " + this.process.memberId() + " goes on after " + gapNanos / 1_000_000 + " ms");
+		this.cluster.log().note("member " + this.process.memberId() + " resumes after " + gapNanos / 1_000_000 + " ms");
 		this.paused = false;
 		boolean noticed = !this.suspended;
 		this.suspended = false;

@@ -117,7 +117,7 @@ final class SimulatedMachine {
 	 * The disk is replaced by an empty one. Only between processes.
 	 */
 	void loseDisk() {
-		note("gets another disk, an empty one");
+		note("gets a new, empty disk");
 		this.disk.replace();
 		this.model.damaged();
 	}

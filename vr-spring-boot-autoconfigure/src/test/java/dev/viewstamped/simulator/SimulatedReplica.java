@@ -104,7 +104,7 @@ public final class SimulatedReplica {
 	 * This life ends by itself, and the process, too.
 	 */
 	void leave() {
-		end("ends its life");
+		end("ends its incarnation");
 		this.cluster.processes().crashed(this);
 		if (this.machine != null) {
 			this.machine.processDies();
@@ -137,7 +137,7 @@ public final class SimulatedReplica {
 		this.stateMachine.checkQuotaWith(this.cluster.options().largestStateQuotaBytes());
 		this.stateMachine.checkLevelWith((level) -> this.cluster.releases().checker().executes(this.memberId, level));
 		this.stateMachine.countWith((kind) -> this.cluster.progress().count(kind, 1));
-		this.cluster.log().note("member " + this.memberId + " starts life " + this.life);
+		this.cluster.log().note("member " + this.memberId + " starts incarnation " + this.life);
 		this.cluster.checker().started(this.memberId, this.life, inside);
 		this.loop.run(this.replica::start);
 	}

@@ -23,7 +23,7 @@ final class SimulatedTime {
 
 	void advanceTo(long timeNanos) {
 		if (timeNanos < this.nowNanos) {
-			throw new IllegalArgumentException("Time cannot go back from " + this.nowNanos + " to " + timeNanos);
+			throw new IllegalArgumentException("Time cannot move backwards from " + this.nowNanos + " to " + timeNanos);
 		}
 		this.nowNanos = timeNanos;
 	}

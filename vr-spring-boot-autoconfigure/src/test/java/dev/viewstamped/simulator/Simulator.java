@@ -111,9 +111,9 @@ final class Simulator {
 			this.faults.stop();
 			returnToOrder();
 			if (this.excuse == null) {
-				until("L9-LIVENESS-ALARMS", "all alarms have gone off", this.cluster.checker().alarms()::areOver,
+				until("L9-LIVENESS-ALARMS", "all alarms have fired", this.cluster.checker().alarms()::areOver,
 						timeouts(CONVERGENCE_TIMEOUTS));
-				until("L9-LIVENESS-LOCKS", "all who wanted a lock had it", this.cluster.checker().locks()::areFree,
+				until("L9-LIVENESS-LOCKS", "every lock request was granted", this.cluster.checker().locks()::areFree,
 						timeouts(CONVERGENCE_TIMEOUTS));
 				serve();
 				if (this.options.seed() % SEEDS_PER_LONG_LIFE == 0) {
@@ -143,7 +143,7 @@ final class Simulator {
 	void converge() {
 		this.faults.stop();
 		returnToOrder();
-		InvariantViolation.check(this.excuse == null, "LIVENESS", "the group may not return to order: %s", this.excuse);
+		InvariantViolation.check(this.excuse == null, "LIVENESS", "the group may not stabilize: %s", this.excuse);
 	}
 
 	/**
@@ -169,7 +169,7 @@ final class Simulator {
 	 * linked in part.
 	 */
 	void serve() {
-		until("L8-LIVENESS-PROGRESS", "each client has a command executed", this.workload::allAreServed,
+		until("L8-LIVENESS-PROGRESS", "each client completes a command", this.workload::allAreServed,
 				timeouts(CONVERGENCE_TIMEOUTS));
 	}
 
@@ -180,7 +180,7 @@ final class Simulator {
 		if (this.options.takesCheckpoints()) {
 			long last = this.cluster.healed().boundToConverge().get(0).known().opNumber();
 			this.workload.goOn();
-			until("L7-LIVENESS-LOG-IS-CUT", "the logs begin after op " + last,
+			until("L7-LIVENESS-LOG-IS-CUT", "the logs start after op " + last,
 					() -> this.cluster.healed()
 						.boundToConverge()
 						.stream()

@@ -75,12 +75,11 @@ record SimulatorReport(SortedMap<Integer, Integer> runsBySize, long steps, Sorte
 		text.append(String.format("%,d runs, by size of the group: %s%n", runs(), this.runsBySize));
 		text.append(String.format("%,d steps, each checked, in %,.1f simulated seconds; hash %016x%n", this.steps,
 				this.simulatedNanos / 1e9, this.hash));
-		text.append(String.format("%,d views begun by view changes, %,d recoveries, %,d commands committed%n",
+		text.append(String.format("%,d views started by view changes, %,d recoveries, %,d commands committed%n",
 				this.views, this.recoveries, this.commits));
-		text.append(
-				String.format("%,d commands acknowledged, %,d did not happen, %,d with unknown outcome, %,d queries%n",
-						this.acknowledged, this.didNotHappen, this.unknown, this.reads));
-		text.append(String.format("%nLong life%n"));
+		text.append(String.format("%,d commands acknowledged, %,d not applied, %,d with unknown outcome, %,d queries%n",
+				this.acknowledged, this.didNotHappen, this.unknown, this.reads));
+		text.append(String.format("%nLong-running behavior%n"));
 		for (Map.Entry<Progress.Kind, Long> done : this.progress.entrySet()) {
 			text.append(String.format("  %-24s%,12d%n", done.getKey().text(), done.getValue()));
 		}

@@ -185,7 +185,8 @@ final class StateChecker {
 		delivery.run();
 		List<Object> after = inside.variables();
 		check(before.equals(after), "S14-DEAD-INCARNATION",
-				"member %d knows that the sender of %s is dead; %s became %s", memberId, message, before, after);
+				"member %d knows that the sender of %s is dead, but changed from %s to %s", memberId, message, before,
+				after);
 	}
 
 	/**
@@ -252,10 +253,10 @@ final class StateChecker {
 	private static void checkNumbers(ReplicaReport report, Life life) {
 		int id = report.memberId();
 		check(report.executedNumber() <= report.commitNumber() && report.commitNumber() <= report.opNumber(),
-				"S4-EXECUTED-COMMIT-OP", "member %d has executed %d, commit %d, op %d", id, report.executedNumber(),
+				"S4-EXECUTED-COMMIT-OP", "member %d has applied %d, commit %d, op %d", id, report.executedNumber(),
 				report.commitNumber(), report.opNumber());
 		check(report.quorum().needed() == report.configuration().size() / 2 + 1, "S2-QUORUM",
-				"member %d needs %d of %d", id, report.quorum().needed(), report.configuration().size());
+				"member %d uses a quorum of %d out of %d", id, report.quorum().needed(), report.configuration().size());
 		Inside inside = life.inside();
 		check(inside == null || inside.lastNormalView() <= report.view(), "S4-LOG-VIEW",
 				"member %d is in view %d with a later view's log", id, report.view());
@@ -271,7 +272,7 @@ final class StateChecker {
 		check(report.commitNumber() >= last.commitNumber(), "S4-MONOTONE-COMMIT", "member %d went from commit %d to %d",
 				id, last.commitNumber(), report.commitNumber());
 		check(report.executedNumber() >= last.executedNumber(), "S4-MONOTONE-EXECUTED",
-				"member %d went from executed %d to %d", id, last.executedNumber(), report.executedNumber());
+				"member %d went from applied %d to %d", id, last.executedNumber(), report.executedNumber());
 	}
 
 	private void checkBounds(ReplicaReport report, @Nullable ReplicaReport last) {

@@ -139,7 +139,7 @@ public final class Story extends ChangeStory<Story> {
 	public static Story durableAtEverySecondMember(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet().atEverySecondMember()))
 			.eventuallyFormed(replicas)
-			.eventually("it is on their disks",
+			.eventually("the entry is on their disks",
 					(cluster) -> cluster.count((replica) -> replica.memory().isOnDisk()) == replicas / 2);
 	}
 
@@ -193,7 +193,7 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	private Story eventuallyOnDisk(int replicas) {
-		return eventually("it is on all disks",
+		return eventually("the entry is on all disks",
 				(cluster) -> cluster.count((replica) -> replica.memory().isOnDisk()) == replicas);
 	}
 
@@ -269,7 +269,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @param outcomes how it may end
 	 */
 	public Story ends(Outcome... outcomes) {
-		eventually("the last call ends", (cluster) -> outcome() != Outcome.PENDING);
+		eventually("the last call completes", (cluster) -> outcome() != Outcome.PENDING);
 		return tell(() -> check(Arrays.asList(outcomes).contains(outcome()), "STORY", "%s should be %s", this.last,
 				List.of(outcomes)));
 	}
@@ -337,7 +337,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @param condition whether it is
 	 */
 	public Story now(String what, Predicate<Cluster> condition) {
-		return tell(() -> check(condition.test(this.simulator.cluster()), "STORY", "it should be so: %s", what));
+		return tell(() -> check(condition.test(this.simulator.cluster()), "STORY", "expected: %s", what));
 	}
 
 	public Story eventuallyCondition(int member, Code code) {

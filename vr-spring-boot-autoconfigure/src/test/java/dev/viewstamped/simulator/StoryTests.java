@@ -1,20 +1,14 @@
 package dev.viewstamped.simulator;
 
-import java.util.Set;
-import java.util.UUID;
-
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.GetState;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.StartView;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.simulator.Invocation.Outcome;
-
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -167,7 +161,7 @@ class StoryTests {
 			.write()
 			.write()
 			.answered()
-			.eventually("member 2 has them", (cluster) -> cluster.replica(2).report().executedNumber() >= 3)
+			.eventually("member 2 has the entries", (cluster) -> cluster.replica(2).report().executedNumber() >= 3)
 			.drop(-1, 2, Prepare.class, NewState.class, GetState.class)
 			.write()
 			.answered()

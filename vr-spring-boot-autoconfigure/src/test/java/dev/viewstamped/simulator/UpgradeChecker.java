@@ -78,7 +78,7 @@ final class UpgradeChecker {
 	 */
 	void executes(int memberId, int level) {
 		check(level <= this.agreed.level(), "S17-LEVEL-AGREED",
-				"a command at member %d sees level %d, and no replica has executed more than %s", memberId, level,
+				"a command at member %d sees level %d, but no replica has applied more than %s", memberId, level,
 				this.agreed);
 		Process process = this.processes.get(memberId);
 		if (process != null) {
@@ -147,7 +147,7 @@ final class UpgradeChecker {
 	private void checkFounder(int memberId, Versions versions) {
 		Versions newest = this.newestStarted.getOrDefault(memberId, Versions.FIRST);
 		check(newest.cover(versions), "S17-ALL-CAN",
-				"a new group starts with %s, and member %d has never supported more than %s", versions, memberId,
+				"a new group starts with %s, but member %d has never supported more than %s", versions, memberId,
 				newest);
 	}
 
@@ -158,7 +158,8 @@ final class UpgradeChecker {
 		@Nullable Heard heard = process.heard.get(other);
 		long most = (long) (TOLERANCE * this.cluster.options().viewChangeTimeoutNanos());
 		check(heard != null && nowNanos(primary) - heard.atNanos <= most && heard.newest.cover(versions), "S17-ALL-CAN",
-				"member %d goes on to %s, and of %d it knows %s", primary, versions, other, heard);
+				"member %d upgrades to %s, but its latest report from member %d is %s", primary, versions, other,
+				heard);
 	}
 
 	/** By its own clock, which stands still while its machine is suspended. */

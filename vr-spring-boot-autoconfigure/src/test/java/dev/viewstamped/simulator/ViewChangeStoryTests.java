@@ -51,7 +51,7 @@ class ViewChangeStoryTests {
 			.crash(1)
 			.pass()
 			.hold(-1, 2, DoViewChange.class)
-			.eventually("member 2 is to be primary",
+			.eventually("member 2 is the designated primary",
 					(cluster) -> cluster.replica(2).report().view() == 2
 							&& cluster.replica(2).report().status() == Status.VIEW_CHANGE)
 			.hold(2, 4, NewState.class)

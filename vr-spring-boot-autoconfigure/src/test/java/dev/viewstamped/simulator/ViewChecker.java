@@ -120,7 +120,7 @@ final class ViewChecker {
 		for (Life other : others) {
 			ReplicaReport its = other.last();
 			check(its == null || its.status() != Status.NORMAL || its.memberId() == id || its.groupId().equals(groupId),
-					"S12-ONE-GROUP", "member %d is normal in another group than member %d", id, other.memberId());
+					"S12-ONE-GROUP", "member %d is normal in a different group than member %d", id, other.memberId());
 		}
 	}
 
@@ -185,8 +185,9 @@ final class ViewChecker {
 			}
 		}
 		check(members.size() >= report.quorum().needed(), "S15-FORGOTTEN-PROMISE",
-				"member %d starts %s with the promises of %s only; the others have been forgotten", report.memberId(),
-				view, members);
+				"member %d starts %s with valid "
+						+ "view change messages from %s only; the other senders have restarted since",
+				report.memberId(), view, members);
 	}
 
 	private record MemberKey(UUID groupId, int memberId) {

@@ -147,7 +147,7 @@ final class HttpConnection {
 			close();
 		}
 		catch (IOException ex) {
-			System.err.println("A connection did not close: " + ex);
+			System.err.println("Failed to close a connection: " + ex);
 		}
 	}
 

@@ -31,7 +31,7 @@ public interface Kv extends AutoCloseable {
 	 * @return the number of puts of that key that the answer has seen
 	 */
 	default CompletableFuture<Long> read(Operation operation) {
-		throw new UnsupportedOperationException("This system is not measured with reads");
+		throw new UnsupportedOperationException("The benchmark does not measure reads for this system");
 	}
 
 	@Override

@@ -88,7 +88,7 @@ public class PassedLock implements Kv {
 		try {
 			// The lock goes round once more
 			if (!this.threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-				throw new IOException("Somebody still waits for the lock");
+				throw new IOException("A caller is still waiting for the lock");
 			}
 		}
 		catch (InterruptedException ex) {

@@ -199,7 +199,7 @@ final class ConfigLoad {
 		}
 
 		private void end() {
-			System.out.print("in all: ");
+			System.out.print("total: ");
 			print(ConfigLoad.this.done.sum() - this.doneBefore, System.nanoTime() - this.startNanos,
 					ConfigLoad.this.longestTotalNanos.get());
 		}

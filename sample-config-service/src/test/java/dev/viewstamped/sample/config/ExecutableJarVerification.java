@@ -40,7 +40,8 @@ class ExecutableJarVerification {
 	void startsFromAotCache() throws IOException, InterruptedException {
 		String home = (Runtime.version().feature() >= 25) ? System.getProperty("java.home")
 				: System.getenv("JAVA_HOME_25");
-		assumeThat(home).as("The AOT cache needs Java 25: set JAVA_HOME_25 to the folder of such a JDK").isNotNull();
+		assumeThat(home).as("The AOT cache requires Java 25. Set JAVA_HOME_25 to the directory of a JDK 25")
+			.isNotNull();
 		startsWithSharedClasses("-XX:AOTCache", home);
 	}
 

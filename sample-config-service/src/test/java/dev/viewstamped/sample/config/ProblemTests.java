@@ -265,7 +265,7 @@ class ProblemTests {
 		HttpResponse<String> response = this.http.delete(this.pair + "/a");
 		assertProblem(response, 504, this.pair + "/a", false);
 		assertThat(Http.json(response).get("detail").stringValue()).contains("No answer within 5 s",
-				"may have been applied");
+				"The outcome of the write is unknown");
 	}
 
 	@Test

@@ -125,7 +125,7 @@ public final class Clients implements AutoCloseable {
 		for (Future<?> client : this.running) {
 			client.get();
 		}
-		System.out.println("Calls that were tried again: " + this.retries.sum());
+		System.out.println("Retried calls: " + this.retries.sum());
 		return List.copyOf(this.errors);
 	}
 

@@ -54,11 +54,11 @@ final class Lan implements AutoCloseable {
 		String probe = "vrprobe" + ProcessHandle.current().pid();
 		Shell.Outcome added = Shell.tryRun("ip netns add " + probe);
 		if (added.status() != 0) {
-			return "network namespaces cannot be made here (root and iproute2 are needed): " + added.text();
+			return "network namespaces cannot be created here (root and iproute2 are required): " + added.text();
 		}
 		Shell.Outcome linked = Shell.tryRun("ip -n " + probe + " link add lan type bridge");
 		Shell.run("ip netns del " + probe);
-		return (linked.status() != 0) ? "bridges cannot be made here: " + linked.text() : "";
+		return (linked.status() != 0) ? "bridges cannot be created here: " + linked.text() : "";
 	}
 
 	/**

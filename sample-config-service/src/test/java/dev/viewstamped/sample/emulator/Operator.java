@@ -165,7 +165,7 @@ final class Operator {
 	}
 
 	private static @Nullable JsonNode unanswered(Pod pod, IOException ex) {
-		System.out.println("No answer of " + pod + ": " + ex);
+		System.out.println("No response from " + pod + ": " + ex);
 		return null;
 	}
 
@@ -173,7 +173,7 @@ final class Operator {
 		long endNanos = System.nanoTime() + PATIENCE.toNanos();
 		while (!wanted.isThere()) {
 			if (System.nanoTime() - endNanos > 0) {
-				throw new IllegalStateException("Waited in vain for " + what + ": " + describe());
+				throw new IllegalStateException("Timed out waiting for " + what + ": " + describe());
 			}
 			TimeUnit.MILLISECONDS.sleep(200);
 		}

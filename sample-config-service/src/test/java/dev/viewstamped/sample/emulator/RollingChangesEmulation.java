@@ -113,7 +113,7 @@ class RollingChangesEmulation {
 		pods.loseNode(primary);
 		TimeUnit.SECONDS.sleep(5);
 		report("lose the node of the primary " + primary);
-		step("give the node up", () -> {
+		step("abandon the node", () -> {
 			pods.giveUpNode(primary);
 			operator.awaitAllReady(3);
 		});

@@ -24,7 +24,8 @@ final class Shell {
 	static void run(String command) {
 		Outcome outcome = tryRun(command);
 		if (outcome.status() != 0) {
-			throw new IllegalStateException("'" + command + "' ended with " + outcome.status() + ": " + outcome.text());
+			throw new IllegalStateException(
+					"'" + command + "' exited with " + outcome.status() + ": " + outcome.text());
 		}
 	}
 
@@ -34,7 +35,7 @@ final class Shell {
 			String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
 			if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
 				process.destroyForcibly();
-				return new Outcome(-1, "it does not end");
+				return new Outcome(-1, "timed out");
 			}
 			return new Outcome(process.exitValue(), text);
 		}

@@ -129,10 +129,10 @@ final class Deployment implements AutoCloseable {
 	 * Wait until all copies take requests.
 	 */
 	void awaitReady() {
-		await("all copies to be ready", () -> {
+		await("all replicas to be ready", () -> {
 			for (SampleProcess process : all()) {
 				if (!process.isRunning()) {
-					throw new IllegalStateException(process + " has ended:\n" + process.output());
+					throw new IllegalStateException(process + " exited:\n" + process.output());
 				}
 			}
 			return all().stream().allMatch(SampleProcess::isReady);

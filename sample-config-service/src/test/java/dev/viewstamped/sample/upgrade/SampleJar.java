@@ -19,7 +19,7 @@ record SampleJar(String name, Path path) {
 	 * The jar of the present sources.
 	 */
 	static SampleJar present() {
-		return new SampleJar("the present sources", BUILT.toAbsolutePath());
+		return new SampleJar("the current sources", BUILT.toAbsolutePath());
 	}
 
 	/**

@@ -136,7 +136,7 @@ final class SampleProcess {
 	void stop() throws InterruptedException {
 		this.process.destroy();
 		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
-			throw new IllegalStateException(this + " does not stop");
+			throw new IllegalStateException(this + " did not stop");
 		}
 	}
 

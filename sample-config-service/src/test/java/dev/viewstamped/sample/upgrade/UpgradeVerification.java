@@ -81,12 +81,12 @@ class UpgradeVerification {
 			roll(group, order, to, false, "--vr.upgrade.soak=0s");
 			JsonNode after = group.awaitSame("/build/protocol");
 			if (!after.equals(before)) {
-				step("go on to protocol version " + after, () -> group.awaitAgreement(after));
+				step("upgrade to protocol version " + after, () -> group.awaitAgreement(after));
 				refuse(group, mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			}
 			// While there are writes, each member takes the checkpoints that the others
 			// take
-			System.out.println("All have the same state: " + group.awaitSame("/checkpoint/digest"));
+			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
 			List<String> errors = clients.end();
 			System.out.println(this.history.size());
 			for (int id = 0; id < MEMBERS; id++) {
@@ -128,7 +128,7 @@ class UpgradeVerification {
 	 */
 	private void refuse(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
-		step("stop " + id + ", start " + from + " in vain", () -> {
+		step("stop " + id + ", fail to start " + from, () -> {
 			group.member(id).stop();
 			SampleProcess refused = group.restart(id, from);
 			group.await("refusal of " + refused, () -> refused.output().contains(reason));

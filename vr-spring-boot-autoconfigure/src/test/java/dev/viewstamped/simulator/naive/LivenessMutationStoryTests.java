@@ -40,7 +40,8 @@ class LivenessMutationStoryTests {
 			.later(0.05)
 			.pass()
 			.later(0.3)
-			.now("view 1 has begun", (cluster) -> cluster.replica(B).isNormalIn(1) && cluster.replica(C).isNormalIn(1))
+			.now("view 1 has started",
+					(cluster) -> cluster.replica(B).isNormalIn(1) && cluster.replica(C).isNormalIn(1))
 			.resume(A)
 			.converges();
 	}
@@ -90,7 +91,7 @@ class LivenessMutationStoryTests {
 		for (int member : new int[] { C, D, E }) {
 			story.drop(A, member).later(2.5).pass().later(3);
 		}
-		story.now("no view was begun", (cluster) -> cluster.maxView() == 0).converges();
+		story.now("no view was started", (cluster) -> cluster.maxView() == 0).converges();
 	}
 
 	@Test
@@ -121,7 +122,7 @@ class LivenessMutationStoryTests {
 			.eventuallyNormalIn(3, A, B)
 			.resume(C)
 			.later(10)
-			.now("no further view was begun", (cluster) -> cluster.maxView() == 3)
+			.now("no further view was started", (cluster) -> cluster.maxView() == 3)
 			.writeAt(A)
 			.answered()
 			.converges();
@@ -149,7 +150,7 @@ class LivenessMutationStoryTests {
 			.writeAt(A)
 			.answered()
 			.later(0.1)
-			.now("member 2 has all", (cluster) -> opNumber(cluster, C) == opNumber(cluster, A))
+			.now("member 2 has all entries", (cluster) -> opNumber(cluster, C) == opNumber(cluster, A))
 			.converges();
 	}
 
@@ -195,7 +196,7 @@ class LivenessMutationStoryTests {
 			.later(3)
 			.resume(B, C)
 			.later(3)
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 

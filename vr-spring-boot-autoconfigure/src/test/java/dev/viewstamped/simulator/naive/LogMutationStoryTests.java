@@ -129,7 +129,7 @@ class LogMutationStoryTests {
 			.later(0.05)
 			.pass()
 			.drop(B, -1, Prepare.class, NewState.class, Commit.class)
-			.eventually("member 3 is taking the log of view 1", (cluster) -> isFetching(cluster, D))
+			.eventually("member 3 is fetching the log of view 1", (cluster) -> isFetching(cluster, D))
 			.crash(B)
 			.pass()
 			.write()

@@ -23,41 +23,41 @@ class MutationTests {
 	private static final long SEEDS = 2000;
 
 	static final List<Mutation> MUTATIONS = List.of(
-			Mutation.of("commits what one member too few has acknowledged",
+			Mutation.of("commits with one acknowledgement too few",
 					NaiveRule.replace("values[values.length - needed()]",
 							"values[Math.min(values.length - needed() + 1, values.length - 1)]"),
 					"HELD-BY-QUORUM", "VIEW-HAS-COMMITTED", "SAME-COMMITTED", "AGREEMENT", "NOT-STOPPED"),
-			Mutation.of("acknowledges what it has not appended",
+			Mutation.of("acknowledges entries that it has not appended",
 					NaiveRule.replace("append(prepare.parent(), prepare.entries());", """
 							append(prepare.parent(), prepare.entries());
 							this.state.send(this.state.primary(), new PrepareOk(this.state.header(),
 									prepare.parent().opNumber() + prepare.entries().size()));"""),
 					"ACKNOWLEDGED-IS-HELD", "HELD-BY-QUORUM", "VIEW-HAS-COMMITTED", "NOT-STOPPED"),
-			Mutation.of("takes a commit-number beyond its log",
+			Mutation.of("accepts a commit-number beyond its log",
 					NaiveRule.replace("Math.min(knownCommitNumber, this.log.opNumber())", "knownCommitNumber"),
 					"EXECUTED-COMMIT-OP"),
-			Mutation.of("takes a lower commit-number",
+			Mutation.of("accepts a lower commit-number",
 					NaiveRule.replace("if (reached > this.commitNumber)", "if (reached != this.commitNumber)"),
 					"EXECUTED-COMMIT-OP", "MONOTONE-COMMIT"),
-			Mutation.of("forgets which view its log is of",
+			Mutation.of("forgets which view its log belongs to",
 					NaiveRule.replace("this.state.setView(newView, newView);",
 							"this.state.setView(newView, this.state.lastNormalView());"),
 					"ONE-LOG-IN-VIEW", "PROMISED-IS-DURABLE", "LOG-VIEW", "ACKNOWLEDGED-IS-HELD", "VIEW-HAS-COMMITTED"),
-			Mutation.of("begins a view with the shortest log",
+			Mutation.of("starts a view with the shortest log",
 					NaiveRule.replace("return candidate.history().opNumber() > best.history().opNumber();",
 							"return candidate.history().opNumber() < best.history().opNumber();"),
 					"NOT-STOPPED", "VIEW-HAS-COMMITTED", "HELD-BY-QUORUM"),
-			Mutation.of("cuts its log to ask for another one",
+			Mutation.of("truncates its log before it fetches another one",
 					NaiveRule.replace("this.common = this.state.log().history()", """
 							this.state.log().replaceAfter(this.state.commitNumber(), List.of());
 							this.common = this.state.log().history()"""), "LOG-KEPT", "VIEW-HAS-COMMITTED", "SENDER",
 					"HELD-BY-QUORUM", "NO-COMMITTED-OP-REMOVED"),
-			Mutation.of("cuts one entry too many",
+			Mutation.of("truncates one entry too many",
 					NaiveRule.replace("while (this.opNumber > keep) {",
 							"while (this.opNumber > Math.max(this.base.opNumber(), keep - 1)) {"),
 					"VIEW-HAS-COMMITTED", "LOG-KEPT", "NO-COMMITTED-OP-REMOVED", "HELD-BY-QUORUM", "NO-GAP-ON-DISK",
 					"does not follow", "EXECUTED-COMMIT-OP"),
-			Mutation.of("takes two logs for the same too far",
+			Mutation.of("overestimates the common prefix of two logs",
 					NaiveRule.replace("Math.min(mine.lastOpNumber(), theirs.lastOpNumber())",
 							"Math.max(mine.lastOpNumber(), theirs.lastOpNumber())"),
 					"NOT-STOPPED", "ONE-LOG-IN-VIEW", "AGREEMENT", "HELD-BY-QUORUM", "NO-GAP-ON-DISK",
@@ -68,25 +68,25 @@ class MutationTests {
 							"this.state.participants().broadcast(made); this.proposal = null; form(group);"),
 					"LIVENESS", "ONE-GROUP", "NOT-STOPPED")
 				.from(5),
-			Mutation.of("executes before it is committed",
+			Mutation.of("applies entries before they are committed",
 					NaiveRule.replace("this.executedNumber < this.state.commitNumber()",
 							"this.executedNumber < this.state.log().opNumber()"),
 					"EXECUTED-COMMIT-OP"),
-			Mutation.of("skips the entry of a session that is gone", NaiveRule.replace("result = apply(entry);",
+			Mutation.of("skips the entry of an evicted session", NaiveRule.replace("result = apply(entry);",
 					"result = (this.clientTable.find(entry.client(), entry.session()) != null) ? apply(entry) : NOTHING;"),
 					"NO-GAP", "AGREEMENT", "SAME-STATE", "RESULT", "HEAD")
 				.from(5),
-			Mutation.of("appends a result that comes late",
+			Mutation.of("appends a result that arrives late",
 					NaiveRule.replace("if (this.running == ended) { this.running = null; if (isCurrent(ended)) {",
 							"if (this.state.isPrimary()) { this.running = null; if (this.state.isPrimary()) {"),
 					"HEAD", "SAME-STATE", "EXACTLY-ONCE", "RESULT", "does not follow"),
-			Mutation.of("keeps the head over a view change",
+			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),
-			Mutation.of("answers queries and takes checkpoints from the head",
+			Mutation.of("serves queries and takes checkpoints from the speculative state",
 					NaiveRule.replace("present = new StateMaps(); present.restore(this.applied.snapshot());",
 							"present = this.applied;"),
 					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD", "STATE-SIZE"),
-			Mutation.of("takes a request that is in the log again",
+			Mutation.of("appends a request that is already in the log",
 					NaiveRule.replace(
 							"if (this.execution.inFlight().isKnown(request.session(), request.requestNumber())) {",
 							"if (false) {"),
@@ -94,47 +94,47 @@ class MutationTests {
 			Mutation.of("loses replies of a large window",
 					NaiveRule.replace("while (reply.requestNumber() - this.low > this.replies.length) { grow(); }", ""),
 					"EXACTLY-ONCE"),
-			Mutation.of("takes the time of its own clock", NaiveRule
+			Mutation.of("uses the time of its own clock", NaiveRule
 				.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
 						"this.state.time().wallClockNanos()")
 				.and("&& entry.timestampNanos() > lastTimestampNanos()", ""), "TIMESTAMPS"),
-			Mutation.of("gives requests a place though it is a backup",
+			Mutation.of("sequences requests although it is a backup",
 					NaiveRule.replace("if (this.state.isPrimary()) { this.routes.learn(",
 							"if (this.state.isNormal()) { this.routes.learn("),
 					"AGREEMENT", "HELD-BY-QUORUM", "ONE-LOG-IN-VIEW", "SAME-COMMITTED", "SAME-ENTRY",
 					"SAME-CLIENT-TABLE", "NOT-STOPPED"),
-			Mutation.of("refuses what it has given a place",
+			Mutation.of("rejects a request that it has already sequenced",
 					NaiveRule.replace("this.admission.append(arrival); return null;",
 							"this.admission.append(arrival); return this.normalCase.hasRoom() ? null : Reason.BUSY;"),
 					"DID-NOT-HAPPEN"),
-			Mutation.of("takes a command of any size",
+			Mutation.of("accepts a command of any size",
 					NaiveRule.replace("request.payload().length > this.state.limits().maxCommandBytes()", "false"),
 					"S10-REFUSED"),
-			Mutation.of("takes a command that the service does not know",
+			Mutation.of("accepts a command that the service does not know",
 					NaiveRule.replace("!this.execution.knows(request.payload())", "false"), "S10-REFUSED"),
-			Mutation.of("answers a read as if all that is committed were executed",
+			Mutation.of("serves a read as if all committed entries were applied",
 					NaiveRule.replace("long opNumber = ClientReads.this.execution.executedNumber(); byte[] present",
 							"long opNumber = ClientReads.this.state.commitNumber(); byte[] present"),
 					"READ-VALUE", "READ-COMMITTED")
 				.from(59),
-			Mutation.of("tells a client that timed out that nothing happened",
+			Mutation.of("reports a timed-out command as not applied",
 					NaiveRule.replace("if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
 			Mutation
-				.of("goes on to newer versions without a silent member",
+				.of("upgrades without waiting for an unreachable member",
 						NaiveRule.replace("builds.silent() == null &&", ""), "ALL-CAN")
 				.from(48),
 			Mutation
-				.of("goes on to newer versions without asking standbys",
+				.of("upgrades without checking the standbys",
 						NaiveRule.replace("liveness.silentNanos(standby.memberId()) <= goneNanos", "false"), "ALL-CAN")
 				.from(22),
 			Mutation
-				.of("shows commands a level that a view change may take back",
+				.of("exposes a level to commands that a view change may revert",
 						NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
 							.and("this.execution.executedMembership().versions().level()",
 									"this.execution.lastMembership().versions().level()"),
 						"LEVEL-AGREED")
 				.from(12),
-			Mutation.of("uses a request-number again",
+			Mutation.of("reuses a request-number",
 					NaiveRule.replace("this.inFlight.remove(request); this.repliedNanos = now;", """
 							this.inFlight.remove(request);
 							if (request.number() == this.lastNumber && request.number() > acknowledged() + 1) {
@@ -149,11 +149,11 @@ class MutationTests {
 						"TIMER-EARLY")
 				.from(30),
 			Mutation
-				.of("repeats a timer whose command was given up",
+				.of("repeats a timer whose command was aborted",
 						NaiveRule.replace("this.context.removeTimer(record);", ""), "TIMER-ONCE")
 				.from(606),
 			Mutation
-				.of("ends the leases of locks early",
+				.of("expires lock leases early",
 						NaiveRule.replace("return nanos + nanos / DRIFT_PART;", "return nanos / 10;"), "ONE-HOLDER")
 				.from(222),
 			Mutation.of("checks a command against the quota without the state",
@@ -167,7 +167,7 @@ class MutationTests {
 								"(draft.width() > width) ? draft.length() - length : 0"),
 						"S20-STATE-SIZE")
 				.from(7),
-			Mutation.of("forgets who waits for a lock",
+			Mutation.of("forgets the waiters of a lock",
 					NaiveRule.replace("if (next != null) { grant(next,", "if (false) { grant(next,"), "LIVENESS-LOCKS")
 				.from(6));
 

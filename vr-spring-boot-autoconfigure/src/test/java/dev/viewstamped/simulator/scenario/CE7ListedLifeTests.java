@@ -42,7 +42,7 @@ class CE7ListedLifeTests {
 			.release(StartEpoch.class)
 			.pass()
 			.recovers(0)
-			.now("it is no primary of view 0", (cluster) -> !cluster.replica(0).isNormalIn(0))
+			.now("it is not the primary of view 0", (cluster) -> !cluster.replica(0).isNormalIn(0))
 			.write()
 			.answered()
 			.converges();

@@ -47,7 +47,7 @@ class D10HalfTakenLogTests {
 			.pass();
 		story.separate(A, B, C, D, E)
 			.drop(D, C, NewState.class)
-			.eventually("member 2 is to be primary", (cluster) -> cluster.replica(C).report().view() == 2
+			.eventually("member 2 is the designated primary", (cluster) -> cluster.replica(C).report().view() == 2
 					&& cluster.replica(C).report().status() == Status.VIEW_CHANGE);
 		story.eventuallyNormalIn(3, D)
 			.look(D, (report) -> assertThat(report.opNumber()).isEqualTo(8))

@@ -85,8 +85,9 @@ class D11UnreachableLogTests {
 	}
 
 	private static Story toBePrimary(Story story) {
-		return story.eventually("member 1 is to be primary", (cluster) -> cluster.replica(B).report().view() == 1
-				&& cluster.replica(B).report().status() == Status.VIEW_CHANGE);
+		return story.eventually("member 1 is the designated primary",
+				(cluster) -> cluster.replica(B).report().view() == 1
+						&& cluster.replica(B).report().status() == Status.VIEW_CHANGE);
 	}
 
 }

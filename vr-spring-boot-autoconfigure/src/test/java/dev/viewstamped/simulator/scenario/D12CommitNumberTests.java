@@ -37,7 +37,7 @@ class D12CommitNumberTests {
 			.drop(A, D, Commit.class)
 			.writeAt(A)
 			.answered()
-			.eventually("member 4 has executed it", (cluster) -> cluster.replica(E).report().executedNumber() == 4)
+			.eventually("member 4 has applied it", (cluster) -> cluster.replica(E).report().executedNumber() == 4)
 			.hold(E, B, DoViewChange.class)
 			.crash(A);
 		story.eventuallyNormalIn(1, E)

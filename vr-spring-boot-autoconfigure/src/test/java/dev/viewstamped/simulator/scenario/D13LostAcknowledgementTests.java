@@ -39,7 +39,7 @@ class D13LostAcknowledgementTests {
 			.pending()
 			.converges()
 			.answeredAlready()
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0);
+			.now("no view was started", (cluster) -> cluster.maxView() == 0);
 	}
 
 	/**
@@ -63,7 +63,7 @@ class D13LostAcknowledgementTests {
 			.look(B, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
 			.pass()
 			.eventually("the command is committed", (cluster) -> cluster.replica(B).report().commitNumber() == 4)
-			.now("one view was begun", (cluster) -> cluster.maxView() == 1)
+			.now("one view was started", (cluster) -> cluster.maxView() == 1)
 			.converges();
 	}
 
@@ -74,9 +74,9 @@ class D13LostAcknowledgementTests {
 	@Test
 	void acknowledgementThatIsNotRepeatedIsCaught() {
 		ONCE.isCaughtBy(D13LostAcknowledgementTests.class, "commandIsCommittedThoughItsAcknowledgementsAreLost",
-				"no view was begun");
+				"no view was started");
 		ONCE.isCaughtBy(D13LostAcknowledgementTests.class,
-				"commandOfAnEarlierViewIsCommittedThoughItsAcknowledgementIsLost", "one view was begun");
+				"commandOfAnEarlierViewIsCommittedThoughItsAcknowledgementIsLost", "one view was started");
 	}
 
 	@Test

@@ -37,7 +37,7 @@ class D17LostStateTests {
 		story.crash(A, B, C)
 			.restart(A, B)
 			.later(10)
-			.now("two of three form nothing", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 0)
+			.now("two of three form no group", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 0)
 			.restart(C)
 			.eventually("a group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 3);
 		assertThat(story.groups()).hasSize(1).doesNotContainAnyElementsOf(before);
@@ -96,7 +96,7 @@ class D17LostStateTests {
 			.write()
 			.ends(Outcome.DID_NOT_HAPPEN, Outcome.UNKNOWN)
 			.later(20)
-			.now("the restarted ones have not recovered",
+			.now("the restarted members have not recovered",
 					(cluster) -> !cluster.replica(B).isNormal() && !cluster.replica(C).isNormal());
 	}
 
@@ -119,7 +119,7 @@ class D17LostStateTests {
 			.later(20)
 			.eventuallyCondition(B, Code.STATE_LOST)
 			.eventuallyCondition(C, Code.STATE_LOST)
-			.now("the restarted ones have not recovered",
+			.now("the restarted members have not recovered",
 					(cluster) -> !cluster.replica(B).isNormal() && !cluster.replica(C).isNormal());
 	}
 
@@ -196,7 +196,7 @@ class D17LostStateTests {
 			.isolate(C)
 			.restart(A, B)
 			.later(10)
-			.now("they form nothing", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 1)
+			.now("they form no group", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 1)
 			.heal()
 			.eventuallyCondition(A, Code.STATE_LOST)
 			.eventuallyCondition(B, Code.STATE_LOST)

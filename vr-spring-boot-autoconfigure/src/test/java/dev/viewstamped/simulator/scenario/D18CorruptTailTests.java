@@ -37,7 +37,7 @@ class D18CorruptTailTests {
 			.restart(B)
 			.look(B, (report) -> assertThat(report.status()).isEqualTo(Status.RECOVERING))
 			.later(3)
-			.now("members 1 and 2 begin nothing", (cluster) -> !cluster.replica(B).isNormal())
+			.now("members 1 and 2 start no view", (cluster) -> !cluster.replica(B).isNormal())
 			.resume(A)
 			.pass()
 			.recovers(B)

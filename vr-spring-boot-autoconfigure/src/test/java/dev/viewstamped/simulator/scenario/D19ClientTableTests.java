@@ -38,9 +38,10 @@ class D19ClientTableTests {
 			.later(0.2)
 			.writeAt(B)
 			.later(0.2)
-			.now("the log of member 0 is cut", (cluster) -> cluster.replica(A).report().figures().firstOpNumber() > 3)
+			.now("the log of member 0 is truncated",
+					(cluster) -> cluster.replica(A).report().figures().firstOpNumber() > 3)
 			.resume(C)
-			.eventually("member 2 has all",
+			.eventually("member 2 has all entries",
 					(cluster) -> cluster.replica(C).report().executedNumber() == cluster.replica(A)
 						.report()
 						.executedNumber())

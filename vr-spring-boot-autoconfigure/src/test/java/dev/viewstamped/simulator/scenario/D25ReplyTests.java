@@ -123,7 +123,7 @@ class D25ReplyTests {
 			.answered()
 			.write()
 			.answered()
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 

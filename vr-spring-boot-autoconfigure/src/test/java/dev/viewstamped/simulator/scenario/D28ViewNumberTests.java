@@ -89,7 +89,8 @@ class D28ViewNumberTests {
 			.separate(C, A, B)
 			.drop(-1, A, DoViewChange.class)
 			.drop(-1, B, DoViewChange.class)
-			.eventually("member 1 is to be primary of view 4", (cluster) -> cluster.replica(B).report().view() == 4)
+			.eventually("member 1 is the designated primary of view 4",
+					(cluster) -> cluster.replica(B).report().view() == 4)
 			.release(C, B, DoViewChange.class)
 			.later(0.2)
 			.look(B, (report) -> assertThat(report.view()).isEqualTo(4))

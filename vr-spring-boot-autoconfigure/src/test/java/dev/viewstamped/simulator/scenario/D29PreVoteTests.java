@@ -26,7 +26,7 @@ class D29PreVoteTests {
 			.later(20)
 			.write()
 			.answered()
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 
@@ -35,7 +35,7 @@ class D29PreVoteTests {
 		NaiveRule
 			.replace("this.state.participants().broadcast(new StartViewChange(this.state.header(), false));"
 					+ " considerVotes();", "enterView(this.state.view() + 1);")
-			.isCaughtBy(getClass(), "halfDeafBackupDoesNotDisturb", "no view was begun");
+			.isCaughtBy(getClass(), "halfDeafBackupDoesNotDisturb", "no view was started");
 	}
 
 	/**
@@ -46,7 +46,7 @@ class D29PreVoteTests {
 		NaiveRule
 			.replace("return isRecent(this.state.self()) && votes >=" + " this.state.quorums().needed();",
 					"return votes >= 1;")
-			.isCaughtBy(getClass(), "halfDeafBackupDoesNotDisturb", "no view was begun");
+			.isCaughtBy(getClass(), "halfDeafBackupDoesNotDisturb", "no view was started");
 	}
 
 	/**
@@ -67,7 +67,7 @@ class D29PreVoteTests {
 			.later(1)
 			.write()
 			.answered()
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 
@@ -76,7 +76,7 @@ class D29PreVoteTests {
 		NaiveRule
 			.replace("return voted != null && this.state.nowNanos() - voted <="
 					+ " this.state.timing().viewChangeTimeoutNanos();", "return voted != null;")
-			.isCaughtBy(getClass(), "suspicionThatHasPassedDoesNotCount", "no view was begun");
+			.isCaughtBy(getClass(), "suspicionThatHasPassedDoesNotCount", "no view was started");
 	}
 
 	/**
@@ -89,7 +89,7 @@ class D29PreVoteTests {
 			.later(3)
 			.write()
 			.answered()
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 

@@ -40,7 +40,7 @@ class D30AbdicationTests {
 			.answered()
 			.deafen(A)
 			.write()
-			.eventually("a view is begun", (cluster) -> cluster.maxView() >= 1)
+			.eventually("a view is started", (cluster) -> cluster.maxView() >= 1)
 			.writeAt(B)
 			.answered()
 			.converges();
@@ -163,7 +163,7 @@ class D30AbdicationTests {
 			.later(10)
 			.write()
 			.answered()
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 
@@ -206,7 +206,7 @@ class D30AbdicationTests {
 			.read(Consistency.LINEARIZABLE)
 			.answered()
 			.later(3)
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 

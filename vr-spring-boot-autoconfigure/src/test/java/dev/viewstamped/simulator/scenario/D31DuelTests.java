@@ -40,7 +40,7 @@ class D31DuelTests {
 			.slow(14)
 			.later(3)
 			.crash(A)
-			.eventually("a later view is begun",
+			.eventually("a later view is started",
 					(cluster) -> cluster.count((replica) -> replica.isNormal() && replica.report().view() > 0) == 2)
 			.now("few views failed", (cluster) -> cluster.maxView() < 10)
 			.converges();

@@ -30,7 +30,7 @@ class D35EffectAtCommitTests {
 			.eventuallyNormalIn(1, 1, 2)
 			.pass()
 			.later(1)
-			.now("epoch 0 goes on", (cluster) -> cluster.replica(1).report().configuration().epoch() == 0)
+			.now("epoch 0 continues", (cluster) -> cluster.replica(1).report().configuration().epoch() == 0)
 			.write()
 			.answered()
 			.heal()

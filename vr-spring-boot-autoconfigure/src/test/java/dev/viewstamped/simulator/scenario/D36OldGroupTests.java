@@ -83,8 +83,7 @@ class D36OldGroupTests {
 			.operatorIsAnswered(Outcome.ACCEPTED)
 			.eventuallyInEpoch(1, 3, 4, 5)
 			.resume(2)
-			.eventually("member 2 has executed what it has",
-					(cluster) -> cluster.replica(2).report().executedNumber() == 3)
+			.eventually("member 2 has applied its log", (cluster) -> cluster.replica(2).report().executedNumber() == 3)
 			.later(1)
 			.now("it is still there", (cluster) -> cluster.replica(2).report().status() == Status.TRANSITIONING)
 			.now("it knows who was replaced",
@@ -198,7 +197,7 @@ class D36OldGroupTests {
 			.pause(1, 2)
 			.crash(0)
 			.restart(0)
-			.eventually("it is told of epoch 0", (cluster) -> cluster.replica(0).isUp())
+			.eventually("it learns of epoch 0", (cluster) -> cluster.replica(0).isUp())
 			.resume(1, 2)
 			.recovers(0)
 			.converges();

@@ -28,7 +28,7 @@ class D37CheckEpochTests {
 			.reconfigure(0, 1, 3)
 			.operatorIsAnswered(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
-			.eventually("members say that it is complete",
+			.eventually("members report that it is complete",
 					(cluster) -> cluster.replica(3).report().membership().change().phase() == Phase.COMPLETE)
 			.converges();
 	}
@@ -58,7 +58,7 @@ class D37CheckEpochTests {
 			.eventuallyChecked(1)
 			.separate(2, 3, 4)
 			.restart(2)
-			.eventually("2 takes itself for the primary",
+			.eventually("member 2 believes that it is the primary",
 					(cluster) -> cluster.replica(2).report().role() == Role.PRIMARY)
 			.reconfigureAt(2, 3, 4, 5)
 			.later(0.1)

@@ -46,7 +46,7 @@ class D3FirstBootTests {
 			.happens(Disks.lose(B))
 			.restart(B, C)
 			.later(10)
-			.now("they form nothing, and begin no view", (cluster) -> !cluster.replica(B).isNormal())
+			.now("they form no group and start no view", (cluster) -> !cluster.replica(B).isNormal())
 			.pass()
 			.restart(A)
 			.recovers(B)

@@ -41,7 +41,7 @@ class D5EvenGroupTests {
 		Story story = Story.formed(4).write().answered();
 		story.separate(A, C, D);
 		story.separate(B, C, D);
-		story.write().later(6).now("no view was begun", (cluster) -> cluster.maxView() == 0).converges();
+		story.write().later(6).now("no view was started", (cluster) -> cluster.maxView() == 0).converges();
 	}
 
 	/**
@@ -55,7 +55,7 @@ class D5EvenGroupTests {
 			.separate(A, B)
 			.write()
 			.later(6)
-			.now("no view was begun", (cluster) -> cluster.maxView() == 0)
+			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 

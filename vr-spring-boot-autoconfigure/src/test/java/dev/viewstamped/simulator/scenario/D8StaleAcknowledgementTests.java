@@ -64,7 +64,7 @@ class D8StaleAcknowledgementTests {
 			.pass()
 			.isolate(A)
 			.isolate(D)
-			.eventually("a view is begun without members 0 and 3",
+			.eventually("a view is started without members 0 and 3",
 					(cluster) -> cluster.count((replica) -> replica.isNormal() && replica.report().view() > 5) == 3)
 			.write()
 			.answered()

@@ -78,7 +78,7 @@ class D9LogOfTheLatestViewTests {
 		story.separate(A, B, C, D, E);
 		story.separate(C, A, B, D, E);
 		story
-			.eventually("a view is begun by members 1, 3 and 4",
+			.eventually("a view is started by members 1, 3 and 4",
 					(cluster) -> cluster.count((replica) -> replica.isNormal() && replica.report().view() > 2) == 3)
 			.converges();
 	}

@@ -38,7 +38,7 @@ class FoundingVersionsTests {
 	@Test
 	void founderOfAnOldReleaseKeepsTheGroupAtItsVersions() {
 		found(NEWEST, NEWEST, Versions.FIRST).writes(3)
-			.now("all founders can read the log", hasAgreedOn(Versions.FIRST))
+			.now("all initial members can read the log", hasAgreedOn(Versions.FIRST))
 			.converges();
 	}
 

@@ -29,7 +29,7 @@ class NewerReleaseTests {
 			.restart(C)
 			.eventuallyPrimary(C)
 			.later(20)
-			.now("the role stays there", (cluster) -> cluster.replica(C).report().role() == Role.PRIMARY)
+			.now("the leadership stays there", (cluster) -> cluster.replica(C).report().role() == Role.PRIMARY)
 			.idle()
 			.converges();
 	}

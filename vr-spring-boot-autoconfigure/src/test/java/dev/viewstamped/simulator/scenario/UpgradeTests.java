@@ -20,12 +20,12 @@ class UpgradeTests {
 	@Test
 	void groupGoesOnWhenTheLastMemberIsReplaced() {
 		replace(Story.formed(3).writes(3), 1, 2).later(5)
-			.now("an old member can read all", (cluster) -> !isAgreed(cluster))
+			.now("an old member can read everything", (cluster) -> !isAgreed(cluster))
 			.writes(3)
 			.happens((cluster) -> cluster.releases().set(0, NEWER))
 			.crash(0)
 			.restart(0)
-			.eventually("the group goes on", UpgradeTests::isAgreed)
+			.eventually("the group upgrades", UpgradeTests::isAgreed)
 			.writes(3)
 			.converges();
 	}
@@ -37,7 +37,7 @@ class UpgradeTests {
 			.restart(2)
 			.recovers(2)
 			.later(5)
-			.now("the group stays with what all can", (cluster) -> !isAgreed(cluster))
+			.now("the group keeps the versions that all members support", (cluster) -> !isAgreed(cluster))
 			.writes(3)
 			.converges();
 	}
@@ -47,7 +47,7 @@ class UpgradeTests {
 		replace(Story.formed(3).writes(3), 1, 2, 0).pause(2)
 			.later(8)
 			.resume(2)
-			.eventually("the group goes on", UpgradeTests::isAgreed)
+			.eventually("the group upgrades", UpgradeTests::isAgreed)
 			.converges();
 	}
 
@@ -60,11 +60,11 @@ class UpgradeTests {
 	@Test
 	void standbyIsWaitedFor() {
 		replace(Story.formed(3).join(3).writes(3), 1, 2, 0).later(5)
-			.now("a standby can read all", (cluster) -> !isAgreed(cluster))
+			.now("a standby can read everything", (cluster) -> !isAgreed(cluster))
 			.happens((cluster) -> cluster.releases().set(3, NEWER))
 			.crash(3)
 			.restart(3)
-			.eventually("the group goes on", UpgradeTests::isAgreed)
+			.eventually("the group upgrades", UpgradeTests::isAgreed)
 			.converges();
 	}
 
@@ -94,7 +94,7 @@ class UpgradeTests {
 			.pass()
 			.restart(1)
 			.answered()
-			.eventually("the group goes on", UpgradeTests::isAgreed)
+			.eventually("the group upgrades", UpgradeTests::isAgreed)
 			.converges();
 	}
 
@@ -108,13 +108,13 @@ class UpgradeTests {
 
 	@Test
 	void oldProcessThatComesLaterDisturbsNobody() {
-		replace(Story.formed(3).writes(3), 1, 2, 0).eventually("the group goes on", UpgradeTests::isAgreed)
+		replace(Story.formed(3).writes(3), 1, 2, 0).eventually("the group upgrades", UpgradeTests::isAgreed)
 			.happens((cluster) -> cluster.releases().set(2, Versions.FIRST))
 			.crash(2)
 			.restart(2)
 			.writes(3)
 			.later(5)
-			.now("nobody gives it the state", (cluster) -> !cluster.replica(2).isNormal())
+			.now("no member sends it the state", (cluster) -> !cluster.replica(2).isNormal())
 			.happens((cluster) -> cluster.releases().set(2, NEWER))
 			.crash(2)
 			.restart(2)

@@ -50,7 +50,7 @@ class LargerWorldsTests {
 
 	@Test
 	void genesisWithARestartAndTimeouts() {
-		SearchResult result = Searches.fromStart("genesis with a restart and time-outs",
+		SearchResult result = Searches.fromStart("bootstrap with a restart and timeouts",
 				Bounds.of(WORLDS).restarts(1).commonClock(0, 1).identities(6));
 		assertThat(result.exhausted()).isTrue();
 		assertThat(result.types()).contains("Withdraw");
@@ -58,7 +58,8 @@ class LargerWorldsTests {
 
 	@Test
 	void genesisWithTwoRestartsAndMoreQuestions() {
-		Searches.fromStart("genesis with two restarts and more questions", Bounds.of(WORLDS).restarts(2).identities(6));
+		Searches.fromStart("bootstrap with two restarts and more requests",
+				Bounds.of(WORLDS).restarts(2).identities(6));
 	}
 
 }

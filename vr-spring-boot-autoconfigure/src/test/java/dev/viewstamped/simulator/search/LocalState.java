@@ -38,7 +38,7 @@ record LocalState(int number, int memberId, int life, @Nullable LocalState befor
 
 	@Override
 	public String toString() {
-		return "member " + this.memberId + " life " + this.life + ": " + this.report;
+		return "member " + this.memberId + " incarnation " + this.life + ": " + this.report;
 	}
 
 }

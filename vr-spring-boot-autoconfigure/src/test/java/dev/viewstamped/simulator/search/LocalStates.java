@@ -83,7 +83,7 @@ final class LocalStates {
 				return new Digest(hash.getLong(), hash.getLong());
 			}
 			catch (NoSuchAlgorithmException ex) {
-				throw new IllegalStateException("Every Java platform has SHA-256", ex);
+				throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
 			}
 		}
 
@@ -211,7 +211,7 @@ final class LocalStates {
 			case SUBMIT -> run.submit(request(step.argument()));
 			case HEARTBEAT -> run.pass(2 * ReplicaRun.HEARTBEAT_NANOS);
 			case TIMEOUT -> run.pass(ReplicaRun.LONGEST_NANOS + 1);
-			case RESTART -> throw new IllegalArgumentException("A restart begins another life");
+			case RESTART -> throw new IllegalArgumentException("A restart starts a new incarnation");
 		}
 	}
 
@@ -256,10 +256,10 @@ final class LocalStates {
 		String member = "member " + step.memberId();
 		return switch (step.kind()) {
 			case DELIVER -> deliver(step);
-			case SUBMIT -> "the client hands command " + step.argument() + " to " + member;
+			case SUBMIT -> "the client submits command " + step.argument() + " to " + member;
 			case HEARTBEAT -> "two heartbeat intervals pass at " + member;
-			case TIMEOUT -> "all time-outs pass at " + member;
-			case RESTART -> member + " dies and starts again without state";
+			case TIMEOUT -> "all timeouts elapse at " + member;
+			case RESTART -> member + " crashes and restarts without state";
 		};
 	}
 

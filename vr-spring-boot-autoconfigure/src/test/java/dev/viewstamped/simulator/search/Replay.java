@@ -58,7 +58,7 @@ final class Replay {
 	 */
 	void take(Step step) {
 		if (step.kind() == Step.Kind.DELIVER && !this.messages.contains(step.argument())) {
-			throw new IllegalStateException("Nobody has sent this: " + this.states.describe(step));
+			throw new IllegalStateException("This message was never sent: " + this.states.describe(step));
 		}
 		play(step);
 		boolean more = true;

@@ -64,7 +64,7 @@ class SearchTests {
 		Replay replay = search.replay();
 		Step step = new Step(Step.Kind.DELIVER, 0, search.messages() - 1);
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> replay.take(step))
-			.withMessageContaining("Nobody has sent");
+			.withMessageContaining("This message was never sent");
 	}
 
 	private static void walk(Search search, Bounds bounds) {

@@ -42,7 +42,7 @@ final class Searches {
 	}
 
 	static SearchResult genesisWithRestarts() {
-		return fromStart("genesis with two restarts", Bounds.of(400_000).restarts(2).identities(5));
+		return fromStart("bootstrap with two restarts", Bounds.of(400_000).restarts(2).identities(5));
 	}
 
 	static SearchResult formed(String name, Bounds bounds) {

@@ -101,7 +101,7 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 					.stream()
 					.anyMatch((command) -> command.startsWith(start)
 							&& command.endsWith("command " + reply.requestNumber())),
-				"ACKNOWLEDGED", () -> reply + " though " + this.executed);
+				"ACKNOWLEDGED", () -> reply + " although " + this.executed);
 	}
 
 	/**

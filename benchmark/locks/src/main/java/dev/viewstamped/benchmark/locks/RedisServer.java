@@ -28,7 +28,7 @@ public final class RedisServer {
 			.redirectError(ProcessBuilder.Redirect.INHERIT)
 			.start();
 		Parent.follow();
-		throw new IOException("The server has ended with " + server.waitFor());
+		throw new IOException("The server exited with " + server.waitFor());
 	}
 
 }

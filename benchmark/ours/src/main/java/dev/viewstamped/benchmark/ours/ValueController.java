@@ -99,7 +99,7 @@ class ValueController implements DisposableBean {
 		}
 		catch (IOException ex) {
 			// The client has gone, and counts an error
-			logger.debug("An answer could not be written", ex);
+			logger.debug("Failed to write a response", ex);
 		}
 	}
 

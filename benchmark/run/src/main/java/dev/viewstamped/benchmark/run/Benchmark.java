@@ -93,7 +93,7 @@ public final class Benchmark {
 				case KILL -> primary.kill();
 				case FREEZE -> primary.freeze();
 				case TERMINATE -> primary.terminate();
-				case NONE -> throw new IllegalStateException("Nothing happens in row " + row.name());
+				case NONE -> throw new IllegalStateException("Row " + row.name() + " makes no progress");
 			}
 		});
 		this.faults.computeIfAbsent(row.name(), (name) -> new FaultCell(name, FAULT_CLIENTS))
@@ -103,7 +103,7 @@ public final class Benchmark {
 	private void report(String machine) throws IOException {
 		StringBuilder page = new StringBuilder();
 		page.append("Machine: %s.%n%n".formatted(machine));
-		page.append("Rounds: %d. Burn-in at least %d s, warm-up %d s, measured %d s; medians (least..greatest).%n%n"
+		page.append("Rounds: %d. Burn-in at least %d s, warm-up %d s, measured %d s; medians (min..max).%n%n"
 			.formatted(this.options.rounds(), this.options.burnInSeconds(), this.options.warmupSeconds(),
 					this.options.seconds()));
 		if (!this.cells.isEmpty()) {

@@ -78,7 +78,7 @@ final class Child implements AutoCloseable {
 	void checkAlive() {
 		if (!this.process.isAlive()) {
 			throw new IllegalStateException(
-					"Process %d ended with %d; its log is %s".formatted(pid(), this.process.exitValue(), this.log));
+					"Process %d exited with %d; its log is %s".formatted(pid(), this.process.exitValue(), this.log));
 		}
 	}
 
@@ -98,7 +98,7 @@ final class Child implements AutoCloseable {
 			line = this.said.poll(timeoutSeconds, TimeUnit.SECONDS);
 		}
 		if (line == null || !line.startsWith(word)) {
-			throw new IllegalStateException("Process %d said '%s' instead of '%s'; its log is %s".formatted(pid(),
+			throw new IllegalStateException("Process %d printed '%s' instead of '%s'; its log is %s".formatted(pid(),
 					(line != null) ? line : "nothing", word, this.log));
 		}
 		return line.substring(word.length()).strip();
@@ -115,7 +115,7 @@ final class Child implements AutoCloseable {
 		try {
 			int exit = new ProcessBuilder("kill", "-STOP", Long.toString(pid())).inheritIO().start().waitFor();
 			if (exit != 0) {
-				throw new IllegalStateException("kill -STOP " + pid() + " ended with " + exit);
+				throw new IllegalStateException("kill -STOP " + pid() + " exited with " + exit);
 			}
 		}
 		catch (IOException ex) {
@@ -129,7 +129,7 @@ final class Child implements AutoCloseable {
 
 	void awaitEnd(int timeoutSeconds) throws InterruptedException {
 		if (!this.process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
-			throw new IllegalStateException("Process %d does not end; its log is %s".formatted(pid(), this.log));
+			throw new IllegalStateException("Process %d did not exit; its log is %s".formatted(pid(), this.log));
 		}
 	}
 

@@ -50,7 +50,7 @@ public final class Comparison {
 			.stream()
 			.mapToLong((name) -> this.trials.seconds(name, this.options) * rounds(name) * builds(name).size())
 			.sum();
-		System.out.printf("This takes about %d minutes, or more if the machine has other things to do%n",
+		System.out.printf("This takes about %d minutes, or longer on a busy machine%n",
 				1 + TimeUnit.SECONDS.toMinutes(seconds));
 		found.forEach(this::run);
 		report(machine);

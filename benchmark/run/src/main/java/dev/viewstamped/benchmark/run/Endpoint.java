@@ -55,7 +55,7 @@ record Endpoint(int port) {
 	private long number(HttpResponse<String> response) throws IOException {
 		if (response.statusCode() != 200) {
 			throw new IOException(
-					"%s answered %d: %s".formatted(response.uri(), response.statusCode(), response.body()));
+					"%s returned %d: %s".formatted(response.uri(), response.statusCode(), response.body()));
 		}
 		return Long.parseLong(response.body());
 	}

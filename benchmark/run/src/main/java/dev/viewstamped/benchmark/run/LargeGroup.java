@@ -260,7 +260,7 @@ final class LargeGroup implements AutoCloseable {
 				failure = ex;
 			}
 			if (secondsSince(start) > TIMEOUT_SECONDS) {
-				throw new IllegalStateException("The group does not get on", failure);
+				throw new IllegalStateException("The group makes no progress", failure);
 			}
 			Thread.sleep(POLL_MILLIS);
 		}

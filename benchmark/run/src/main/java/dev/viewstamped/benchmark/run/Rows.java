@@ -63,14 +63,14 @@ final class Rows {
 		ours("floor-64k", "EchoKv$Floor", "floor with values of 64 KB").replicas(1)
 			.valueBytes(64 * KILOBYTE)
 			.maxClients(MAX_CLIENTS_WITH_LARGE_VALUES);
-		ours("floor-link", "EchoKv$LinkFloor", "floor, without Tomcat's WebSockets, as links are").replicas(1);
+		ours("floor-link", "EchoKv$LinkFloor", "floor, bypassing Tomcat's WebSockets as replica connections do").replicas(1);
 		ours("echo", "EchoKv",
 				"one WebSocket round trip, our client and Tomcat, one connection, a frame for each message")
 			.replicas(1);
-		ours("echo-link", "EchoKv$Link", "echo, without Tomcat's WebSockets, as links are").replicas(1);
-		ours("rest-empty", "EmptyRestKv", "an endpoint that does nothing, at the same servers as rest");
+		ours("echo-link", "EchoKv$Link", "echo, bypassing Tomcat's WebSockets as replica connections do").replicas(1);
+		ours("rest-empty", "EmptyRestKv", "an endpoint that does nothing, on the same servers as rest");
 		ours("rest-empty-blocking", "EmptyRestKv$Blocking",
-				"an endpoint that waits until another thread has done nothing");
+				"an endpoint that waits for an empty task on another thread");
 		row("edge", "edge", "edge.EdgeServer", "edge.EdgeKv",
 				"one server without replication behind jgroups-raft's edge")
 			.replicas(1);
@@ -80,7 +80,7 @@ final class Rows {
 		ours("client", "ClientKv", "from a process without a replica, one client for all lanes");
 		ours("in-process", "OperationsKv", "called on the replicas, lanes spread over them").place(Place.REPLICAS);
 		ours("rest", "RestKv",
-				"over REST at all replicas, a connection for each lane, with a controller that writes the answer itself");
+				"over REST on all replicas, one connection per lane, with a controller that writes the response itself");
 		ours("rest-future", "RestKv$Future", "rest, with a controller that returns the future of submit");
 		ours("rest-blocking", "RestKv$Blocking", "rest, with a controller that waits in execute");
 		ours("client-durable", "ClientKv", "client, with vr.storage.mode=durable")
@@ -123,18 +123,18 @@ final class Rows {
 	}
 
 	private void locks() {
-		ours("locks", "OurLocks", "on the replicas, threads spread over them, which keep released locks")
+		ours("locks", "OurLocks", "on the replicas, with threads spread over them; released locks are cached")
 			.place(Place.REPLICAS);
 		ours("locks-uncached", "OurLocks-uncached", "locks, with a new name each time").place(Place.REPLICAS);
-		ours("locks-leased", "OurLocks-leased", "locks, with a lease of their own, so nothing is kept")
+		ours("locks-leased", "OurLocks-leased", "locks, with an explicit lease, so none is cached")
 			.place(Place.REPLICAS);
 		ours("locks-client", "OurLocks$Free", "from a process without a replica");
 		ours("locks-client-uncached", "OurLocks$Uncached", "locks-client, with a new name each time");
-		ours("lock-passed", "OurLocks$Passed", "from one replica to the other, all in the load's process").replicas(0)
+		ours("lock-passed", "OurLocks$Passed", "passed between two replicas, all in the load generator's process").replicas(0)
 			.maxClients(1);
-		ours("lock-passed-client", "OurLocks$PassedByClients", "from one client to the other").maxClients(1);
+		ours("lock-passed-client", "OurLocks$PassedByClients", "passed between two clients").maxClients(1);
 		locks("jdbc", 0, "none", "JdbcLocks",
-				"Spring Integration 7.2.0 on a table of H2 in the memory of the load's process");
+				"Spring Integration 7.2.0 on an in-memory H2 table in the load generator's process");
 		locks("redis", 1, "RedisServer", "RedisLocks",
 				"Spring Integration 7.2.0 on a Redis server without persistence");
 		locks("zookeeper", 3, "ZooKeeperReplica", "CuratorLocks", "Curator 5.9.0 on ZooKeeper 3.9.3");

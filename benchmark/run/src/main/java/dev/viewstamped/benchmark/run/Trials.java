@@ -106,8 +106,8 @@ final class Trials {
 
 	private void heap(LargeGroup group, String role, long emptyBytes, Figures figures) throws Exception {
 		double bytes = group.heapBytes(role) - emptyBytes;
-		figures.add(role + ", bytes for each entry", bytes / this.entries, Limit.atMost(0.45));
-		figures.add(role + ", the same without the log", (bytes - group.logBytes(role)) / this.entries, Limit.NONE);
+		figures.add(role + ", bytes per entry", bytes / this.entries, Limit.atMost(0.45));
+		figures.add(role + ", bytes per entry without the log", (bytes - group.logBytes(role)) / this.entries, Limit.NONE);
 	}
 
 	private void mostEntries(Options options, Figures figures) throws Exception {
@@ -177,7 +177,7 @@ final class Trials {
 				cluster.checkAlive();
 				few = (few != 0) ? few : result.throughput();
 				figures.add(callers + " callers, lists/s", result.throughput(), Limit.atLeast(1));
-				figures.add(callers + " callers, part of the first", result.throughput() / few, Limit.NONE);
+				figures.add(callers + " callers, throughput relative to the first", result.throughput() / few, Limit.NONE);
 				figures.add(callers + " callers, failures", result.errors(), Limit.NONE);
 			}
 		}
@@ -190,7 +190,7 @@ final class Trials {
 			for (int i = 0; i < STOPS; i++) {
 				unanswered += stops.stop(i % 3);
 			}
-			figures.add(STOPS + " stops, writes without an answer", unanswered, Limit.atMost(0));
+			figures.add(STOPS + " stops, writes without a response", unanswered, Limit.atMost(0));
 		}
 	}
 
@@ -229,8 +229,8 @@ final class Trials {
 		});
 		cluster.checkAlive();
 		if (result.errors() + result.violations() > 0 || !result.drained()) {
-			throw new IllegalStateException("%d errors, %d wrong answers%s, with %d clients".formatted(result.errors(),
-					result.violations(), result.drained() ? "" : ", some without any", clients));
+			throw new IllegalStateException("%d errors, %d wrong results%s, with %d clients".formatted(result.errors(),
+					result.violations(), result.drained() ? "" : ", some without a result", clients));
 		}
 		return result;
 	}

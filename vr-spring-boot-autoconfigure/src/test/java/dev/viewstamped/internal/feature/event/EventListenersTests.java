@@ -97,7 +97,8 @@ class EventListenersTests {
 			change(opNumber);
 		}
 		slow.latch.countDown();
-		assertThat(slow.told.take()).as("it has the whole ring's time to rebuild").isEqualTo("missed up to " + last);
+		assertThat(slow.told.take()).as("the listener has the whole ring buffer's time to rebuild")
+			.isEqualTo("missed up to " + last);
 		change(last + 1);
 		assertThat(slow.told.take()).isEqualTo(String.valueOf(last + 1));
 		assertThat(this.listeners.missed()).isGreaterThanOrEqualTo(last - 1);

@@ -64,7 +64,7 @@ class RemoteChangesTests {
 	void replicaThatHasRestartedKeepsChangesBeforeItIsAsked() throws InterruptedException {
 		ServiceReplica restarted = replica("stock", "prices");
 		assertThat(told()).containsExactly("missed");
-		assertThat(told()).as("it has subscribed").isEmpty();
+		assertThat(told()).as("the listener has subscribed").isEmpty();
 		this.group.add(restarted);
 		put("stock", 1);
 		this.group.ask(restarted);
@@ -81,7 +81,7 @@ class RemoteChangesTests {
 		assertThat(told()).containsExactly("stock 2");
 		assertThat(output).containsOnlyOnce("[prices]");
 		this.group.ask(this.first);
-		assertThat(told()).as("a price has changed meanwhile").containsExactly("missed");
+		assertThat(told()).as("a price changed in the meantime").containsExactly("missed");
 		put("prices", 3);
 		assertThat(told()).containsExactly("prices 3");
 	}

@@ -65,7 +65,7 @@ class LeaderElectionTests {
 		this.locks.cutOff();
 		assertNext("b1 stops", "a1 stops");
 		this.locks.awaitLooks(ROLE, 2);
-		assertThat(this.events).as("the lock that its process has kept is no reason to start again").isEmpty();
+		assertThat(this.events).as("a lock that the process has cached does not cause a restart").isEmpty();
 		this.locks.connect();
 		assertNext("a1 starts with 2", "b1 starts with 2");
 	}

@@ -134,7 +134,7 @@ class LeasedLocksTests {
 		long killedNanos = System.nanoTime();
 		Future<Long> granted = Executors.newSingleThreadExecutor().submit(() -> {
 			HeldLock next = locks(survivor).lock("orphan");
-			assertThat(lost.getCount()).as("the holder knew before").isZero();
+			assertThat(lost.getCount()).as("the holder was notified first").isZero();
 			assertThat(next.fencingToken()).isGreaterThan(held.fencingToken());
 			return System.nanoTime();
 		});

@@ -26,7 +26,7 @@ class LockCacheTests {
 		long before = this.world.opNumber;
 		takeAndRelease("d", LockCache.BATCH);
 		takeAndRelease("d", LockCache.BATCH);
-		assertThat(this.world.opNumber - before).as("a claim for each, and one release").isEqualTo(LockCache.BATCH + 1);
+		assertThat(this.world.opNumber - before).as("one request each, and one release").isEqualTo(LockCache.BATCH + 1);
 		assertThat(firstLocks()).containsExactly("a0", "c0");
 		assertThat(used.isHeld()).isTrue();
 	}

@@ -43,12 +43,12 @@ class LockLeaseTests {
 		this.watch.primary = true;
 		HeldLock lock = take();
 		this.world.pass(LockWorld.LEASE.multipliedBy(6));
-		assertThat(lock.isHeld()).as("its lease is renewed").isTrue();
+		assertThat(lock.isHeld()).as("the lease is renewed").isTrue();
 		this.holder.cutOff = true;
 		this.world.pass(LockWorld.LEASE.dividedBy(2));
 		this.holder.cutOff = false;
 		this.world.pass(LockWorld.LEASE);
-		assertThat(lock.isHeld()).as("it was cut off for a short time").isTrue();
+		assertThat(lock.isHeld()).as("the process was only briefly disconnected").isTrue();
 		this.holder.cutOff = true;
 		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
 	}
@@ -62,7 +62,7 @@ class LockLeaseTests {
 		long commands = this.world.opNumber;
 		HeldLock again = client.locks.lock("stock");
 		again.close();
-		assertThat(this.world.opNumber).as("taken again without a command").isEqualTo(commands);
+		assertThat(this.world.opNumber).as("reacquired without a command").isEqualTo(commands);
 		assertThat(timeToGrant(again)).isLessThan(Duration.ofSeconds(1));
 	}
 
@@ -136,7 +136,7 @@ class LockLeaseTests {
 		HeldLock lasting = take();
 		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("job", Duration.ZERO, Duration.ofSeconds(1)));
 		this.world.pass(Duration.ofSeconds(5));
-		assertThat(lock.renew(Duration.ofSeconds(1))).as("nobody else has wanted it").isTrue();
+		assertThat(lock.renew(Duration.ofSeconds(1))).as("no other process requested the lock").isTrue();
 		this.world.pass(LockWorld.LEASE.multipliedBy(2));
 		assertThat(this.world.query(new ListLocks("", 10))).hasSize(1);
 		assertThat(lasting.isHeld()).isTrue();
@@ -264,7 +264,7 @@ class LockLeaseTests {
 		this.watch.behind = () -> {
 			long claimed = this.world.opNumber;
 			this.watch.behind = () -> {
-				assertThat(this.world.opNumber).as("nothing is claimed anew").isEqualTo(claimed);
+				assertThat(this.world.opNumber).as("no new request is sent").isEqualTo(claimed);
 				this.world.run(new BreakLock(lock.name(), lock.fencingToken()));
 			};
 			this.watch.claims.news().restored();

@@ -110,7 +110,7 @@ class LockTableTests {
 		assertThat(claim(SHOP, 2, true).outcome()).isEqualTo(Outcome.LATE);
 		assertThat(claim(SHOP, 3, true)).isEqualTo(granted());
 		long granted = this.opNumber;
-		assertThat(claim(SHOP, 3, true)).as("the same claim once more")
+		assertThat(claim(SHOP, 3, true)).as("the same request again")
 			.isEqualTo(new LockResponse(Outcome.GRANTED, granted, granted));
 	}
 
@@ -135,7 +135,7 @@ class LockTableTests {
 		long renewed = renewed(SHOP);
 		run(new RenewSession(SHOP, "shop:8080", 10_000, false));
 		assertThat(run(new EndLease(LockRequestId.ofSession(SHOP), renewed))).isFalse();
-		assertThat(locks()).as("it was renewed meanwhile").hasSize(1200);
+		assertThat(locks()).as("the lease was renewed in the meantime").hasSize(1200);
 		renewed = renewed(SHOP);
 		assertThat(run(new EndLease(LockRequestId.ofSession(SHOP), renewed))).isTrue();
 		assertThat(run(new RenewSession(SHOP, "shop:8080", 10_000, true))).isFalse();
@@ -150,9 +150,12 @@ class LockTableTests {
 	void lockWithALeaseOfItsOwnIsItsHoldersUntilSomebodyWantsIt() {
 		claimFor(SHOP, 1, 5000);
 		run(new EndLease(new LockRequestId(SHOP, 1), this.opNumber));
-		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false))).as("nobody wanted it").isTrue();
+		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false)))
+			.as("no other process requested the lock")
+			.isTrue();
 		run(new EndLease(new LockRequestId(SHOP, 1), this.opNumber));
-		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false))).as("it comes late").isFalse();
+		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false))).as("the request arrives late")
+			.isFalse();
 		assertThat(claim(DEPOT, 1, false)).isEqualTo(granted());
 		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 2, 7000, false))).isFalse();
 		assertThat(release(SHOP, 1)).isFalse();
@@ -174,7 +177,7 @@ class LockTableTests {
 		claimFor(DEPOT, 1, 5000);
 		release(SHOP, 1);
 		run(new EndLease(LockRequestId.ofSession(DEPOT), 0));
-		assertThat(locks()).as("nobody is there who would release it").isEmpty();
+		assertThat(locks()).as("no holder is left to release the lock").isEmpty();
 	}
 
 	@Test

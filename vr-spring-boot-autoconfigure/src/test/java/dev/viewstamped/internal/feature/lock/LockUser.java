@@ -117,7 +117,7 @@ public final class LockUser {
 
 	@Override
 	public String toString() {
-		return "claim %s on '%s' as op %s, fencing number %s%s%s".formatted(this.claim, this.lock, this.claimed,
+		return "request %s on '%s' as op %s, fencing token %s%s%s".formatted(this.claim, this.lock, this.claimed,
 				this.fencingNumber, this.leaving ? ", leaving" : "", this.asking ? ", asking" : "");
 	}
 

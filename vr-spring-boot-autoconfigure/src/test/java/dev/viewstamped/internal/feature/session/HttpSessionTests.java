@@ -187,7 +187,7 @@ class HttpSessionTests {
 				.asString()
 				.contains("ShopApplication$Customer");
 			ShopApplication.customerChanged = false;
-			assertThat(browser.text("/me")).as("at a release that can read it").isEqualTo("fay");
+			assertThat(browser.text("/me")).as("in a release that can read the attribute").isEqualTo("fay");
 			ShopApplication.customerChanged = true;
 			logInWithOidc(browser);
 			assertThat(browser.text("/me")).isEqualTo("olga");

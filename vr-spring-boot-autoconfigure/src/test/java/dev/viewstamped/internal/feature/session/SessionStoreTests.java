@@ -50,7 +50,7 @@ class SessionStoreTests {
 		String id = created(Map.of());
 		this.group.pass(TOO_LONG);
 		assertThat(repository(TOO_LONG).findById(id)).isNull();
-		assertThat(repository(Duration.ZERO).findById(id)).as("it has ended").isNull();
+		assertThat(repository(Duration.ZERO).findById(id)).as("the session has expired").isNull();
 	}
 
 	@Test

@@ -100,7 +100,7 @@ class DurableRuntimeTests {
 			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(condition.message()).contains(this.path.toString()).contains("No space left");
 			Awaitility.await().atMost(TIMEOUT).until(() -> !runtime.isRunning());
-			assertThat(wornOut).as("a restart alone is no cure").isFalse();
+			assertThat(wornOut).as("a restart alone does not fix it").isFalse();
 			RepairResult answer = runtime.repair();
 			assertThat(answer.begun()).isFalse();
 			assertThat(answer.message()).startsWith("Member 0 stopped with condition 'storage-error'");
@@ -156,7 +156,7 @@ class DurableRuntimeTests {
 			assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
 			assertThat(stored).isPositive();
 			assertThat(found[0]).isNotSameAs(before);
-			assertThat(found[1]).as("what the disk of the new incarnation has stored").isEqualTo(0L);
+			assertThat(found[1]).as("state stored on the disk of the new incarnation").isEqualTo(0L);
 		}
 	}
 

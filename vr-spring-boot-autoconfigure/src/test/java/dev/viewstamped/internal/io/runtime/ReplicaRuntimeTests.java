@@ -192,7 +192,7 @@ class ReplicaRuntimeTests {
 			.isEqualTo(Code.HANDLER_ERROR);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> reply.get(20, TimeUnit.SECONDS));
 		Awaitility.await().atMost(TIMEOUT).until(() -> !this.runtime.isRunning());
-		assertThat(wornOut).as("a restart is the cure").isTrue();
+		assertThat(wornOut).as("a restart fixes it").isTrue();
 		assertThat(this.runtime.client().submit(bytes("a"), TIMEOUT)).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(ReplicaUnavailableException.class);

@@ -48,8 +48,7 @@ class DirectoryFormatTests {
 	void directoryHasTheBytesOfItsFormat(DirectoryFormat format) throws IOException {
 		String text = text(live(format).directory);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(format)), text);
-		assertThat(text)
-			.as("Only if no release has written the format yet, copy %s to the resources of this test", written)
+		assertThat(text).as("If no release has written this format yet, copy %s to the resources of this test", written)
 			.isEqualTo(read(format));
 	}
 

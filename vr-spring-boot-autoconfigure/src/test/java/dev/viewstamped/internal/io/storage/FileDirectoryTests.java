@@ -205,7 +205,7 @@ class FileDirectoryTests {
 		try (FileDirectory directory = FileDirectory.open(path)) {
 			directory.read("new", 0, ByteBuffer.allocate(1));
 		}
-		assertThat(permissions(path)).as("of an earlier release").isEqualTo("rwx------");
+		assertThat(permissions(path)).as("written by an earlier release").isEqualTo("rwx------");
 		assertThat(permissions(path.resolve("new"))).isEqualTo("rw-------");
 	}
 

@@ -270,7 +270,7 @@ final class ScriptedRun implements StorageListener {
 				return this.states.get(i);
 			}
 		}
-		throw new AssertionError("After %d calls of %d were stored there is %s, lost %s, %s, %s".formatted(this.stored,
+		throw new AssertionError("After %d of %d calls were stored, found %s, lost %s, %s, %s".formatted(this.stored,
 				this.states.size() - 1, found, next.storage().whyStateLost() != null, next.notices,
 				next.directory.list()));
 	}

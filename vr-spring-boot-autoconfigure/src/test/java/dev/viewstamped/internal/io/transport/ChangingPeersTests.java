@@ -70,7 +70,7 @@ class ChangingPeersTests {
 		patiently().until(() -> first.strangers.size() >= 2);
 		assertThat(first.transport.links()).extracting(ConnectionReport::memberId).containsExactly(1);
 		assertThat(first.transport.condition()).isNull();
-		assertThat(stranger.transport.links().get(0).connected()).as("it is not dialled").isFalse();
+		assertThat(stranger.transport.links().get(0).connected()).as("no connection is opened to it").isFalse();
 		first.transport.exchangeWith(List.copyOf(Set.copyOf(first.strangers)));
 		awaitExchange(first, stranger);
 	}

@@ -145,7 +145,7 @@ class ClientTransportTests {
 		assertThat(IntStream.range(0, client.targets()).map(client::memberId)).containsExactly(0, 1);
 		client.follow(List.of(second.member(), third.member()));
 		patiently().until(() -> client.isConnected(2));
-		assertThat(client.isConnected(0)).as("a seed stays").isTrue();
+		assertThat(client.isConnected(0)).as("a seed address is retained").isTrue();
 		assertThat(client.isConnected(1)).isTrue();
 		client.follow(List.of(third.member()));
 		assertThat(client.isConnected(1)).isFalse();

@@ -50,8 +50,7 @@ class MessageFormatTests {
 				+ formats(new MessageCodec<>(ClientMessageCodec.types()).of(version), ClientMessage.class, version);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(version)),
 				formats);
-		assertThat(formats)
-			.as("Only if no release speaks the version yet, copy %s to the resources of this test", written)
+		assertThat(formats).as("If no release uses this version yet, copy %s to the resources of this test", written)
 			.isEqualTo(onRecord(version));
 	}
 

@@ -228,7 +228,7 @@ class ClientSessionTests {
 		client.refuse(refused, Reason.NO_PRIMARY);
 		client.network.forget();
 		client.evict(other);
-		assertThat(sent.get(0).isDone()).as("all of its transmissions were refused").isFalse();
+		assertThat(sent.get(0).isDone()).as("all attempts were rejected").isFalse();
 		for (int i = 1; i < 4; i++) {
 			assertThat(sent.get(i).failure(CommandOutcomeUnknownException.class)).hasMessageContaining("evicted");
 		}

@@ -41,7 +41,8 @@ class CommandRefusalTests {
 		Sent first = this.client.network.next();
 		this.client.refuse(first, Reason.BUSY);
 		Sent second = this.client.awaitSent();
-		assertThat(second.target()).as("busy is no reason to leave the primary").isEqualTo(first.target());
+		assertThat(second.target()).as("a busy primary does not cause a switch to another replica")
+			.isEqualTo(first.target());
 		this.client.executed(second);
 		outcome.reply();
 	}
@@ -142,7 +143,7 @@ class CommandRefusalTests {
 				sent = next;
 			}
 		}
-		assertThat(transmissions).as("more than fit into one mask").isGreaterThan(128);
+		assertThat(transmissions).as("more requests than fit into one mask").isGreaterThan(128);
 		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("5000 ms")
 			.hasMessageContaining("no primary")
 			.hasMessageContaining("was not applied");

@@ -143,7 +143,7 @@ class JoinerTests {
 		tell(member, 0, Groups.location(GROUP, 0, 4, 0, 1, 2));
 		tick(member, 250);
 		assertThat(member.joined()).extracting(Joiner.Joined::memberId).isEqualTo(1);
-		assertThat(this.network.isQuiet()).as("asks not to be taken in").isTrue();
+		assertThat(this.network.isQuiet()).as("does not ask to join").isTrue();
 	}
 
 	/**

@@ -50,7 +50,7 @@ class PendingOperatorRequestTests {
 		assertThat(second.isDone()).isTrue();
 		this.client.receive(0, new OperatorReply(UUID.randomUUID(), one.number(), OperatorReply.Outcome.ACCEPTED, "", 0,
 				Groups.reply(one, OperatorReply.Outcome.ACCEPTED).change()));
-		assertThat(first.isDone()).as("an answer to another client").isFalse();
+		assertThat(first.isDone()).as("a response to another client").isFalse();
 	}
 
 	@Test

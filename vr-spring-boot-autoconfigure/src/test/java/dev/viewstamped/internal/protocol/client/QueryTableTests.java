@@ -158,7 +158,7 @@ class QueryTableTests {
 		Sent again = client.awaitSent();
 		assertThat(again.query().client()).isNotEqualTo(sent.query().client());
 		client.answer(sent, ClientFixture.OTHER_GROUP);
-		assertThat(outcome.isDone()).as("an answer to the old identity").isFalse();
+		assertThat(outcome.isDone()).as("a response to the old identity").isFalse();
 		client.answer(again, ClientFixture.OTHER_GROUP);
 		assertThat(outcome.reply().groupId()).isEqualTo(ClientFixture.OTHER_GROUP);
 	}

@@ -44,7 +44,7 @@ class TargetsTests {
 		client.reply(sent, ClientFixture.GROUP, 3, 50, Reply.Outcome.EXECUTED);
 		assertThat(outcome.isDone()).isTrue();
 		assertThat(client.session.primary()).isZero();
-		assertThat(submit(client).target()).as("the member that has forwarded").isEqualTo(sent.target());
+		assertThat(submit(client).target()).as("the member that forwarded the request").isEqualTo(sent.target());
 	}
 
 	@Test

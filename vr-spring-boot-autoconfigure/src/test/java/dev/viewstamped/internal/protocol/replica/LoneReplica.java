@@ -154,7 +154,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	public <T extends ClientMessage> T onlyReply(Class<T> type) {
 		if (this.replies.size() != 1) {
-			throw new AssertionError("There should be one reply: " + this.replies);
+			throw new AssertionError("Expected exactly one reply: " + this.replies);
 		}
 		return type.cast(this.replies.get(0));
 	}

@@ -65,12 +65,12 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 	void queryIsAnsweredOnceThereIsSomethingToTell() {
 		query(5, 1);
 		pass(350);
-		assertThat(this.replies).as("so that nobody asks again")
+		assertThat(this.replies).as("so that the client does not retry")
 			.hasSizeBetween(3, 4)
 			.allMatch(QueryInProgress.class::isInstance);
 		this.replies.clear();
 		tell(false);
-		assertThat(this.replies).as("it was about something else").isEmpty();
+		assertThat(this.replies).as("the change was unrelated").isEmpty();
 		tell(true);
 		assertThat(this.replies).singleElement().isInstanceOf(QueryReply.class);
 		assertThat(this.listeners).isEmpty();

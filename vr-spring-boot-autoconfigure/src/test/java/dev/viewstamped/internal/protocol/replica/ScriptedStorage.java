@@ -118,7 +118,7 @@ public final class ScriptedStorage implements Storage {
 	public PersistentState promises() {
 		PersistentState current = this.promises;
 		if (current == null) {
-			throw new AssertionError("Nothing was promised");
+			throw new AssertionError("No persistent state was stored");
 		}
 		return current;
 	}

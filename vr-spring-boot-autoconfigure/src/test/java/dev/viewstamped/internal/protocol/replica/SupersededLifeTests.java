@@ -39,7 +39,7 @@ class SupersededLifeTests {
 		this.group.resume(earlier);
 		this.group.run(TIMEOUT_NANOS);
 
-		assertThat(earlier.report().condition()).as("what stopped it").satisfies((condition) -> {
+		assertThat(earlier.report().condition()).as("the reason it stopped").satisfies((condition) -> {
 			assertThat(condition).isNotNull();
 			assertThat(condition.code()).isEqualTo(Code.SUPERSEDED);
 		});
@@ -66,7 +66,7 @@ class SupersededLifeTests {
 		this.group.run(TIMEOUT_NANOS / 2);
 
 		assertThat(this.group.at(0).report().commitNumber()).isEqualTo(1);
-		assertThat(earlier.report().commitNumber()).as("what it commits").isZero();
+		assertThat(earlier.report().commitNumber()).as("its commit-number").isZero();
 	}
 
 	@Test
@@ -76,13 +76,13 @@ class SupersededLifeTests {
 					"row(Prepare.class, ACTIVE, MEMBERS, ITS_VIEW, null,")
 			.and("row(Commit.class, ACTIVE, MEMBERS, ITS_VIEW, (m) -> m.crashVector(),",
 					"row(Commit.class, ACTIVE, MEMBERS, ITS_VIEW, null,")
-			.isCaughtBy(getClass(), "earlierLifeThatOnlyHearsCommitsNothing", "what it commits");
+			.isCaughtBy(getClass(), "earlierLifeThatOnlyHearsCommitsNothing", "its commit-number");
 	}
 
 	@Test
 	void goingOnAsAnEarlierLifeIsCaught() {
 		NaiveRule.replace("else { this.state.stop(new Condition.Superseded(this.state.self())); }", "")
-			.isCaughtBy(getClass(), "earlierLifeThatComesBackStops", "what stopped it");
+			.isCaughtBy(getClass(), "earlierLifeThatComesBackStops", "the reason it stopped");
 	}
 
 }

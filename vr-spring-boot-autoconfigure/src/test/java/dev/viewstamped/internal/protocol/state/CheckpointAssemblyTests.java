@@ -74,8 +74,8 @@ class CheckpointAssemblyTests {
 		assertThat(this.assembly.accept(first, page.length - 10)).isEqualTo(1);
 		assertThat(this.assembly.offset()).isEqualTo(10);
 		assertThat(this.assembly.missing(1)).containsExactly(new MissingPages(List.of(), 0, 1));
-		assertThat(this.assembly.accept(first, 0)).as("not what follows").isZero();
-		assertThat(this.assembly.offset()).as("it has to come again").isZero();
+		assertThat(this.assembly.accept(first, 0)).as("not the expected page").isZero();
+		assertThat(this.assembly.offset()).as("the page must be fetched again").isZero();
 		assertThat(this.assembly.accept(first, page.length - 10)).isEqualTo(1);
 		assertThat(this.assembly.accept(second, 0)).isEqualTo(1);
 		assertThat(this.assembly.fetchedBytes()).isEqualTo(page.length);

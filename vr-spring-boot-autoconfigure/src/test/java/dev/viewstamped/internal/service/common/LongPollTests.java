@@ -37,7 +37,7 @@ class LongPollTests {
 		assertThat(this.woken).isZero();
 		deliver("pen");
 		assertThat(this.woken).isEqualTo(1);
-		assertThat(answer(new AwaitStock("pen", 100)).news()).as("there is something to tell").isNull();
+		assertThat(answer(new AwaitStock("pen", 100)).news()).as("there is a change to report").isNull();
 		news.leave(listener);
 		deliver("pen");
 		assertThat(this.woken).isEqualTo(1);

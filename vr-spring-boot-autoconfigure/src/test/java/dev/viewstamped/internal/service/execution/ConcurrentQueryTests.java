@@ -58,7 +58,7 @@ class ConcurrentQueryTests {
 		assertThat(answer(new Find()).work()).isNull();
 		this.nanosPerLook = 1_000_000;
 		assertThat(answer(new Find()).result()).isNotNull();
-		assertThat(answer(new Find()).result()).as("after a lone slow one").isNotNull();
+		assertThat(answer(new Find()).result()).as("after a single slow call").isNotNull();
 		assertThat(answer(new Find()).work()).isNotNull();
 	}
 

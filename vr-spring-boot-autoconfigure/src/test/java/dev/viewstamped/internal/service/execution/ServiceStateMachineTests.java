@@ -159,7 +159,7 @@ class ServiceStateMachineTests {
 		assertThat(answer(new Put("a", "1"), true).work()).as("sent again").isNotNull();
 		this.nanosPerLook = 10_000_000;
 		execute(new Put("a", "1"));
-		assertThat(answer(new Put("a", "1"), false).work()).as("after a lone slow one").isNull();
+		assertThat(answer(new Put("a", "1"), false).work()).as("after a single slow call").isNull();
 		assertThat(answer(new Put("a", "1"), false).work()).isNotNull();
 	}
 

@@ -278,7 +278,7 @@ class TimerQueueTests {
 		}
 
 		final void add(String text, CommandContext context) {
-			assertThat(context.cancel(context.id())).as("a timer is gone when it runs").isFalse();
+			assertThat(context.cancel(context.id())).as("a timer is removed when it runs").isFalse();
 			this.notes.get().add(text + " at " + context.time().getNano() / 1000);
 		}
 

@@ -59,7 +59,7 @@ class ManagedMapTests {
 				model.remove(key);
 			}
 		}
-		assertThat(range.toList()).as("as it was when asked for").isEqualTo(expected);
+		assertThat(range.toList()).as("as of the time of the request").isEqualTo(expected);
 		assertThat(this.map.size()).isEqualTo(model.size());
 	}
 

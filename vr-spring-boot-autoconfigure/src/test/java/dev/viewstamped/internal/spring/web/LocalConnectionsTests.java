@@ -34,7 +34,7 @@ class LocalConnectionsTests {
 			assertThat(isAccepted()).isTrue();
 		}
 		this.request.setAttribute("org.apache.tomcat.request.forwarded", true);
-		assertThat(isAccepted()).as("where forwarded headers count").isTrue();
+		assertThat(isAccepted()).as("when forwarded headers are honored").isTrue();
 	}
 
 	@Test

@@ -37,7 +37,7 @@ public final class EchoServlet extends HttpServlet {
 
 	private static void failed(Throwable reason) {
 		if (!(reason instanceof IOException)) {
-			throw new IllegalStateException("This Tomcat's connections are none that can be taken over", reason);
+			throw new IllegalStateException("Cannot take over the connections of this Tomcat", reason);
 		}
 	}
 

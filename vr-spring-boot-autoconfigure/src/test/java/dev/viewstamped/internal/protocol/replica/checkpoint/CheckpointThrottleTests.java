@@ -56,7 +56,7 @@ class CheckpointThrottleTests {
 		take(1000, 900, 500);
 		assertThat(this.stride.rank()).isEqualTo(2);
 		take(1000, 900, 501);
-		assertThat(this.stride.rank()).as("twice as much would be too much").isEqualTo(2);
+		assertThat(this.stride.rank()).as("twice the amount would exceed the limit").isEqualTo(2);
 		take(1000, 900, 1001);
 		assertThat(this.stride.rank()).isEqualTo(1);
 	}

@@ -75,7 +75,7 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).containsExactly(1L, 2L);
 		query(5, 2, 4500);
 		work(1);
-		assertThat(this.workedOut).as("its answer may be lost").isEqualTo(3);
+		assertThat(this.workedOut).as("its response may be lost").isEqualTo(3);
 	}
 
 	@Test

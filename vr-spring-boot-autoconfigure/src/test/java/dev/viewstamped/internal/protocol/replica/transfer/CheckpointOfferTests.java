@@ -122,7 +122,7 @@ class CheckpointOfferTests {
 		transfer().checkpoint().on(message(1, 0, 1, new Viewstamp(1, 0, 40)));
 		assertThat(asked()).containsOnly(new Viewstamp(1, 0, 40));
 		transfer().checkpoint().on(message(1, 2, source(), new Viewstamp(1, 2, 50)));
-		assertThat(transfer().checkpoint().isActive()).as("fetching what is gone").isFalse();
+		assertThat(transfer().checkpoint().isActive()).as("fetching a discarded checkpoint").isFalse();
 		transfer().checkpoint().on(message(1, 2, 1, new Viewstamp(1, 2, 50)));
 		assertThat(asked()).endsWith(new Viewstamp(1, 2, 50));
 	}
@@ -130,7 +130,8 @@ class CheckpointOfferTests {
 	@Test
 	void goingOnWithWhatIsGoneIsCaught() {
 		NaiveRule.replace("this.wanted = null; this.pages.suspend(); this.transfer.begin", "this.transfer.begin")
-			.isCaughtBy(getClass(), "checkpointOfALaterViewOfTheNextEpochReplacesOneThatIsGone", "what is gone");
+			.isCaughtBy(getClass(), "checkpointOfALaterViewOfTheNextEpochReplacesOneThatIsGone",
+					"a discarded checkpoint");
 	}
 
 	@Test

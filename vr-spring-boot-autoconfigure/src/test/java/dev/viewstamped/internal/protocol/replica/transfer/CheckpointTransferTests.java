@@ -31,7 +31,8 @@ class CheckpointTransferTests {
 	void backupBeyondTheLogTakesACheckpointAndWhatFollows() {
 		this.group.isolate(2);
 		this.group.write(205, KEYS);
-		assertThat(this.group.report(0).figures().firstOpNumber()).as("log begins late").isGreaterThan(100);
+		assertThat(this.group.report(0).figures().firstOpNumber()).as("the start of the log was truncated")
+			.isGreaterThan(100);
 		this.group.heal();
 
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
@@ -39,7 +40,7 @@ class CheckpointTransferTests {
 		this.group.assertSameState(2, 0);
 		assertThat(this.group.report(2).view()).isZero();
 		assertThat(this.group.service(2).restored()).isEqualTo(1);
-		assertThat(this.group.sources()).as("spares the primary").containsExactly(1);
+		assertThat(this.group.sources()).as("avoids load on the primary").containsExactly(1);
 		assertThat(this.group.report(2).figures().transfer()).isNull();
 		assertThat(this.group.report(2).figures().transferredBytes()).isEqualTo(this.group.pageBytesTo(2)).isPositive();
 		assertThat(this.group.report(2).figures().transferredPages()).isPositive();
@@ -80,7 +81,7 @@ class CheckpointTransferTests {
 	@Test
 	void replicaRecoversWhileTheGroupGoesOn() {
 		this.group = new CheckpointedGroup(3, 2048).formed();
-		assertThat(recoverWhileTheGroupGoesOn()).as("checkpoints: the log that follows has stayed").isEqualTo(1);
+		assertThat(recoverWhileTheGroupGoesOn()).as("checkpoints: the log after them was retained").isEqualTo(1);
 	}
 
 	@Test
@@ -155,7 +156,7 @@ class CheckpointTransferTests {
 			meanwhile++;
 		}
 
-		assertThat(this.group.sources()).as("spares the primary").containsExactly(1);
+		assertThat(this.group.sources()).as("avoids load on the primary").containsExactly(1);
 		assertThat(meanwhile).as("commands in the meantime").isGreaterThan(3 * CheckpointedGroup.INTERVAL_OPS);
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
 		assertThat(checkpointsAskedFor(2)).isEqualTo(1);
@@ -234,7 +235,7 @@ class CheckpointTransferTests {
 		this.group.assertSameState(2, 0);
 		assertThat(this.group.service(2).restored()).isEqualTo(1);
 		assertThat(checkpointsAskedFor(2)).isEqualTo(2);
-		assertThat(this.group.pageBytesTo(2)).as("what had come is used").isLessThan(KEYS * 180);
+		assertThat(this.group.pageBytesTo(2)).as("pages already received are reused").isLessThan(KEYS * 180);
 	}
 
 	@Test
@@ -284,7 +285,7 @@ class CheckpointTransferTests {
 
 		this.group.runUntil(() -> this.group.hasCaughtUp(1));
 		this.group.assertSameState(1, 2);
-		assertThat(this.group.report(2).view()).as("nobody left the view meanwhile").isEqualTo(2);
+		assertThat(this.group.report(2).view()).as("no replica left the view in the meantime").isEqualTo(2);
 	}
 
 	@Test
