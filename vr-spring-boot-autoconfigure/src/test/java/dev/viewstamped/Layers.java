@@ -17,13 +17,15 @@ public final class Layers {
 			"checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
 
 	/** The whole library. */
-	public static final List<List<String>> ALL = Stream.of(DATA, below("internal.protocol.", "replica", "client"),
-			below("internal.", "thread"), below("internal.io.", "storage transport", "runtime"),
-			below("internal.service.", "common", "json", "key", "handler", "map", "execution", "template"),
-			below("internal.", "group"), below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
-			below("", "integration shedlock"),
-			below("internal.spring.", "actuate config diagnostics", "web", "context"),
-			below("", "autoconfigure", "embedded"))
+	public static final List<List<String>> ALL = Stream
+		.of(DATA, below("internal.protocol.", "replica", "client"), below("internal.", "thread"),
+				below("internal.io.", "storage wire websocket", "tomcat", "transport", "runtime"),
+				below("internal.service.", "common", "json", "key", "handler", "map", "execution", "template"),
+				below("internal.", "group"),
+				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
+				below("", "integration shedlock"),
+				below("internal.spring.", "actuate config diagnostics", "web", "context"),
+				below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();
 

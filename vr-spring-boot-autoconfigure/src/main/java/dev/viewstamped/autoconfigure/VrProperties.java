@@ -260,14 +260,19 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * it can read and change everything, and take the place of members.
 	 * @param sslBundle Name of the SSL bundle for outgoing links, which are encrypted
 	 * then; a replica whose port has an SSL bundle uses that one when not set.
+	 * @param customizeTomcat Whether the library may change the application's embedded
+	 * Tomcat: replace its default protocol handler, close its port early during a
+	 * graceful shutdown, and take over the sockets of the group's own connections.
 	 */
 	public record Transport(@DefaultValue("/vr") String path, @Nullable String secret,
-			@DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle) {
+			@DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle,
+			@DefaultValue("true") boolean customizeTomcat) {
 
 		@Override
 		public String toString() {
 			return "Transport[path=" + this.path + ", secret=" + hidden(this.secret) + ", trustedNetwork="
-					+ this.trustedNetwork + ", sslBundle=" + this.sslBundle + "]";
+					+ this.trustedNetwork + ", sslBundle=" + this.sslBundle + ", customizeTomcat="
+					+ this.customizeTomcat + "]";
 		}
 
 	}

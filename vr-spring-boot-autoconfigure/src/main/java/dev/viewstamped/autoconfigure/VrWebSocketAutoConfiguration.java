@@ -7,8 +7,10 @@ import java.util.function.Supplier;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.io.transport.ReservedThreadsProtocol;
-import dev.viewstamped.internal.io.transport.TomcatUpgradeStrategy;
+import dev.viewstamped.internal.io.tomcat.GracefulProtocol;
+import dev.viewstamped.internal.io.tomcat.TomcatSocketTakeover;
+import dev.viewstamped.internal.io.transport.ConnectionUpgradeStrategy;
+import dev.viewstamped.internal.io.websocket.SocketTakeover;
 import dev.viewstamped.internal.spring.config.OnReplicaCondition;
 import dev.viewstamped.internal.spring.config.SecretCheck;
 import dev.viewstamped.internal.spring.web.ConnectionDrain;
@@ -78,7 +80,8 @@ public final class VrWebSocketAutoConfiguration {
 		}
 		List<HandshakeInterceptor> interceptors = SecretCheck.isLocalOnly(transport) ? List.of(new LocalConnections())
 				: List.of();
-		HandshakeHandler handshakes = new DefaultHandshakeHandler(new TomcatUpgradeStrategy());
+		SocketTakeover takeover = transport.customizeTomcat() ? new TomcatSocketTakeover() : SocketTakeover.NONE;
+		HandshakeHandler handshakes = new DefaultHandshakeHandler(new ConnectionUpgradeStrategy(takeover));
 		Map<String, Object> handlers = Map.of(transport.path() + "/peer",
 				endpoint(runtime.transport().peerHandler(), handshakes, interceptors), transport.path() + "/client",
 				endpoint(runtime.transport().clientHandler(), handshakes, interceptors));
@@ -87,8 +90,9 @@ public final class VrWebSocketAutoConfiguration {
 
 	@Bean
 	@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
-	ConnectionDrain vrConnectionDrain(ApplicationContext context) {
-		return new ConnectionDrain(TOMCAT_PRESENT ? () -> TomcatConfiguration.closePort(context) : () -> {
+	ConnectionDrain vrConnectionDrain(VrProperties properties, ApplicationContext context) {
+		boolean closesPort = TOMCAT_PRESENT && properties.transport().customizeTomcat();
+		return new ConnectionDrain(closesPort ? () -> TomcatConfiguration.closePort(context) : () -> {
 		});
 	}
 
@@ -101,12 +105,13 @@ public final class VrWebSocketAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ TomcatServletWebServerFactory.class, Http11NioProtocol.class })
+	@ConditionalOnBooleanProperty(name = "vr.transport.customize-tomcat", matchIfMissing = true)
 	static class TomcatConfiguration {
 
 		@Bean
 		static WebServerFactoryCustomizer<TomcatServletWebServerFactory> vrTomcatCustomizer() {
 			// No constructor reference: that would link the class before it is tried
-			return (factory) -> setProtocol(factory, () -> new ReservedThreadsProtocol());
+			return (factory) -> setProtocol(factory, () -> new GracefulProtocol());
 		}
 
 		/**
@@ -124,7 +129,8 @@ public final class VrWebSocketAutoConfiguration {
 		}
 
 		/**
-		 * Let Tomcat have another connector instead of its plain one, if it can be made.
+		 * Replace Tomcat's default protocol handler. Keep a handler that the application
+		 * chose, and keep the default if ours is incompatible with this Tomcat version.
 		 */
 		static void setProtocol(TomcatServletWebServerFactory factory, Supplier<ProtocolHandler> protocol) {
 			if (factory.getProtocol().equals(TomcatServletWebServerFactory.DEFAULT_PROTOCOL)) {
@@ -132,7 +138,9 @@ public final class VrWebSocketAutoConfiguration {
 					factory.setProtocol(protocol.get().getClass().getName());
 				}
 				catch (LinkageError ex) {
-					logger.info("Cannot reserve threads for member connections in this version of Tomcat: " + ex);
+					logger.info(
+							"Keeping Tomcat's default protocol handler, because the replacement is incompatible with this Tomcat version: "
+									+ ex);
 				}
 			}
 		}

@@ -1,7 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.autoconfigure.VrWebSocketAutoConfiguration.TomcatConfiguration;
-import dev.viewstamped.internal.io.transport.ReservedThreadsProtocol;
+import dev.viewstamped.internal.io.tomcat.GracefulProtocol;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -16,9 +16,16 @@ class VrWebSocketAutoConfigurationTests {
 	private final TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory();
 
 	@Test
-	void tomcatHasThreadsInReserve() {
+	void defaultProtocolIsReplaced() {
 		TomcatConfiguration.vrTomcatCustomizer().customize(this.factory);
-		assertThat(this.factory.getProtocol()).isEqualTo(ReservedThreadsProtocol.class.getName());
+		assertThat(this.factory.getProtocol()).isEqualTo(GracefulProtocol.class.getName());
+	}
+
+	@Test
+	void protocolThatTheApplicationChoseIsKept() {
+		this.factory.setProtocol("com.example.CustomProtocol");
+		TomcatConfiguration.vrTomcatCustomizer().customize(this.factory);
+		assertThat(this.factory.getProtocol()).isEqualTo("com.example.CustomProtocol");
 	}
 
 	@Test

@@ -1,12 +1,12 @@
 package dev.viewstamped.simulator;
 
-import dev.viewstamped.GroupCondition.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-import dev.viewstamped.internal.io.transport.OlderLink;
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.io.wire.OlderLink;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
-
 import org.jspecify.annotations.Nullable;
 
 /**

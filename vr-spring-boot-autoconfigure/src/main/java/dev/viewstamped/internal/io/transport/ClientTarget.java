@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.transport;
 
+import dev.viewstamped.internal.io.wire.MessageCodec;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import org.jspecify.annotations.Nullable;
 

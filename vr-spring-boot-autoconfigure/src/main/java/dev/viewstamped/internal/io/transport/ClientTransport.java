@@ -11,6 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.io.wire.ClientMessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Member;

@@ -18,6 +18,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
+import dev.viewstamped.internal.io.websocket.ByteSocket;
+import dev.viewstamped.internal.io.websocket.ChannelSocket;
+import dev.viewstamped.internal.io.websocket.StreamSocket;
+import dev.viewstamped.internal.io.websocket.WebSocketInput;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.io.websocket.FrameAssembler;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.Message;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.io.websocket.ByteSocket;
+import dev.viewstamped.internal.io.websocket.SessionFrameSocket;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.socket.BinaryMessage;

@@ -2,10 +2,13 @@ package dev.viewstamped.internal.io.transport;
 
 import java.io.IOException;
 
+import dev.viewstamped.internal.io.transport.OutgoingQueue.FrameBatch;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
+import dev.viewstamped.internal.io.wire.MessageCodec;
 import dev.viewstamped.internal.protocol.message.Message;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+
 import org.springframework.web.socket.CloseStatus;
 
 /**

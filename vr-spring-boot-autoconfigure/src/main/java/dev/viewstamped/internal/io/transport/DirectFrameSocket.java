@@ -8,6 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.io.websocket.ByteSocket;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
+import dev.viewstamped.internal.io.websocket.WebSocketInput;
+import dev.viewstamped.internal.io.websocket.WebSocketOutput;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

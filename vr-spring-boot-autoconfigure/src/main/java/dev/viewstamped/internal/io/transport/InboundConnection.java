@@ -7,6 +7,7 @@ import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Signed;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 

@@ -11,9 +11,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Introduction;
+import dev.viewstamped.internal.io.wire.ClientMessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec.WireFormat;
+import dev.viewstamped.internal.io.wire.PeerMessageCodec;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Member;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -46,11 +55,9 @@ final class InboundConnections {
 
 	private final MessageCodec<ClientMessage> clientCodec = new MessageCodec<>(ClientMessageCodec.types());
 
-	private final MessageCodec<ClientMessage> fromClients = new MessageCodec<>(
-			ClientMessageCodec.typesFrom(ConnectionRole.CLIENT));
+	private final MessageCodec<ClientMessage> fromClients = new MessageCodec<>(typesFrom(ConnectionRole.CLIENT));
 
-	private final MessageCodec<ClientMessage> fromNewcomers = new MessageCodec<>(
-			ClientMessageCodec.typesFrom(ConnectionRole.NEWCOMER));
+	private final MessageCodec<ClientMessage> fromNewcomers = new MessageCodec<>(typesFrom(ConnectionRole.NEWCOMER));
 
 	/** The oldest ones first. */
 	private final Set<Connection> unproven = new LinkedHashSet<>();
@@ -250,6 +257,17 @@ final class InboundConnections {
 		}, () -> endClient(id, link));
 		conversation.accept();
 		link.start();
+	}
+
+	/**
+	 * Return the messages that a replica accepts from a client or a joining replica. Only
+	 * a joining replica may ask to join, and operator requests come only from members.
+	 */
+	private static List<WireFormat<? extends ClientMessage>> typesFrom(ConnectionRole role) {
+		Set<Class<? extends ClientMessage>> taken = (role == ConnectionRole.NEWCOMER)
+				? Set.of(LocateGroup.class, Join.class)
+				: Set.of(Request.class, QueryRequest.class, LocatePrimary.class, LocateGroup.class);
+		return ClientMessageCodec.types().stream().filter((type) -> taken.contains(type.type())).toList();
 	}
 
 	private void endClient(long id, ConnectionSender<ClientMessage> link) {

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Signed;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.socket.CloseStatus;

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.io.websocket.WebSocketInput;
+
 import org.springframework.util.StringUtils;
 
 /**

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.io.transport;
 
+import dev.viewstamped.internal.io.transport.OutgoingQueue.FrameBatch;
+import dev.viewstamped.internal.io.wire.ClientMessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Request;

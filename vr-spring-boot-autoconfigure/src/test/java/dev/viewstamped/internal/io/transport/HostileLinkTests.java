@@ -18,6 +18,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.internal.io.tomcat.TomcatSocketTakeover;
+import dev.viewstamped.internal.io.wire.ClientMessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec;
+import dev.viewstamped.internal.io.wire.RandomMessages;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
@@ -347,7 +351,8 @@ class HostileLinkTests {
 
 	private TransportNode node(int memberId) {
 		TransportNode node = new TransportNode(TransportNode.settings(memberId, 2), this.ports,
-				takesOver() ? new TomcatUpgradeStrategy() : new TomcatUpgradeStrategyTests.ChangedTomcat());
+				takesOver() ? new ConnectionUpgradeStrategy(new TomcatSocketTakeover())
+						: new IncompatibleTomcatTests.ChangedTomcat());
 		this.resources.add(node);
 		this.ports.set(memberId, node.port);
 		node.transport.start();

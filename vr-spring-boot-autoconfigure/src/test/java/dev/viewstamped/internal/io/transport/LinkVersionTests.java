@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.io.transport;
 
-import dev.viewstamped.GroupCondition.Code;
 import java.net.URI;
 import java.security.Principal;
 import java.security.SecureRandom;
@@ -11,7 +10,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.io.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Prepare;
@@ -70,16 +71,18 @@ class LinkVersionTests {
 	@ValueSource(booleans = { true, false })
 	void linkHasTheNewestVersionThatBothEndsSpeak(boolean takesOver) {
 		TransportNode first = start(0, ProtocolRange.SPOKEN,
-				takesOver ? new TomcatUpgradeStrategy() : new TomcatUpgradeStrategyTests.ChangedTomcat());
-		TransportNode second = start(1, ProtocolRange.SPOKEN, new TomcatUpgradeStrategy());
+				takesOver ? new ConnectionUpgradeStrategy(new TomcatSocketTakeover())
+						: new IncompatibleTomcatTests.ChangedTomcat());
+		TransportNode second = start(1, ProtocolRange.SPOKEN,
+				new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		awaitPing(first, second, BUILD);
 		awaitPing(second, first, BUILD);
 	}
 
 	@Test
 	void linkToAnOlderProcessCarriesWhatThatKnows() {
-		TransportNode first = start(0, ProtocolRange.SPOKEN, new TomcatUpgradeStrategy());
-		TransportNode second = start(1, OLD, new TomcatUpgradeStrategy());
+		TransportNode first = start(0, ProtocolRange.SPOKEN, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
+		TransportNode second = start(1, OLD, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		awaitPing(first, second, Build.OLDEST);
 		awaitPing(second, first, Build.OLDEST);
 		long dropped = first.transport.counters().dropped();
@@ -103,8 +106,8 @@ class LinkVersionTests {
 
 	@Test
 	void olderMemberIsRefusedOnceTheGroupHasGoneOn() {
-		TransportNode first = start(0, ProtocolRange.SPOKEN, new TomcatUpgradeStrategy());
-		TransportNode second = start(1, OLD, new TomcatUpgradeStrategy());
+		TransportNode first = start(0, ProtocolRange.SPOKEN, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
+		TransportNode second = start(1, OLD, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		awaitPing(first, second, Build.OLDEST);
 		awaitPing(second, first, Build.OLDEST);
 		first.transport.require(NEWEST);
@@ -125,7 +128,7 @@ class LinkVersionTests {
 	@ParameterizedTest
 	@EnumSource(names = { "PROBE", "NEWCOMER" })
 	void olderProcessThatWantsToBeAMemberIsRefusedOnceTheGroupHasGoneOn(ConnectionRole role) {
-		TransportNode first = start(0, ProtocolRange.SPOKEN, new TomcatUpgradeStrategy());
+		TransportNode first = start(0, ProtocolRange.SPOKEN, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		first.transport.require(NEWEST);
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> dial(first, role).outcome().join())
 			.havingCause()
@@ -135,7 +138,7 @@ class LinkVersionTests {
 
 	@Test
 	void olderClientGoesOnOnceTheGroupHasGoneOn() {
-		TransportNode first = start(0, ProtocolRange.SPOKEN, new TomcatUpgradeStrategy());
+		TransportNode first = start(0, ProtocolRange.SPOKEN, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		OutboundConnection before = dial(first, ConnectionRole.CLIENT);
 		assertThat(before.outcome().join().memberId()).isZero();
 		first.transport.require(NEWEST);
@@ -145,8 +148,8 @@ class LinkVersionTests {
 
 	@Test
 	void endsWithoutACommonVersionBothSaySo() {
-		TransportNode first = start(0, ProtocolRange.SPOKEN, new TomcatUpgradeStrategy());
-		TransportNode second = start(1, LATER, new TomcatUpgradeStrategy());
+		TransportNode first = start(0, ProtocolRange.SPOKEN, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
+		TransportNode second = start(1, LATER, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		for (TransportNode node : List.of(first, second)) {
 			patiently().untilAsserted(() -> assertThat(node.transport.links().get(0).problem())
 				.contains(("Protocol version %s is not compatible with this group, which uses versions %s to %s. "
@@ -201,7 +204,7 @@ class LinkVersionTests {
 	 */
 	private static final class ForgetfulProxy implements RequestUpgradeStrategy {
 
-		private final RequestUpgradeStrategy delegate = new TomcatUpgradeStrategy();
+		private final RequestUpgradeStrategy delegate = new ConnectionUpgradeStrategy(new TomcatSocketTakeover());
 
 		@Override
 		public String[] getSupportedVersions() {

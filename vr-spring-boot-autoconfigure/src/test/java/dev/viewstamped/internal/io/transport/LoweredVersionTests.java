@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.io.transport.HandshakeFrames.Hello;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;

@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
+import dev.viewstamped.internal.io.transport.OutgoingQueue.FrameBatch;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
+import dev.viewstamped.internal.io.wire.ClientMessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;

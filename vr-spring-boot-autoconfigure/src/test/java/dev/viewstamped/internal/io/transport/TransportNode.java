@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.internal.io.tomcat.GracefulProtocol;
+import dev.viewstamped.internal.io.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -87,7 +89,7 @@ class TransportNode implements AutoCloseable {
 	 * @param properties more properties of the web server
 	 */
 	TransportNode(TransportSettings settings, MemberAddresses addresses, String... properties) {
-		this(settings, addresses, new TomcatUpgradeStrategy(), properties);
+		this(settings, addresses, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()), properties);
 	}
 
 	/**
@@ -219,7 +221,7 @@ class TransportNode implements AutoCloseable {
 
 		@Bean
 		static WebServerFactoryCustomizer<TomcatServletWebServerFactory> protocol() {
-			return (factory) -> factory.setProtocol(ReservedThreadsProtocol.class.getName());
+			return (factory) -> factory.setProtocol(GracefulProtocol.class.getName());
 		}
 
 	}

@@ -12,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
+import dev.viewstamped.internal.io.wire.ClientMessageCodec;
+import dev.viewstamped.internal.io.wire.MessageCodec;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;

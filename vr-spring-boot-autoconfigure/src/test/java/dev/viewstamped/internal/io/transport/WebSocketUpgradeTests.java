@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.io.websocket.MemorySocket;
+import dev.viewstamped.internal.io.websocket.WebSocketInput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

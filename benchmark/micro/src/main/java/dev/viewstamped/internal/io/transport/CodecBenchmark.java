@@ -7,10 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.io.wire.MessageCodec;
+import dev.viewstamped.internal.io.wire.PeerMessageCodec;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
-import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -59,8 +62,8 @@ public class CodecBenchmark {
 			.mapToObj((op) -> new Entry(0, 3, 1000 + op, op, Operation.COMMAND, group, 1, op, op - 1,
 					new byte[PAYLOAD_BYTES]))
 			.toList();
-		this.prepare = new Prepare(new Header(group, 0, 3, 0, 1), false, CrashVector.of(), new Viewstamp(0, 3, 1000), 999,
-				batch);
+		this.prepare = new Prepare(new Header(group, 0, 3, 0, 1), false, CrashVector.of(), new Viewstamp(0, 3, 1000),
+				999, batch);
 		this.frame = write();
 	}
 

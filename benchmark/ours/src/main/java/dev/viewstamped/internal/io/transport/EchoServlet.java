@@ -2,6 +2,8 @@ package dev.viewstamped.internal.io.transport;
 
 import java.io.IOException;
 
+import dev.viewstamped.internal.io.tomcat.TomcatSocketTakeover;
+import dev.viewstamped.internal.io.websocket.SocketTakeover;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,6 +16,8 @@ import jakarta.servlet.http.HttpServletResponse;
 public final class EchoServlet extends HttpServlet {
 
 	private static final long serialVersionUID = 1L;
+
+	private final transient SocketTakeover takeover = new TomcatSocketTakeover();
 
 	private final int maxMessageBytes;
 
@@ -31,13 +35,9 @@ public final class EchoServlet extends HttpServlet {
 		response.setHeader("Upgrade", "websocket");
 		response.setHeader("Connection", "upgrade");
 		response.setHeader("Sec-WebSocket-Accept", WebSocketUpgrade.accept(request.getHeader("Sec-WebSocket-Key")));
-		request.upgrade(TomcatUpgrade.class)
-			.to((socket) -> EchoSocket.echo(socket, this.maxMessageBytes), EchoServlet::failed);
-	}
-
-	private static void failed(Throwable reason) {
-		if (!(reason instanceof IOException)) {
-			throw new IllegalStateException("Cannot take over the connections of this Tomcat", reason);
+		if (!this.takeover.takeOver(request, (socket) -> EchoSocket.echo(socket, this.maxMessageBytes),
+				() -> log("The socket takeover failed"))) {
+			throw new ServletException("Cannot take over sockets from this web server");
 		}
 	}
 

@@ -10,6 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.security.SecureRandom;
 
+import dev.viewstamped.internal.io.websocket.ByteSocket;
+import dev.viewstamped.internal.io.websocket.ChannelSocket;
+import dev.viewstamped.internal.io.websocket.FrameSocket;
+import dev.viewstamped.internal.io.websocket.WebSocketInput;
+import dev.viewstamped.internal.io.websocket.WebSocketOutput;
+
 /**
  * One end of a WebSocket connection as a link has it: the same reading and writing, and
  * nothing else.

@@ -1,0 +1,53 @@
+package dev.viewstamped.internal.io.tomcat;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.io.websocket.ByteSocket;
+import dev.viewstamped.internal.io.websocket.SocketTakeover;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Takes sockets without TLS over from Tomcat. It declines with any other web server. If
+ * the Tomcat version turns out to be incompatible, it declines all later requests.
+ */
+public final class TomcatSocketTakeover implements SocketTakeover {
+
+	private static final Log logger = LogFactory.getLog(TomcatSocketTakeover.class);
+
+	private static final String TOMCAT = "Apache Tomcat";
+
+	private final AtomicBoolean compatible = new AtomicBoolean(true);
+
+	@Override
+	public boolean takeOver(HttpServletRequest request, Consumer<ByteSocket> onSocket, Runnable onFailure) {
+		if (!this.compatible.get() || request.isSecure()
+				|| !request.getServletContext().getServerInfo().startsWith(TOMCAT)) {
+			return false;
+		}
+		try {
+			request.upgrade(TomcatUpgrade.class).to(onSocket, (reason) -> {
+				failed(reason);
+				onFailure.run();
+			});
+			return true;
+		}
+		catch (IOException | ServletException | RuntimeException | LinkageError ex) {
+			failed(ex);
+			return false;
+		}
+	}
+
+	private void failed(Throwable reason) {
+		// An IOException means that the remote side disconnected, not that Tomcat changed
+		if (!(reason instanceof IOException) && this.compatible.getAndSet(false)) {
+			logger.info("Cannot take over sockets from this Tomcat; falling back to its WebSocket implementation: "
+					+ reason);
+		}
+	}
+
+}

@@ -1,0 +1,291 @@
+package dev.viewstamped.internal.io.websocket;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+
+/**
+ * Parser for the frames of a WebSocket (RFC 6455 §5). What a client sends is masked, what
+ * a server sends is not.
+ */
+public final class WebSocketInput {
+
+	private static final int PART_BYTES = 1 << 15;
+
+	private static final int MAX_CONTROL_BYTES = 125;
+
+	private static final int MIN_CODE = 1000;
+
+	private static final int MAX_CODE = 4999;
+
+	private static final int CONTINUATION = 0;
+
+	private static final int TEXT = 1;
+
+	private static final int BINARY = 2;
+
+	private static final int CLOSE = 8;
+
+	private static final int PING = 9;
+
+	private static final int PONG = 10;
+
+	private final InputBuffer in;
+
+	private final boolean masked;
+
+	/** Whether the last part of a message is still to come. */
+	private boolean unfinished;
+
+	/**
+	 * Create an input.
+	 * @param masked whether the other end is a client
+	 */
+	public WebSocketInput(Source source, boolean masked) {
+		this.in = new InputBuffer(source);
+		this.masked = masked;
+	}
+
+	/**
+	 * Read a line of the opening handshake.
+	 */
+	public String readLine(int maxBytes) throws IOException {
+		StringBuilder line = new StringBuilder();
+		for (int i = 0; i < maxBytes; i++) {
+			char character = (char) this.in.readByte();
+			if (character == '\n') {
+				int length = line.length();
+				return (length > 0 && line.charAt(length - 1) == '\r') ? line.substring(0, length - 1)
+						: line.toString();
+			}
+			line.append(character);
+		}
+		throw new IOException("a line of the HTTP response exceeds " + maxBytes + " bytes");
+	}
+
+	public void readFrame(Receiver receiver) throws IOException {
+		int first = this.in.readByte();
+		boolean last = (first & 0x80) != 0;
+		int code = first & 0x0f;
+		if (code < CLOSE) {
+			receiver.begun();
+		}
+		int second = this.in.readByte();
+		if ((first & 0x70) != 0 || ((second & 0x80) != 0) != this.masked) {
+			throw new MalformedDataException("invalid WebSocket header " + Integer.toHexString(first << 8 | second));
+		}
+		long length = readLength(second & 0x7f);
+		int key = this.masked ? (int) this.in.readNumber(Integer.BYTES) : 0;
+		if (code >= CLOSE) {
+			readControl(code, last, length, key, receiver);
+		}
+		else {
+			readData(code, last, length, key, receiver);
+		}
+	}
+
+	private long readLength(int shortLength) throws IOException {
+		if (shortLength < 126) {
+			return shortLength;
+		}
+		if (shortLength == 126) {
+			return this.in.readNumber(Short.BYTES);
+		}
+		long length = this.in.readNumber(Long.BYTES);
+		if (length < 0) {
+			throw new MalformedDataException("invalid WebSocket frame length " + length);
+		}
+		return length;
+	}
+
+	private void readControl(int code, boolean last, long length, int key, Receiver receiver) throws IOException {
+		if (!last || length > MAX_CONTROL_BYTES || code > PONG) {
+			throw new MalformedDataException(
+					"invalid WebSocket control frame (opcode " + code + ", " + length + " bytes)");
+		}
+		ByteBuffer content = this.in.readBytes((int) length, key);
+		if (code == CLOSE) {
+			receiver.closed(readCode(content));
+		}
+		else if (code == PING) {
+			receiver.pinged(content);
+		}
+	}
+
+	private static int readCode(ByteBuffer content) throws MalformedDataException {
+		if (!content.hasRemaining()) {
+			return WebSocketOutput.NO_CODE;
+		}
+		int code = (content.remaining() >= Short.BYTES) ? content.getShort() & 0xffff : 0;
+		if (code < MIN_CODE || code > MAX_CODE) {
+			throw new MalformedDataException("invalid WebSocket close code " + code);
+		}
+		return code;
+	}
+
+	private void readData(int code, boolean last, long length, int key, Receiver receiver) throws IOException {
+		if (code == TEXT) {
+			throw new MalformedDataException("expected a binary message");
+		}
+		if (code != (this.unfinished ? CONTINUATION : BINARY)) {
+			throw new MalformedDataException("unexpected WebSocket opcode " + code);
+		}
+		this.unfinished = !last;
+		// What is long comes in parts. Each begins with the key's first byte, since those
+		// before hold a multiple of four bytes
+		long partBytes = (length <= receiver.maxFrameBytes()) ? length : PART_BYTES;
+		long left = length;
+		do {
+			int part = (int) Math.min(left, partBytes);
+			left -= part;
+			receiver.received(this.in.readBytes(part, key), last && left == 0);
+		}
+		while (left > 0);
+	}
+
+	/**
+	 * Takes what frames hold.
+	 */
+	public interface Receiver {
+
+		/**
+		 * How large a frame may be that comes as a whole.
+		 */
+		int maxFrameBytes();
+
+		/**
+		 * Called with the first byte of a part of a binary message.
+		 */
+		default void begun() {
+		}
+
+		/**
+		 * Called with a part of a binary message, which most often is all of it.
+		 * @param part the part, valid during the call
+		 */
+		void received(ByteBuffer part, boolean last);
+
+		/**
+		 * Called when the other end wants to know whether this end lives.
+		 * @param content what it wants to get back
+		 */
+		void pinged(ByteBuffer content) throws IOException;
+
+		/**
+		 * Called when the other end has said that it closes the connection.
+		 */
+		void closed(int code);
+
+	}
+
+	/**
+	 * Where bytes come from.
+	 */
+	@FunctionalInterface
+	public interface Source {
+
+		/**
+		 * Read what there is, at least one byte.
+		 * @return the number of bytes; -1 at the end
+		 */
+		int read(ByteBuffer buffer) throws IOException;
+
+	}
+
+	/**
+	 * Buffer for bytes that were received and not parsed yet. Grows with the bytes that
+	 * arrived, never with what a sender claims.
+	 */
+	private static final class InputBuffer {
+
+		private static final int SMALL_BYTES = 1 << 15;
+
+		/** What is kept while nothing comes, however large the last frame was. */
+		private static final int MAX_IDLE_BYTES = 1 << 17;
+
+		/** The JDK keeps as much outside of the heap for each thread that reads. */
+		private static final int READ_BYTES = 1 << 14;
+
+		private final Source source;
+
+		private final BufferSize size = new BufferSize(SMALL_BYTES);
+
+		private byte[] buffer = new byte[SMALL_BYTES];
+
+		private ByteBuffer bytes = ByteBuffer.wrap(this.buffer);
+
+		private int position;
+
+		private int limit;
+
+		InputBuffer(Source source) {
+			this.source = source;
+		}
+
+		int readByte() throws IOException {
+			return (int) readNumber(Byte.BYTES);
+		}
+
+		long readNumber(int length) throws IOException {
+			require(length);
+			long value = 0;
+			for (int i = 0; i < length; i++) {
+				value = value << Byte.SIZE | this.buffer[this.position++] & 0xff;
+			}
+			return value;
+		}
+
+		/**
+		 * Read bytes, and leave them where they are.
+		 * @param key what they are masked with; 0 if they are not
+		 * @return the bytes, unmasked, valid until the next call
+		 */
+		ByteBuffer readBytes(int length, int key) throws IOException {
+			require(length);
+			ByteBuffer content = ByteBuffer.wrap(this.buffer, this.position, length);
+			if (key != 0) {
+				WebSocketOutput.mask(content, key);
+			}
+			this.position += length;
+			return content;
+		}
+
+		private void require(int length) throws IOException {
+			if (this.limit - this.position >= length) {
+				return;
+			}
+			if (this.position == this.limit) {
+				moveTo(Math.min(MAX_IDLE_BYTES, this.size.after(this.limit, this.buffer.length)));
+			}
+			else if (this.position + length > this.buffer.length) {
+				moveTo(this.buffer.length);
+			}
+			while (this.limit - this.position < length) {
+				if (this.limit == this.buffer.length) {
+					moveTo((int) Math.min(length, 2L * this.buffer.length));
+				}
+				int read = this.source
+					.read(this.bytes.limit(Math.min(this.buffer.length, this.limit + READ_BYTES)).position(this.limit));
+				if (read < 0) {
+					throw new EOFException();
+				}
+				this.limit += read;
+			}
+		}
+
+		private void moveTo(int size) {
+			byte[] before = this.buffer;
+			if (size != before.length) {
+				this.buffer = new byte[size];
+				this.bytes = ByteBuffer.wrap(this.buffer);
+			}
+			this.limit -= this.position;
+			System.arraycopy(before, this.position, this.buffer, 0, this.limit);
+			this.position = 0;
+		}
+
+	}
+
+}

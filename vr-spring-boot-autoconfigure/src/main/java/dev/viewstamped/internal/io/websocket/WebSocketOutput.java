@@ -1,0 +1,176 @@
+package dev.viewstamped.internal.io.websocket;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes the frames of a WebSocket: those of a client masked with a random key (RFC 6455
+ * §5.3), those of a server as they are. They are sent from where they were written.
+ */
+public final class WebSocketOutput {
+
+	/** The code of a close frame without a code. */
+	static final int NO_CODE = 1005;
+
+	private static final int BINARY = 2;
+
+	private static final int CLOSE = 8;
+
+	private static final int PONG = 10;
+
+	private static final int MAX_SHORT_LENGTH = 125;
+
+	private static final int MAX_MEDIUM_LENGTH = 0xffff;
+
+	private static final int MAX_REASON_BYTES = 123;
+
+	/** What is larger is not copied to the kernel by a thread that must not wait. */
+	private static final int MAX_OFFERED_BYTES = (1 << 16) - FrameSocket.HEADER_BYTES;
+
+	private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+	private final ByteSocket socket;
+
+	private final @Nullable RandomGenerator keySource;
+
+	/** Keys to come, since a source that cannot be guessed is slow for so few bytes. */
+	private final byte[] keys = new byte[256];
+
+	private int nextKey = this.keys.length;
+
+	/** What is left of the frame that was sent last. */
+	private ByteBuffer rest = NOTHING;
+
+	/**
+	 * Create an output.
+	 * @param keySource where keys come from; {@code null} at a server
+	 */
+	public WebSocketOutput(ByteSocket socket, @Nullable RandomGenerator keySource) {
+		this.socket = socket;
+		this.keySource = keySource;
+	}
+
+	/**
+	 * Take a message, and send what goes without waiting. {@link #flush()} sends the
+	 * rest.
+	 * @param message the message, after {@link FrameSocket#HEADER_BYTES} of room; this
+	 * output's own from here on unless it is refused
+	 * @return what has become of it: it is refused if it is too large, or others wait
+	 */
+	public FrameSocket.Offer offerBinary(ByteBuffer message) throws IOException {
+		if (!offerRest() || message.remaining() > MAX_OFFERED_BYTES) {
+			return FrameSocket.Offer.REFUSED;
+		}
+		this.rest = frame(BINARY, message);
+		return offerRest() ? FrameSocket.Offer.SENT : FrameSocket.Offer.TAKEN;
+	}
+
+	private boolean offerRest() throws IOException {
+		if (this.rest.hasRemaining()) {
+			this.socket.offer(this.rest);
+		}
+		if (this.rest.hasRemaining()) {
+			return false;
+		}
+		this.rest = NOTHING;
+		return true;
+	}
+
+	/**
+	 * Send what was taken, however long it takes.
+	 */
+	public void flush() throws IOException {
+		if (this.rest.hasRemaining()) {
+			this.socket.write(this.rest);
+		}
+		this.rest = NOTHING;
+	}
+
+	/**
+	 * Send a message, however long it takes.
+	 * @param message the message, after {@link FrameSocket#HEADER_BYTES} of room; this
+	 * output's own from here on
+	 */
+	public void writeBinary(ByteBuffer message) throws IOException {
+		write(BINARY, message);
+	}
+
+	public void writePong(ByteBuffer content) throws IOException {
+		write(PONG, FrameSocket.withRoom(content));
+	}
+
+	public void writeClose(int code, String reason) throws IOException {
+		byte[] text = reason.getBytes(StandardCharsets.UTF_8);
+		ByteBuffer content = ByteBuffer.allocate(Short.BYTES + Math.min(text.length, MAX_REASON_BYTES));
+		write(CLOSE, FrameSocket.withRoom(content.putShort((short) code).put(text, 0, content.remaining()).flip()));
+	}
+
+	private void write(int code, ByteBuffer message) throws IOException {
+		flush();
+		this.rest = frame(code, message);
+		flush();
+	}
+
+	/**
+	 * Make a message a frame, where it is.
+	 */
+	private ByteBuffer frame(int code, ByteBuffer message) {
+		int start = message.position();
+		int length = message.remaining();
+		int mask = 0;
+		if (this.keySource != null) {
+			mask = 0x80;
+			int key = nextKey(this.keySource);
+			mask(message, key);
+			start -= Integer.BYTES;
+			message.putInt(start, key);
+		}
+		if (length <= MAX_SHORT_LENGTH) {
+			start -= Byte.BYTES;
+			message.put(start, (byte) (mask | length));
+		}
+		else if (length <= MAX_MEDIUM_LENGTH) {
+			start -= Byte.BYTES + Short.BYTES;
+			message.put(start, (byte) (mask | 126)).putShort(start + Byte.BYTES, (short) length);
+		}
+		else {
+			start -= Byte.BYTES + Long.BYTES;
+			message.put(start, (byte) (mask | 127)).putLong(start + Byte.BYTES, length);
+		}
+		start -= Byte.BYTES;
+		return message.put(start, (byte) (0x80 | code)).position(start);
+	}
+
+	private int nextKey(RandomGenerator source) {
+		if (this.nextKey == this.keys.length) {
+			source.nextBytes(this.keys);
+			this.nextKey = 0;
+		}
+		int key = 0;
+		for (int i = 0; i < Integer.BYTES; i++) {
+			key = key << Byte.SIZE | this.keys[this.nextKey++] & 0xff;
+		}
+		return key;
+	}
+
+	/**
+	 * Mask or unmask bytes in place (RFC 6455 §5.3).
+	 * @param key the masking key, applied from its highest byte
+	 */
+	static void mask(ByteBuffer content, int key) {
+		long wide = (long) key << Integer.SIZE | key & 0xffffffffL;
+		int at = content.position();
+		int end = content.limit();
+		for (; at + Long.BYTES <= end; at += Long.BYTES) {
+			content.putLong(at, content.getLong(at) ^ wide);
+		}
+		for (int shift = Integer.SIZE - Byte.SIZE; at < end; at++, shift = (shift - Byte.SIZE) & 31) {
+			content.put(at, (byte) (content.get(at) ^ key >>> shift));
+		}
+	}
+
+}

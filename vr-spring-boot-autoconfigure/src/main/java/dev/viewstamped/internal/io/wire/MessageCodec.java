@@ -1,0 +1,186 @@
+package dev.viewstamped.internal.io.wire;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.NotInVersionException;
+import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.model.Versions;
+
+/**
+ * Encodes and decodes frames of messages. A frame is a version byte, a byte of flags
+ * (none yet), the CRC32C of all the rest, and messages: each a length of four bytes, a
+ * byte for its kind, and its fields. All of a link's messages are of one family, and
+ * written as in the version of the protocol that the link has.
+ */
+public final class MessageCodec<M extends Message> {
+
+	static final int VERSION = 1;
+
+	static final int FRAME_HEADER_BYTES = 6;
+
+	public static final int INITIAL_BUFFER_BYTES = 1 << 13;
+
+	private static final int CHECKSUM_AT = 2;
+
+	private static final int MIN_MESSAGE_BYTES = 5;
+
+	private final Map<Class<?>, WireFormat<? extends M>> byClass;
+
+	private final Map<Integer, WireFormat<? extends M>> byCode;
+
+	private final int version;
+
+	/**
+	 * A codec of the newest version of the protocol.
+	 */
+	public MessageCodec(List<WireFormat<? extends M>> types) {
+		this(new HashMap<>(), new HashMap<>(), Versions.NEWEST_PROTOCOL);
+		for (WireFormat<? extends M> type : types) {
+			this.byClass.put(type.type(), type);
+			this.byCode.put(type.code(), type);
+		}
+	}
+
+	private MessageCodec(Map<Class<?>, WireFormat<? extends M>> byClass, Map<Integer, WireFormat<? extends M>> byCode,
+			int version) {
+		this.byClass = byClass;
+		this.byCode = byCode;
+
+		this.version = version;
+	}
+
+	/**
+	 * A codec of the same messages for a link of the given version of the protocol.
+	 */
+	public MessageCodec<M> of(int linkVersion) {
+		return new MessageCodec<>(this.byClass, this.byCode, linkVersion);
+	}
+
+	public ByteWriter writer(int maxBytes) {
+		return new ByteWriter(new byte[Math.min(INITIAL_BUFFER_BYTES, maxBytes)], maxBytes, this.version);
+	}
+
+	public void begin(ByteWriter out) {
+		out.writeByte(VERSION);
+		out.writeByte(0);
+		out.writeInt(0);
+	}
+
+	public void write(ByteWriter out, M message) {
+		int start = out.position();
+		out.writeInt(0);
+		writeContent(out, message);
+		out.putInt(start, out.position() - start - Integer.BYTES);
+	}
+
+	/**
+	 * Write a message outside of a frame: its kind and its fields.
+	 */
+	void writeContent(ByteWriter out, M message) {
+		WireFormat<? extends M> type = this.byClass.get(message.getClass());
+		if (type == null) {
+			throw new IllegalArgumentException("No message code is registered for " + message.getClass());
+		}
+		out.writeByte(type.code());
+		type.write(out, message);
+	}
+
+	M readContent(ByteReader in) throws MalformedDataException {
+		int code = in.readByte();
+		WireFormat<? extends M> type = this.byCode.get(code);
+		if (type == null) {
+			throw new MalformedDataException("Unknown message code " + code);
+		}
+		return type.read(in);
+	}
+
+	public void seal(ByteWriter out, int start, int end) {
+		CRC32C checksum = new CRC32C();
+		checksum.update(out.buffer(), start, CHECKSUM_AT);
+		checksum.update(out.buffer(), start + FRAME_HEADER_BYTES, end - start - FRAME_HEADER_BYTES);
+		out.putInt(start + CHECKSUM_AT, (int) checksum.getValue());
+	}
+
+	public List<M> read(ByteBuffer frame) throws MalformedDataException {
+		check(frame);
+		ByteReader in = ByteReader.of(frame, this.version);
+		in.skip(FRAME_HEADER_BYTES);
+		List<M> messages = new ArrayList<>(Math.min(16, in.remaining() / MIN_MESSAGE_BYTES));
+		while (in.remaining() > 0) {
+			int length = in.readInt();
+			int before = in.remaining();
+			messages.add(readContent(in));
+			if (before - in.remaining() != length) {
+				throw new MalformedDataException(
+						"A message declares " + length + " bytes, but has " + (before - in.remaining()));
+			}
+		}
+		return messages;
+	}
+
+	private void check(ByteBuffer frame) throws MalformedDataException {
+		if (frame.remaining() < FRAME_HEADER_BYTES) {
+			throw new MalformedDataException(
+					"A frame of " + frame.remaining() + " bytes is shorter than the frame header");
+		}
+		int start = frame.position();
+		if (frame.get(start) != VERSION || frame.get(start + 1) != 0) {
+			throw new MalformedDataException(
+					"Unsupported frame version " + frame.get(start) + " or flags " + frame.get(start + 1));
+		}
+		CRC32C checksum = new CRC32C();
+		checksum.update(frame.slice(start, CHECKSUM_AT));
+		checksum.update(frame.slice(start + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES));
+		if ((int) checksum.getValue() != frame.getInt(start + CHECKSUM_AT)) {
+			throw new MalformedDataException("The frame checksum does not match");
+		}
+	}
+
+	/**
+	 * Wire format of one type of message.
+	 *
+	 * @param code the byte that stands for it; never given to another kind
+	 * @param since the first version of the protocol that has it; 0 if all have
+	 */
+	public record WireFormat<M extends Message>(int code, Class<M> type, BiConsumer<ByteWriter, M> body,
+			ByteReader.Decoder<M> reader, int since) {
+
+		WireFormat(int code, Class<M> type, BiConsumer<ByteWriter, M> body, ByteReader.Decoder<M> reader) {
+			this(code, type, body, reader, 0);
+		}
+
+		/**
+		 * The same format of a message that earlier versions do not know.
+		 * @param version the first version that has it
+		 */
+		WireFormat<M> since(int version) {
+			return new WireFormat<>(this.code, this.type, this.body, this.reader, version);
+		}
+
+		void write(ByteWriter out, Message message) {
+			if (this.since > out.version()) {
+				throw new NotInVersionException(this.type.getSimpleName(), out.version());
+			}
+			this.body.accept(out, this.type.cast(message));
+		}
+
+		M read(ByteReader in) throws MalformedDataException {
+			if (this.since > in.version()) {
+				throw new MalformedDataException(
+						"Protocol version " + in.version() + " does not support " + this.type.getSimpleName());
+			}
+			return this.reader.read(in);
+		}
+
+	}
+
+}
