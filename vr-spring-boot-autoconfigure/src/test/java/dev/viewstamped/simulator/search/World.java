@@ -1,5 +1,9 @@
 package dev.viewstamped.simulator.search;
 
+import java.util.Arrays;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * A state of each replica, the messages that may arrive, what may still happen, and what
  * was seen so far.
@@ -36,19 +40,29 @@ record World(LocalState[] members, MessageSet messages, int[] left, Witness witn
 	 * The world without what may still happen in it.
 	 */
 	Key key() {
-		return new Key(this.members[0].number(), this.members[1].number(), this.members[2].number(),
-				this.witnessNumber);
+		int[] members = new int[this.members.length];
+Arrays.setAll(members, (member) -> this.members[member].number());
+return new Key(members, this.witnessNumber);
 	}
 
 	/**
 	 * Differs where worlds differ in their replicas or in what was seen.
 	 */
-	record Key(int first, int second, int third, int witness) {
+	record Key(int[] members, int witness) {
 
-		@Override
-		public int hashCode() {
-			return ((this.first * 31 + this.second) * 0x9E3779B1 + this.third) * 0x85EBCA77 + this.witness;
-		}
+@Override
+public boolean equals(@Nullable Object other) {
+return other instanceof Key key && this.witness == key.witness && Arrays.equals(this.members, key.members);
+}
+
+@Override
+public int hashCode() {
+int hash = this.witness;
+for (int member : this.members) {
+hash = hash * 0x9E3779B1 + member;
+}
+return hash;
+}
 
 	}
 
