@@ -3,11 +3,12 @@ package dev.viewstamped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client request that changes the replicated state. It is executed once, by its
- * {@link ReplicatedCommand} method, and all replicas keep what that has changed.
- * Implementations are values (records, as a rule) that Jackson can write and read.
+ * A request to change the replicated state. The primary executes the command with the
+ * matching {@link ReplicatedCommand} method, and every replica applies the resulting
+ * changes exactly once. Implementations are value objects, typically records, that
+ * Jackson can serialize and deserialize.
  *
- * @param <R> the type of the result
+ * @param <R> the result type
  */
 @SuppressWarnings("unused")
 public interface Command<R extends @Nullable Object> {

@@ -4,84 +4,96 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Gives a command's handler, which runs only at the primary, the command's op-number,
- * timestamp and idempotency key, and lets it schedule timers and publish events. A
- * handler takes it as its second parameter.
+ * Context of the command that a handler is executing on the primary. Provides the
+ * command's op-number, timestamp and idempotency key, and lets the handler schedule
+ * timers and publish events. To receive the context, declare it as the handler's second
+ * parameter.
  */
 public interface CommandContext {
 
 	/**
-	 * Position of the command in the replicated log, and so its revision: 1 is the first.
-	 * Grows with each command of any client, with gaps.
+	 * Return the command's position in the replicated log, which can serve as a revision
+	 * number. Op-numbers start at 1 and increase with every command from any client, but
+	 * may have gaps.
 	 * @return the op-number
 	 */
 	long opNumber();
 
 	/**
-	 * Time of the command. Strictly greater than that of every earlier command, over
-	 * changes of the primary too, which {@code Instant.now()} is not.
+	 * Return the command's timestamp. Unlike {@code Instant.now()}, it is strictly
+	 * greater than the timestamp of every earlier command, even across a failover.
 	 * @return the replicated time
 	 */
 	Instant time();
 
 	/**
-	 * Identifier of the call. If the handler runs again because the primary failed before
-	 * the group had agreed, it is the same: the idempotency key for other systems. That
-	 * of a scheduled command is what {@link #schedule} has returned.
-	 * @return the identifier, which no other call has
+	 * Return the unique ID of this call, for use as an idempotency key with other
+	 * systems. The ID stays the same if the handler runs again because the primary failed
+	 * before the command was committed. For a scheduled command, it is the ID that
+	 * {@link #schedule} returned.
+	 * @return the ID of the call
 	 */
 	UUID id();
 
 	/**
-	 * Level of the application that all copies have: what they declare with
-	 * {@code vr.application.level}, agreed on by the group. Never lower than what an
-	 * earlier command has seen. Only for behaviour that must change everywhere at once.
-	 * @return the level, 0 unless the application declares one
+	 * Return the application level that all replicas support. Each replica declares its
+	 * level with {@code vr.application.level}, and the group agrees on a common one. The
+	 * level is never lower than the one an earlier command saw. Use it only for behaviour
+	 * that must change on all replicas simultaneously.
+	 * @return the level, or 0 if the application does not declare one
 	 */
 	int level();
 
 	/**
-	 * Have another command executed later, once: a timer. It is part of what this command
-	 * changes, so there is none if this command fails, and nothing that happens to the
-	 * primary loses it or runs it twice. After a stop of the whole group, in durable
-	 * mode, the late ones are executed first.
+	 * Schedule a timer that executes another command once, at a later time. The timer is
+	 * committed together with the current command's changes, so it is discarded if the
+	 * current command fails. A failover neither loses the timer nor fires it twice. When
+	 * a group in durable mode restarts after a full outage, overdue timers fire first.
 	 * <p>
-	 * Timers are executed in the order of their times, each as a command of its own, with
-	 * its own {@link #time()}: never before {@code when} by the time of the group, and as
-	 * a rule within milliseconds after it. Nobody gets the result. If its handler throws
-	 * or is given up because it takes too long, its changes are dropped, the log of the
-	 * primary says why, and the timer is gone: a command that is to be tried again has to
-	 * schedule itself anew. While the primary runs a release that has no handler for it,
-	 * or one that cannot read it, it waits, and others do not wait for it.
-	 * @param when the time, rounded up to microseconds; what has passed means now
-	 * @param command the command, written as it is now
-	 * @return identifies the timer, for {@link #cancel}
-	 * @throws IllegalArgumentException if the command has no handler in this application
-	 * or could not be read back, or if {@code when} is later than the year 2261
+	 * Timers fire in chronological order. Each one runs as a separate command with its
+	 * own {@link #time()}. It never fires before {@code when} according to the group's
+	 * clock, and typically fires within milliseconds of it. The command's result is
+	 * discarded.
+	 * <p>
+	 * If the handler of the scheduled command throws an exception or times out, its
+	 * changes are discarded, the primary logs the cause, and the timer is removed. A
+	 * command that needs a retry must schedule itself again. If the primary runs a
+	 * release that has no handler for the command, or cannot deserialize it, the timer
+	 * remains pending without delaying other timers.
+	 * @param when the time at which to execute the command, rounded up to microseconds; a
+	 * time in the past means as soon as possible
+	 * @param command the command, which is serialized during this call
+	 * @return the timer's ID, for use with {@link #cancel}
+	 * @throws IllegalArgumentException if this application has no handler for the
+	 * command, if the command could not be deserialized again, or if {@code when} is
+	 * later than the year 2261
 	 * @throws CommandRejectedException if the command is too large
-	 * @throws IllegalStateException if the handler of this command does not run any more,
-	 * or on another thread
+	 * @throws IllegalStateException if called after the handler has returned, or from a
+	 * thread other than the handler's
 	 */
 	UUID schedule(Instant when, Command<?> command);
 
 	/**
 	 * Cancel a timer.
-	 * @param timer what {@link #schedule} has returned, here or in an earlier command
-	 * @return {@code false} if there is no such timer, because its command was executed
-	 * for example
+	 * @param timer the ID that {@link #schedule} returned, in this command or an earlier
+	 * one
+	 * @return {@code false} if there is no such timer, for example because it has already
+	 * fired
 	 */
 	boolean cancel(UUID timer);
 
 	/**
-	 * Publish an event, of which {@link ReplicatedEventListener} methods are told once
-	 * the command is committed; never if its handler throws. It is written as JSON, and
-	 * listeners find it by its class or a supertype. It is stored under its
-	 * {@link ReplicatedName} or simple name: keep that name, and let Jackson read what
-	 * earlier releases have written.
-	 * @param event the event, best a record
-	 * @throws IllegalArgumentException if it could not be read back as it is; names the
-	 * place and the cure
-	 * @throws IllegalStateException on another thread than that of the handler
+	 * Publish an event. The event is delivered to {@link ReplicatedEventListener} methods
+	 * once the command is committed, and is discarded if the handler throws an exception.
+	 * Listeners select events by class or supertype.
+	 * <p>
+	 * The event is serialized as JSON and stored under its {@link ReplicatedName}, or
+	 * else its simple class name. Keep that name stable, and make sure that Jackson can
+	 * read events written by earlier releases.
+	 * @param event the event, preferably a record
+	 * @throws IllegalArgumentException if the event would not survive a JSON round trip
+	 * unchanged; the message gives the offending JSON path and a fix
+	 * @throws IllegalStateException if called from a thread other than the handler's
 	 */
 	void publish(Object event);
 

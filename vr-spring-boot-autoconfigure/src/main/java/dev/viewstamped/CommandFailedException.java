@@ -3,12 +3,13 @@ package dev.viewstamped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the handler of a command or query threw an exception, or was given up
- * because it took too long. Nothing was changed in replicated maps, and sending the
- * command again is a new command. What the handler has done elsewhere is done.
+ * Thrown when the handler of a command or query threw an exception or timed out. The
+ * replicated state is unchanged, but any side effects outside it are not rolled back.
+ * Sending the command again counts as a new command.
  * <p>
- * If Spring MVC has an HTTP status for what the handler threw, by {@code @ResponseStatus}
- * for example, a controller that lets this exception through answers with it.
+ * If Spring MVC maps the handler's exception to an HTTP status, for example through
+ * {@code @ResponseStatus}, a controller that propagates this exception responds with that
+ * status.
  */
 @SuppressWarnings("serial")
 public class CommandFailedException extends VrException {
@@ -16,19 +17,19 @@ public class CommandFailedException extends VrException {
 	private final String code;
 
 	/**
-	 * Create an exception.
-	 * @param code code of the failure, free of class names
-	 * @param message what the handler said
+	 * Create a new exception.
+	 * @param code the failure code, which contains no class names
+	 * @param message the message of the handler's exception
 	 */
 	public CommandFailedException(String code, String message) {
 		this(code, message, null);
 	}
 
 	/**
-	 * Create an exception.
-	 * @param code code of the failure, free of class names
-	 * @param message what the handler said
-	 * @param cause stands for what the handler threw
+	 * Create a new exception with a cause.
+	 * @param code the failure code, which contains no class names
+	 * @param message the message of the handler's exception
+	 * @param cause an exception that represents the one the handler threw
 	 */
 	public CommandFailedException(String code, String message, @Nullable Throwable cause) {
 		super(message, cause);
@@ -36,9 +37,9 @@ public class CommandFailedException extends VrException {
 	}
 
 	/**
-	 * Code of the failure, derived from the exception's kind and free of class names: for
-	 * example {@code illegal-argument}.
-	 * @return the code
+	 * Return the failure code, for example {@code illegal-argument}. The code is derived
+	 * from the type of the handler's exception, but contains no class names.
+	 * @return the failure code
 	 */
 	public String getCode() {
 		return this.code;

@@ -1,15 +1,17 @@
 package dev.viewstamped;
 
 /**
- * Thrown when a command was sent and no answer came in time, or the session was evicted
- * meanwhile. The command may have happened, may happen yet, or may never happen.
+ * Thrown when a command was sent but its outcome is unknown. The command may have taken
+ * effect, may still take effect, or may never take effect. This happens if no response
+ * arrives in time, the client session is evicted, or the waiting thread is interrupted.
+ * It is also thrown if the command was committed but its result cannot be deserialized.
  */
 @SuppressWarnings("serial")
 public class CommandOutcomeUnknownException extends VrException {
 
 	/**
-	 * Create an exception.
-	 * @param message what was waited for
+	 * Create a new exception.
+	 * @param message the detail message, which describes what the caller was waiting for
 	 */
 	public CommandOutcomeUnknownException(String message) {
 		super(message, null);

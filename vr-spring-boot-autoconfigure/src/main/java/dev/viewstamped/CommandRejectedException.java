@@ -1,9 +1,9 @@
 package dev.viewstamped;
 
 /**
- * Thrown when a command or query was refused: the group is busy, the command is too
- * large, the primary has no handler for it, or its changes do not fit into the state
- * quota. The command did not happen.
+ * Thrown when a command or query was rejected because the group is busy, the request is
+ * too large, the primary has no handler for it, or its changes would exceed the state
+ * quota. The command did not take effect.
  */
 @SuppressWarnings("serial")
 public class CommandRejectedException extends VrException {
@@ -11,9 +11,9 @@ public class CommandRejectedException extends VrException {
 	private final Reason reason;
 
 	/**
-	 * Create an exception.
-	 * @param message why the command was refused
-	 * @param reason the kind of refusal
+	 * Create a new exception with the given reason.
+	 * @param message the detail message
+	 * @param reason the reason for the rejection
 	 */
 	public CommandRejectedException(String message, Reason reason) {
 		super(message, null);
@@ -21,8 +21,9 @@ public class CommandRejectedException extends VrException {
 	}
 
 	/**
-	 * Create an exception without a special reason.
-	 * @param message why the command was refused
+	 * Create a new exception with the reason {@link Reason#BUSY} if it is retryable, or
+	 * {@link Reason#OTHER} if it is not.
+	 * @param message the detail message
 	 * @param retryable whether the same command may succeed later
 	 */
 	public CommandRejectedException(String message, boolean retryable) {
@@ -30,44 +31,47 @@ public class CommandRejectedException extends VrException {
 	}
 
 	/**
-	 * Whether the same command may succeed later.
-	 * @return {@code true} if the group was busy, or a newer release of the application
-	 * may execute it once the primary runs that; {@code false} if a retry alone does not
-	 * help
+	 * Return whether the same command may succeed later.
+	 * @return {@code true} if the group was busy, or if the command may succeed once the
+	 * primary runs a newer release of the application; {@code false} if a retry alone
+	 * will not help
 	 */
 	public boolean isRetryable() {
 		return this.reason == Reason.BUSY || this.reason == Reason.UNKNOWN_COMMAND;
 	}
 
 	/**
-	 * The kind of refusal.
-	 * @return the kind
+	 * Return the reason for the rejection.
+	 * @return the reason
 	 */
 	public Reason getReason() {
 		return this.reason;
 	}
 
 	/**
-	 * Why a command or query was refused.
+	 * The reason why a command or query was rejected.
 	 */
 	public enum Reason {
 
-		/** A bound is reached; the same command may succeed later. */
+		/** A capacity limit was reached. The same command may succeed later. */
 		BUSY,
 
-		/** The command, or the result of the query, is larger than it may be. */
+		/** The command, or the result of the query, exceeds the size limit. */
 		TOO_LARGE,
 
-		/** The primary has no handler for it, or not yet, while releases are replaced. */
+		/**
+		 * The primary has no handler for the command or query. This may be temporary
+		 * during a rolling upgrade.
+		 */
 		UNKNOWN_COMMAND,
 
-		/** Anything else that will not change by itself. */
+		/** Any other reason that a retry alone will not resolve. */
 		OTHER,
 
 		/**
-		 * The changes of the command would exceed the state quota
-		 * ({@code vr.limits.state-size}) or a share of it. The handler has run, but none
-		 * of its changes, events or timers were committed. The command can succeed after
+		 * The command's changes would exceed the state quota
+		 * ({@code vr.limits.state-size}) or a share of it. The handler ran, but none of
+		 * its changes, events or timers were committed. The command can succeed after
 		 * entries are removed or the quota is raised.
 		 */
 		STATE_FULL

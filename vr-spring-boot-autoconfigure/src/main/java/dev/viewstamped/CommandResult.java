@@ -4,18 +4,19 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of an executed command.
+ * The result of a committed command.
  *
- * @param value what the handler returned
- * @param viewstamp identity of the command's log entry
- * @param token opaque token of the state after the command, for
+ * @param value the handler's return value
+ * @param viewstamp the identity of the command's log entry
+ * @param token an opaque token that identifies the state after the command, for use in
  * {@link ReadOptions#causalAfter causal reads}
- * @param <R> the type of the value
+ * @param <R> the value type
  */
 public record CommandResult<R extends @Nullable Object>(R value, Viewstamp viewstamp, String token) {
 
 	/**
-	 * What the handler returned. Not marked, as in {@link VrOperations}.
+	 * Return the handler's return value. Its nullness is unspecified, for the reason
+	 * given in {@link VrOperations}.
 	 * @return the value
 	 */
 	@Override

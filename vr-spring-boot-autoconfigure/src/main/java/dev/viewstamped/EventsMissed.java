@@ -1,18 +1,19 @@
 package dev.viewstamped;
 
 /**
- * Event that tells a bean's {@link ReplicatedEventListener listeners} that they may have
- * missed events, and must rebuild what they derive from the replicated state. It comes
- * when the copy in this process has taken a whole state, after each start that finds one
- * for example, and when the bean was too slow.
+ * Notifies a bean's {@link ReplicatedEventListener listeners} that they may have missed
+ * events and must rebuild any data that they derive from the replicated state. It is
+ * delivered when the bean has fallen too far behind, and when the local replica has
+ * loaded a complete state, for example after any restart that finds existing state.
  * <p>
- * Who keeps what it derives, in a database for example, keeps the op-number of the last
- * event with it. After a restart nothing was missed if that is at least the one here; the
- * events from there on are told again.
+ * A listener that persists its derived data, for example in a database, should store the
+ * op-number of the last event with it. After a restart, the listener has missed nothing
+ * if the stored op-number is at least {@link #opNumber()}. Events after {@code opNumber}
+ * are delivered again.
  *
- * @param opNumber position in the log up to which events may have been missed. All later
- * ones are delivered. {@link Long#MAX_VALUE} if the local replica was removed from its
- * group or has failed, so that no events follow
+ * @param opNumber the log position up to which events may have been missed; all later
+ * events are delivered. It is {@link Long#MAX_VALUE} if no further events will follow,
+ * because the local replica has failed or was removed from its group
  */
 public record EventsMissed(long opNumber) {
 

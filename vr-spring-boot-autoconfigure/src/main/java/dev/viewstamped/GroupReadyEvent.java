@@ -1,13 +1,15 @@
 package dev.viewstamped;
 
 /**
- * Published when an application can use its replica group for the first time since it was
- * started: its replica serves, or, without a replica of its own, it has found the
- * primary. Each application gets it once, on a thread of its own, so that listeners may
- * wait for commands and queries. The application may have been started for long by then,
- * since a group needs a quorum of its members.
+ * Published once after startup, when the application can first use its replica group.
+ * This is when the local replica starts serving or, in an application without a replica,
+ * when the client finds the primary. Because a group needs a quorum of its members, this
+ * may be long after the application started.
+ * <p>
+ * The event is published on a dedicated thread, so listeners may block on commands and
+ * queries.
  *
- * @param group the group's name
+ * @param group the name of the group
  */
 public record GroupReadyEvent(String group) {
 

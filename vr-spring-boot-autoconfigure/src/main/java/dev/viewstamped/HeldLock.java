@@ -3,82 +3,92 @@ package dev.viewstamped;
 import java.time.Duration;
 
 /**
- * Handle to an acquired distributed lock, with its lease and fencing number.
- * {@link ReplicatedLocks} grants it. Held until it is released, or lost because its lease
- * ran out or an operator took it away. Any thread may use it.
+ * Handle to a distributed lock acquired through {@link ReplicatedLocks}, with its lease
+ * and fencing token. The lock is held until it is released or lost. It is lost when its
+ * lease expires or an operator force-releases it. The handle may be used from any thread.
  */
 public interface HeldLock extends AutoCloseable {
 
 	/**
-	 * The lock's name.
-	 * @return the name that was asked for
+	 * Return the name of the lock.
+	 * @return the name under which the lock was requested
 	 */
 	String name();
 
 	/**
-	 * Fencing token: the replicated time of the grant in microseconds of the Unix epoch,
-	 * or one more than the previous token if that is greater. Send it along with what the
-	 * lock protects, and let the receiver refuse numbers lower than the highest that it
-	 * has seen: then a holder that was paused, and does not know yet that it has lost the
-	 * lock, changes nothing. Threads of one process that had the lock one after the other
-	 * may have the same number.
-	 * @return the number, higher than that of every holder in another process before;
-	 * also across a new group, unless a majority of its clocks is behind the previous
-	 * token
+	 * Return the fencing token. Send the token with every request to the resource that
+	 * the lock protects, and have the resource reject any token lower than the highest it
+	 * has seen. A holder that was paused, and does not yet know that it lost the lock,
+	 * then cannot change the resource.
+	 * <p>
+	 * The token is the replicated time of the grant in microseconds since the Unix epoch,
+	 * or the previous token plus one if that is greater. Threads of the same process that
+	 * hold the lock in succession may receive the same token.
+	 * @return a token greater than that of every earlier holder in another process. This
+	 * also holds after the group is recreated, unless a majority of the new group's
+	 * clocks are behind the previous token
 	 */
 	long fencingToken();
 
 	/**
-	 * Whether the lock is held, by this process's clock. Costs no message.
-	 * @return {@code false} once it is released or lost
+	 * Return whether the lock is still held, according to the local clock. This method
+	 * does not contact the group.
+	 * @return {@code false} if the lock has been released or lost
 	 */
 	boolean isHeld();
 
 	/**
-	 * How long the lock is held at least if nobody renews the lease any more.
-	 * @return the time left, zero if the lock is not held
+	 * Return the minimum time for which the lock remains held if its lease is not renewed
+	 * again.
+	 * @return the remaining time, or zero if the lock is not held
 	 */
 	Duration remaining();
 
 	/**
-	 * Let a lock with a lease of its own last for so long from now on; may be shorter
-	 * than before. One whose lease has run out is held again, unless somebody else had it
-	 * since, or that was longer ago than {@code vr.locks.lease}. Other locks are renewed
-	 * by their process, and stay as they are.
-	 * @param lease how long it lasts unless it is released before
-	 * @return {@code false} if the lock is lost
-	 * @throws VrException if the group did not answer; the lease is the old or the new
-	 * one, and {@link #remaining()} the shorter of both
+	 * Reset the lease of a lock that was acquired with an explicit lease. The new lease
+	 * starts now and may be shorter than the old one. If the old lease has expired, the
+	 * lock is reacquired, unless another holder has had it since or the lease expired
+	 * more than {@code vr.locks.lease} ago.
+	 * <p>
+	 * This method does not change a lock that was acquired without an explicit lease,
+	 * because its process renews it automatically.
+	 * @param lease how long the lock is held from now unless it is released earlier, at
+	 * least one millisecond
+	 * @return {@code false} if the lock has been lost
+	 * @throws VrException if the group did not respond. Either the old or the new lease
+	 * is then in effect, and {@link #remaining()} reports the shorter of the two
 	 */
 	boolean renew(Duration lease);
 
 	/**
-	 * Say what to do if the lock is lost before it is released. It is called once, on a
-	 * thread of its own or, if the lock is lost already, on the calling one.
-	 * @param action stops what the lock protects
+	 * Register a callback to run if the lock is lost before it is released. The callback
+	 * runs once, on a dedicated thread. If the lock is already lost, it runs on the
+	 * calling thread.
+	 * @param action the callback, which should stop the work that the lock protects
 	 */
 	void onLoss(Runnable action);
 
 	/**
-	 * Give the lock back. If the group does not answer within a second, it is told later,
-	 * or the lease runs out.
-	 * @return {@code false} if somebody else may have had the lock since it was granted,
-	 * or if it was released before
+	 * Release the lock. If the group does not respond within one second, this method
+	 * returns, and the lock is freed when the release reaches the group or the lease
+	 * expires.
+	 * @return {@code false} if another holder may have had the lock since it was granted,
+	 * or if it was already released
 	 */
 	boolean release();
 
 	/**
-	 * Release the lock when some time has passed, whatever becomes of this process until
-	 * then. A quorum of wall clocks that is set forward shortens that time.
-	 * @param rest for how long nobody else gets the lock
-	 * @return {@code false} if the lock was lost or released before
-	 * @throws VrException if the group did not answer; it is told again in the
-	 * background, for as long as this process runs
+	 * Release the lock after a delay, even if this process terminates in the meantime.
+	 * The delay is shortened if the wall clocks of a quorum are set forward.
+	 * @param rest how long the lock remains unavailable to others
+	 * @return {@code false} if the lock was already lost or released
+	 * @throws VrException if the group did not respond. The request is then retried in
+	 * the background for as long as this process runs
 	 */
 	boolean releaseAfter(Duration rest);
 
 	/**
-	 * {@link #release() Release} the lock, unless that was done or it is lost.
+	 * {@link #release() Release} the lock, unless it has already been released or lost.
 	 */
 	@Override
 	default void close() {

@@ -3,47 +3,47 @@ package dev.viewstamped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A committed change of a {@link ReplicatedMap}, for a {@link ReplicatedEventListener}.
- * All listeners get the same object, and the same key and values from it: do not change
- * these.
+ * A committed change to a {@link ReplicatedMap}, delivered to a
+ * {@link ReplicatedEventListener}. All listeners share the same instance, including its
+ * key and value objects, and must not modify them.
  *
- * @param <K> the type of keys
- * @param <V> the type of values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public interface MapChange<K, V> {
 
 	/**
-	 * Name of the map.
-	 * @return the name
+	 * Return the name of the map that changed.
+	 * @return the map name
 	 */
 	String map();
 
 	/**
-	 * Position of the command in the log. All changes of a command have the same one, and
-	 * come in no particular order.
+	 * Return the log position of the command that made the change. All changes made by
+	 * one command have the same op-number and are delivered in no particular order.
 	 * @return the op-number
 	 */
 	long opNumber();
 
 	/**
-	 * The key whose value has changed.
+	 * Return the key whose value changed.
 	 * @return the key
 	 */
 	K key();
 
 	/**
-	 * The value before the command.
-	 * @return the value, {@code null} if there was none
-	 * @throws IllegalStateException if the value's class cannot read what an earlier or
-	 * later release has written
+	 * Return the value before the command.
+	 * @return the old value, or {@code null} if there was none
+	 * @throws IllegalStateException if a different release wrote the value and it cannot
+	 * be deserialized into the value type
 	 */
 	@Nullable V before();
 
 	/**
-	 * The value after the command.
-	 * @return the value, {@code null} if it was removed
-	 * @throws IllegalStateException if the value's class cannot read what an earlier or
-	 * later release has written
+	 * Return the value after the command.
+	 * @return the new value, or {@code null} if the entry was removed
+	 * @throws IllegalStateException if a different release wrote the value and it cannot
+	 * be deserialized into the value type
 	 */
 	@Nullable V after();
 

@@ -3,10 +3,11 @@ package dev.viewstamped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only client request, which one replica answers from the replicated state.
- * Implementations are values (records, as a rule) that Jackson can write and read.
+ * A read-only request, which a single replica serves from the replicated state.
+ * Implementations are value objects, typically records, that Jackson can serialize and
+ * deserialize.
  *
- * @param <R> the type of the result
+ * @param <R> the result type
  */
 @SuppressWarnings("unused")
 public interface Query<R extends @Nullable Object> {

@@ -4,18 +4,20 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of a query.
+ * The result of a query.
  *
- * @param value what the handler returned
- * @param opNumber op-number of the last command that the answering replica had executed
- * @param token opaque token of the state that the query saw, for
+ * @param value the handler's return value
+ * @param opNumber the op-number of the last command that the responding replica had
+ * applied
+ * @param token an opaque token that identifies the state the query saw, for use in
  * {@link ReadOptions#causalAfter causal reads}
- * @param <R> the type of the value
+ * @param <R> the value type
  */
 public record QueryResult<R extends @Nullable Object>(R value, long opNumber, String token) {
 
 	/**
-	 * What the handler returned. Not marked, as in {@link VrOperations}.
+	 * Return the handler's return value. Its nullness is unspecified, for the reason
+	 * given in {@link VrOperations}.
 	 * @return the value
 	 */
 	@Override

@@ -7,34 +7,37 @@ import org.jspecify.annotations.Nullable;
 /**
  * The read consistency of a query: linearizable, lease-based, causal or stale.
  *
- * @param consistency the kind of read
- * @param token for causal reads, the token of the state that must be visible
+ * @param consistency the consistency level
+ * @param token for a causal read, the token of the state that must be visible
  */
 public record ReadOptions(Consistency consistency, @Nullable String token) {
 
 	/**
-	 * Kinds of reads.
+	 * The consistency levels for reads.
 	 */
 	public enum Consistency {
 
 		/**
-		 * Sees every command acknowledged before the read began; confirmed by a quorum.
+		 * The read sees every command that was acknowledged before it started. A quorum
+		 * confirms the read.
 		 */
 		LINEARIZABLE,
 
 		/**
-		 * As linearizable while clocks run at nearly the same rate; needs no quorum while
-		 * the primary has a lease, where {@code vr.reads.lease} allows it.
+		 * The read is linearizable provided that clocks advance at nearly the same rate.
+		 * It needs no quorum while the primary holds a lease, which requires
+		 * {@code vr.reads.lease}.
 		 */
 		LEASE,
 
 		/**
-		 * Sees at least the state of the token.
+		 * The read sees the state that a token identifies, or a later one.
 		 */
 		CAUSAL,
 
 		/**
-		 * Whatever the replica at hand has executed.
+		 * The read sees whatever the responding replica has applied, which may be out of
+		 * date.
 		 */
 		STALE
 
@@ -45,7 +48,8 @@ public record ReadOptions(Consistency consistency, @Nullable String token) {
 	}
 
 	/**
-	 * A read that sees every command acknowledged before it began.
+	 * Return options for a read that sees every command acknowledged before the read
+	 * started.
 	 * @return the options
 	 */
 	public static ReadOptions linearizable() {
@@ -53,8 +57,8 @@ public record ReadOptions(Consistency consistency, @Nullable String token) {
 	}
 
 	/**
-	 * A read on the lease of the primary (VR Revisited §6.3.1); a linearizable read where
-	 * leases are off.
+	 * Return options for a read that relies on the primary's lease (VR Revisited §6.3.1).
+	 * If leases are disabled, the read falls back to a linearizable read.
 	 * @return the options
 	 */
 	public static ReadOptions lease() {
@@ -62,8 +66,11 @@ public record ReadOptions(Consistency consistency, @Nullable String token) {
 	}
 
 	/**
-	 * A read that sees at least the state of the token (VR Revisited §6.3.2).
-	 * @param token the token of an earlier result
+	 * Return options for a read that sees the state identified by the given token, or a
+	 * later one (VR Revisited §6.3.2). The query fails with an
+	 * {@link IllegalArgumentException} if the token is malformed or belongs to another
+	 * group.
+	 * @param token the token from an earlier {@link CommandResult} or {@link QueryResult}
 	 * @return the options
 	 */
 	public static ReadOptions causalAfter(String token) {
@@ -71,7 +78,8 @@ public record ReadOptions(Consistency consistency, @Nullable String token) {
 	}
 
 	/**
-	 * A read of whatever the replica at hand has executed.
+	 * Return options for a read that sees whatever the responding replica has applied,
+	 * which may be out of date.
 	 * @return the options
 	 */
 	public static ReadOptions stale() {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record ReadToken(UUID groupId, long epoch, long opNumber) implements Comparable<ReadToken> {
 
 	/**
-	 * Token of a caller who has seen nothing, of whatever group: any state is late enough
-	 * for it.
+	 * The token of a caller that has not seen any state. Every state of every group
+	 * satisfies it.
 	 */
 	public static final ReadToken NOTHING_SEEN = new ReadToken(new UUID(0, 0), 0, 0);
 
@@ -47,8 +47,8 @@ public record ReadToken(UUID groupId, long epoch, long opNumber) implements Comp
 	}
 
 	/**
-	 * The token as an opaque text that may stand in a URL or a header.
-	 * @return the text
+	 * Encode the token as an opaque string that is safe for URLs and headers.
+	 * @return the encoded token
 	 */
 	public String encode() {
 		ByteBuffer bytes = ByteBuffer.allocate(LENGTH)
@@ -61,10 +61,10 @@ public record ReadToken(UUID groupId, long epoch, long opNumber) implements Comp
 	}
 
 	/**
-	 * Read what {@link #encode()} wrote.
-	 * @param token the text
+	 * Parse a string that {@link #encode()} returned.
+	 * @param token the encoded token
 	 * @return the token
-	 * @throws IllegalArgumentException if the text is no token
+	 * @throws IllegalArgumentException if the string is not a valid token
 	 */
 	public static ReadToken parse(String token) {
 		ByteBuffer bytes = ByteBuffer.wrap(decode(token));

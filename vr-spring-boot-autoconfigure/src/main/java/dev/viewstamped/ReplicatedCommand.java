@@ -7,24 +7,26 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the method of a singleton bean that executes a {@link Command}. It takes the
- * command and, if it wants to, a {@link CommandContext}, and returns the command's
+ * Marks a method of a singleton bean as the handler for a {@link Command}. The method
+ * takes the command and, optionally, a {@link CommandContext}, and returns the command's
  * result.
  * <p>
- * Write it like a {@code @Transactional} method: it may read and change
- * {@link ReplicatedMap}s and {@link ReplicatedValue}s, and use clocks, random numbers and
- * injected beans. It runs at one replica, the primary, one command at a time; all
- * replicas keep what it has changed, or nothing if it throws. The exception reaches the
- * caller as {@link CommandFailedException}.
+ * Write the handler as you would a {@code @Transactional} method. It may read and change
+ * {@link ReplicatedMap}s and {@link ReplicatedValue}s, and it may use clocks, random
+ * numbers and injected beans. It executes only on the primary, one command at a time, and
+ * every replica applies its changes. If it throws an exception, its changes are discarded
+ * and the caller receives a {@link CommandFailedException}.
  * <p>
- * If the primary fails before the group has agreed, the method may run again, at the next
- * primary, and only what it changes there counts (VR Revisited §4.4). So what it does
- * elsewhere may happen twice: do that after {@link VrOperations#execute} has returned.
+ * If the primary fails before the command is committed, the handler may execute again on
+ * the next primary, and only the changes from that execution take effect (VR Revisited
+ * §4.4). Side effects outside the replicated state may therefore happen twice. Perform
+ * them after {@link VrOperations#execute} has returned instead.
  * <p>
- * A bean with such methods has no state of its own: what it keeps in fields would be at
- * one replica only. An application does not start if a field shows such state: one that
- * can be assigned a plain value, or that holds an empty collection, an array or an atomic
- * variable. {@code transient} fields are taken for caches or metrics.
+ * A bean with handler methods must not hold state in its fields, because that state would
+ * exist on only one replica. The application fails to start if a field appears to hold
+ * such state: a field that can be assigned a plain value, or one that holds an empty
+ * collection, an array or an atomic variable. {@code transient} fields are assumed to be
+ * caches or metrics and are allowed.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -32,9 +34,9 @@ import java.lang.annotation.Target;
 public @interface ReplicatedCommand {
 
 	/**
-	 * Name of the command on the wire, the same in all releases that run side by side.
-	 * Empty: the simple name of the command's class.
-	 * @return the name, at most 200 characters
+	 * The name of the command on the wire, which must be the same in all releases that
+	 * run side by side. Defaults to the simple name of the command class.
+	 * @return the name, at most 200 characters long
 	 */
 	String value() default "";
 

@@ -8,24 +8,26 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a method of a singleton bean as a listener for the events or map changes of
- * committed commands. Its parameter says what it is notified of:
+ * committed commands. The parameter type determines what the method receives:
  * <ul>
- * <li>{@link MapChange}: of each change of the replicated map that {@link #map()} names;
- * <li>the class of an event: of each event of that type or a subtype that a handler has
- * given to {@link CommandContext#publish}. A second parameter may take the
- * {@link EventContext};
- * <li>{@link EventsMissed}: that the bean was not told of everything.
+ * <li>{@link MapChange}: every change to the replicated map named by {@link #map()}.
+ * <li>An event class: every event of that type or a subtype that a handler passes to
+ * {@link CommandContext#publish}. The method may take the {@link EventContext} as a
+ * second parameter.
+ * <li>{@link EventsMissed}: a notification that the bean may have missed events.
  * </ul>
- * The methods of one bean are called one at a time, in the order of the log, so they need
- * no locks; those of different beans do not wait for each other. They run on threads of
- * their own and may take long: commands never wait for them, and a bean that falls too
- * far behind misses events. What a method throws is logged, and the next event follows;
- * only one that takes {@link EventsMissed} is called again until it returns.
  * <p>
- * A bean is told of all that the copy in its process applies from its start on. A copy
- * that restarts takes a state from the others or from its disk, says so by
- * {@link EventsMissed}, and applies the commands after it, of which it may have told
- * before.
+ * The listener methods of one bean are called one at a time, in log order, so they need
+ * no synchronization. Different beans do not wait for each other. Listeners run on
+ * dedicated threads and may be slow. Commands never wait for them, but a bean that falls
+ * too far behind misses events. If a listener throws an exception, the exception is
+ * logged and delivery continues with the next event. A listener for {@link EventsMissed},
+ * however, is retried until it returns normally.
+ * <p>
+ * A bean receives the events of every command that the local replica applies after
+ * startup. A replica that restarts loads its state from the other replicas or from disk,
+ * signals this with {@link EventsMissed}, and then applies the subsequent commands. Their
+ * events may already have been delivered before the restart.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -33,43 +35,47 @@ import java.lang.annotation.Target;
 public @interface ReplicatedEventListener {
 
 	/**
-	 * Name of the replicated map whose changes are of interest.
-	 * @return the name; empty for all methods that do not take a {@link MapChange}
+	 * The name of the replicated map to listen to.
+	 * @return the map name; must be empty if the method does not take a {@link MapChange}
 	 */
 	String map() default "";
 
 	/**
-	 * Which copies of the application are told of an event.
-	 * @return each copy, unless set
+	 * Which application instances receive each event.
+	 * @return the delivery mode, {@link Delivery#EVERY_INSTANCE} by default
 	 */
 	Delivery delivery() default Delivery.EVERY_INSTANCE;
 
 	/**
-	 * Name under which events are kept for this method if only one copy is told, the same
-	 * in all releases: one without a method of the name keeps them.
-	 * @return the name, at most 200 characters; empty for the simple names of class and
-	 * method, such as {@code Mailer.send}
+	 * The ID under which pending events are stored for this method with
+	 * {@link Delivery#ONE_INSTANCE} delivery. It must be the same in all releases. A
+	 * release that has no listener with this ID retains the pending events.
+	 * @return the ID, at most 200 characters long; defaults to the simple class name and
+	 * the method name, such as {@code Mailer.send}
 	 */
 	String id() default "";
 
 	/**
-	 * Which copies of the application are told of an event.
+	 * Determines which application instances receive an event.
 	 */
 	enum Delivery {
 
 		/**
-		 * Each copy, for caches, gauges and browsers that wait for news. Applications
-		 * that are only clients of the group are told as well.
+		 * Deliver the event to every instance, including instances that are only clients
+		 * of the group. Use this mode to update caches and gauges, or to push updates to
+		 * browsers.
 		 */
 		EVERY_INSTANCE,
 
 		/**
-		 * One copy, at least once, for mails, messages and calls of other systems (a
-		 * transactional outbox). The event is kept in the replicated state until the
-		 * method has returned. If it throws, it is called again, after pauses that grow
-		 * up to a minute, and later events wait. If its copy fails, another one goes on,
-		 * perhaps with an event that was handled already: {@link EventContext#id()} is
-		 * the same then.
+		 * Deliver the event to one instance, at least once, as a transactional outbox
+		 * does. Use this mode to send mail or messages, or to call other systems.
+		 * <p>
+		 * The event stays in the replicated state until the listener returns normally. If
+		 * the listener throws an exception, it is retried with a backoff of up to one
+		 * minute, and later events wait. If the instance fails, another one takes over
+		 * and may redeliver an event that was already handled. A redelivered event has
+		 * the same {@link EventContext#id()}.
 		 */
 		ONE_INSTANCE
 

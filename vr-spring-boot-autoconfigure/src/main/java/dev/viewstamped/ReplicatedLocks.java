@@ -5,72 +5,79 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distributed locks that the replica group grants: each name is held by one holder at a
- * time, in all processes that use the group, with or without a replica of their own.
+ * Distributed locks granted by the replica group. Each named lock has at most one holder
+ * at a time across all processes that use the group, whether or not they run a replica.
  * <p>
- * Locks belong to the process that took them, which renews its lease on all of them in
- * the background: its death frees them when that has run out, and links or a primary that
- * are gone for less do not matter. A process that is cut off for longer finds out by its
- * own clock, before anybody else can have the lock, as long as clocks <em>run</em> at
- * nearly the same rate; what they show does not matter. A process that is paused cannot
- * find out in time, so whatever must never be written by two holders has to check
- * {@link HeldLock#fencingToken()}.
+ * A lock belongs to the process that acquired it. The process renews a single lease for
+ * all its locks in the background. If the process dies, its locks are freed when that
+ * lease expires. A connection loss or failover that is shorter than the lease has no
+ * effect.
  * <p>
- * Processes that wait for a lock get it in the order in which they asked, and so do the
- * threads of each. A process may keep a lock that was closed until another one asks for
- * it, so taking it again costs no message.
+ * A process that is partitioned from the group for longer detects the loss with its own
+ * clock, before any other process can acquire the lock. This requires clocks to advance
+ * at nearly the same <em>rate</em>, but not to be synchronized. A paused process cannot
+ * detect the loss in time, so a resource that two holders must never write to has to
+ * check the {@link HeldLock#fencingToken() fencing token}.
  * <p>
- * Locks belong to no thread: any may close them, and who asks for a lock that it holds
- * waits for itself. Not to be called in a handler.
+ * Locks are fair: waiting processes acquire a lock in the order of their requests, as do
+ * the waiting threads within a process. A process may cache a released lock until another
+ * process requests it, so that it can reacquire the lock without contacting the group.
+ * <p>
+ * Locks are not owned by a thread, so any thread may release them. They are not
+ * reentrant: a thread that requests a lock it already holds waits for itself. Do not call
+ * these methods from a handler.
  */
 public interface ReplicatedLocks {
 
 	/**
-	 * The maximum number of characters in the name of a lock.
+	 * The maximum length of a lock name, in characters.
 	 */
 	int MAX_NAME_LENGTH = 500;
 
 	/**
-	 * Take a lock, and wait as long as it takes.
-	 * @param name the lock's name, at most 500 characters
-	 * @return the lock, held until it is closed or lost
+	 * Acquire a lock, waiting indefinitely until it is available.
+	 * @param name the name of the lock, 1 to 500 characters long
+	 * @return the lock, which is held until it is closed or lost
 	 * @throws InterruptedException if the thread is interrupted on entry or while
-	 * waiting; it has no lock then
+	 * waiting; the lock is not acquired
 	 * @throws ReplicaUnavailableException if the application is shutting down
-	 * @throws CommandRejectedException if the state quota has no room for another lock
+	 * @throws CommandRejectedException if another lock would exceed the state quota
 	 */
 	HeldLock lock(String name) throws InterruptedException;
 
 	/**
-	 * Take a lock if it is free in time.
-	 * @param name the lock's name, at most 500 characters
-	 * @param wait how long to wait; the call returns at most half a second later, even
-	 * without a quorum. Zero makes a single attempt, which waits for the group's response
-	 * as any command does ({@code vr.timing.request-timeout})
-	 * @return the lock, held until it is closed or lost; {@code null} if others have it
+	 * Acquire a lock if it becomes available within the given time.
+	 * @param name the name of the lock, 1 to 500 characters long
+	 * @param wait the maximum time to wait; the call returns at most half a second after
+	 * this time, even without a quorum. Zero makes a single attempt, which waits for the
+	 * group's response as any command does ({@code vr.timing.request-timeout})
+	 * @return the lock, which is held until it is closed or lost, or {@code null} if
+	 * another holder has it
 	 * @throws InterruptedException if the thread is interrupted on entry or while
-	 * waiting; it has no lock then
-	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
-	 * has no lock then, and none is left behind
-	 * @throws CommandRejectedException if the state quota has no room for another lock
+	 * waiting; the lock is not acquired
+	 * @throws ReplicaUnavailableException if the group did not respond in time; the lock
+	 * is not acquired, and no orphaned lock remains
+	 * @throws CommandRejectedException if another lock would exceed the state quota
 	 */
 	@Nullable HeldLock tryLock(String name, Duration wait) throws InterruptedException;
 
 	/**
-	 * Take a lock that ends by itself, if it is free in time. It has a lease of its own,
-	 * which nobody renews but {@link HeldLock#renew}, and which outlasts the process.
-	 * @param name the lock's name, at most 500 characters
-	 * @param wait how long to wait; the call returns at most half a second later, even
-	 * without a quorum. Zero makes a single attempt, which waits for the group's response
-	 * as any command does ({@code vr.timing.request-timeout})
-	 * @param lease how long the lock lasts unless it is closed before
-	 * @return the lock; {@code null} if others have it
+	 * Acquire a lock with an explicit lease if it becomes available within the given
+	 * time. The lease is not renewed automatically, only by {@link HeldLock#renew}, and
+	 * it remains in effect if this process terminates.
+	 * @param name the name of the lock, 1 to 500 characters long
+	 * @param wait the maximum time to wait; the call returns at most half a second after
+	 * this time, even without a quorum. Zero makes a single attempt, which waits for the
+	 * group's response as any command does ({@code vr.timing.request-timeout})
+	 * @param lease how long the lock is held unless it is closed earlier, at least one
+	 * millisecond
+	 * @return the lock, or {@code null} if another holder has it
 	 * @throws InterruptedException if the thread is interrupted on entry or while
-	 * waiting; it has no lock then
-	 * @throws ReplicaUnavailableException if the group did not answer in time; the thread
-	 * has no lock then, and the request is withdrawn as soon as the group responds. If
-	 * the process ends before that, the lock may remain for the length of its lease
-	 * @throws CommandRejectedException if the state quota has no room for another lock
+	 * waiting; the lock is not acquired
+	 * @throws ReplicaUnavailableException if the group did not respond in time; the lock
+	 * is not acquired, and the request is withdrawn as soon as the group responds. If the
+	 * process terminates before then, the lock may remain taken until its lease expires
+	 * @throws CommandRejectedException if another lock would exceed the state quota
 	 */
 	@Nullable HeldLock tryLock(String name, Duration wait, Duration lease) throws InterruptedException;
 

@@ -6,90 +6,94 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map of the replicated state, ordered by key. Changed only inside a
- * {@link ReplicatedCommand command}, read only inside a command or a
- * {@link ReplicatedQuery query}, on the thread that runs the handler; anything else
- * throws {@link IllegalStateException} with the reason. Keys and values must not be null.
+ * A map in the replicated state, ordered by key. It can be changed only in a
+ * {@link ReplicatedCommand command} handler, and read only in a command or
+ * {@link ReplicatedQuery query} handler, on the thread that runs the handler. Any other
+ * access throws an {@link IllegalStateException} that explains the problem. Keys and
+ * values must not be {@code null}.
  * <p>
- * Its entries are kept as bytes, and what a command does with them is like what a
- * transaction does with managed entities of JPA: a value that the command has read and
- * changed is kept when it ends, whether or not it was put again, and so is what is done
- * to a value after {@link #put}. If the handler throws, nothing is kept. What a query
- * does to the objects that it has read changes nothing.
+ * Entries are stored in serialized form. Within a command, values behave like managed JPA
+ * entities within a transaction. If the command modifies a value that it read, or that it
+ * passed to {@link #put}, the modification is saved when the handler returns, without a
+ * further call to {@code put}. If the handler throws an exception, all changes are
+ * discarded. Modifying a value within a query has no effect on the map.
  *
- * @param <K> the type of keys
- * @param <V> the type of values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public interface ReplicatedMap<K, V> {
 
 	/**
-	 * The map's name.
-	 * @return the name it was created with
+	 * Return the name of the map.
+	 * @return the name with which the map was created
 	 */
 	String name();
 
 	/**
-	 * Look up a value. Inside a command the same key gives the same object each time.
+	 * Return the value for the given key. Within a command, the same key always returns
+	 * the same object.
 	 * @param key the key
 	 * @return the value, or {@code null} if there is none
 	 */
 	@Nullable V get(K key);
 
 	/**
-	 * Whether the map has a value for the key. Does not read the value.
+	 * Return whether the map contains the given key, without deserializing the value.
 	 * @param key the key
-	 * @return {@code true} if there is a value
+	 * @return {@code true} if the key has a value
 	 */
 	boolean containsKey(K key);
 
 	/**
-	 * Set a value. If the command has read the value that it replaces, members of that
-	 * which the value's class does not know, because a later release has written them,
-	 * are kept.
+	 * Set the value for the given key. The old value may have JSON properties that a
+	 * later release wrote and that the value class does not know. These properties are
+	 * preserved if the command has read the old value.
 	 * @param key the key
-	 * @param value the value. If it could not be read back as it is, the command fails
-	 * when it ends, with a message that names the place
+	 * @param value the value. If it would not survive a JSON round trip unchanged, the
+	 * command fails when the handler returns, with a message that gives the offending
+	 * JSON path
 	 */
 	void put(K key, V value);
 
 	/**
-	 * Remove the value of a key, if there is one.
+	 * Remove the entry for the given key, if present.
 	 * @param key the key
 	 */
 	void remove(K key);
 
 	/**
-	 * Number of entries.
-	 * @return the size
+	 * Return the number of entries.
+	 * @return the number of entries
 	 */
 	long size();
 
 	/**
-	 * Whether the map has no entry.
-	 * @return {@code true} if it is empty
+	 * Return whether the map has no entries.
+	 * @return {@code true} if the map is empty
 	 */
 	default boolean isEmpty() {
 		return size() == 0;
 	}
 
 	/**
-	 * All entries in the order of their keys, as they are now: later changes do not show.
-	 * @return the entries, to be read before the handler returns
+	 * Return a snapshot of all entries, in key order. The stream does not reflect later
+	 * changes.
+	 * @return the entries, which must be consumed before the handler returns
 	 */
 	Stream<Map.Entry<K, V>> entries();
 
 	/**
-	 * The entries from one key on, in the order of their keys, as they are now.
-	 * @param fromInclusive the first key
-	 * @return the entries, to be read before the handler returns
+	 * Return a snapshot of the entries from the given key onwards, in key order.
+	 * @param fromInclusive the lower bound of the keys, inclusive
+	 * @return the entries, which must be consumed before the handler returns
 	 */
 	Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive);
 
 	/**
-	 * The entries of a range, in the order of their keys, as they are now.
-	 * @param fromInclusive the first key
-	 * @param toExclusive the key at which to stop
-	 * @return the entries, to be read before the handler returns
+	 * Return a snapshot of the entries in the given key range, in key order.
+	 * @param fromInclusive the lower bound of the keys, inclusive
+	 * @param toExclusive the upper bound of the keys, exclusive
+	 * @return the entries, which must be consumed before the handler returns
 	 */
 	Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive);
 

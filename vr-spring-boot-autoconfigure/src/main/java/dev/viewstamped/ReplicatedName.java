@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives the class of a command, query or event an explicit name, which survives a rename
- * and distinguishes it from classes with the same simple name. The class still answers to
- * its simple name, which older clients and stored events use, unless that is ambiguous.
- * Subclasses do not inherit the name.
+ * Gives a command, query or event class an explicit name. The name stays the same when
+ * the class is renamed, and distinguishes it from other classes with the same simple
+ * name. Unless it is ambiguous, the simple name remains valid as an alias, because older
+ * clients and stored events use it. Subclasses do not inherit the name.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -18,8 +18,8 @@ import java.lang.annotation.Target;
 public @interface ReplicatedName {
 
 	/**
-	 * The name, the same in all releases that run side by side.
-	 * @return the name, not blank and at most 200 characters
+	 * The name, which must be the same in all releases that run side by side.
+	 * @return the name, not blank and at most 200 characters long
 	 */
 	String value();
 

@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the method of a singleton bean that answers a {@link Query}. It takes the query
- * and returns its result. It may read replicated maps and must change nothing.
+ * Marks a method of a singleton bean as the handler for a {@link Query}. The method takes
+ * the query and returns its result. It may read the replicated state but must not change
+ * anything.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -16,8 +17,8 @@ import java.lang.annotation.Target;
 public @interface ReplicatedQuery {
 
 	/**
-	 * Name of the query on the wire. Empty: the simple name of the query's class.
-	 * @return the name, at most 200 characters
+	 * The name of the query on the wire. Defaults to the simple name of the query class.
+	 * @return the name, at most 200 characters long
 	 */
 	String value() default "";
 

@@ -1,62 +1,62 @@
 package dev.viewstamped;
 
 /**
- * The state that the replicas share: a factory of {@link ReplicatedMap replicated maps}
- * and {@link ReplicatedValue values}. Injected into the beans that handle commands and
- * queries, and asked while beans are created, once for each name. Whatever else these
- * beans hold is neither replicated nor kept.
+ * Factory for the {@link ReplicatedMap maps} and {@link ReplicatedValue values} that make
+ * up the replicated state. Inject it into the beans that handle commands and queries, and
+ * create each map or value once, during bean creation. Any other state in these beans is
+ * neither replicated nor persisted.
  * <p>
- * Keys are texts, numbers, {@code UUID}, {@code Instant}, {@code LocalDate}, enums, or
- * records of these. The library orders them: texts by their code points, numbers and
- * times by size, enums by name, a {@code UUID} by its digits, records by their
- * components. Values are anything that Jackson can write and read back.
+ * A key can be a string, a number, a boolean, a {@code UUID}, an {@code Instant}, a
+ * {@code LocalDate}, an enum, or a record of these types. Strings are ordered by code
+ * point, numbers and times by value, enums by name, UUIDs by their digits, and records by
+ * their components. A value can be of any type that Jackson can serialize and
+ * deserialize.
  * <p>
  * All methods throw {@link IllegalArgumentException} if the name is blank, longer than
- * 200 characters or taken, or if the type cannot be kept, and
- * {@link IllegalStateException} if the replica has started already.
+ * 200 characters or already in use, or if the type cannot be stored. They throw
+ * {@link IllegalStateException} if the replica has already started.
  */
 public interface ReplicatedState {
 
 	/**
-	 * Create a map.
-	 * @param name a name unique in the application
-	 * @param keyType the type of keys
-	 * @param valueType the type of values
-	 * @param <K> the type of keys
-	 * @param <V> the type of values
-	 * @return a map that is empty in a new group
+	 * Create a replicated map.
+	 * @param name a name that is unique within the application
+	 * @param keyType the key type
+	 * @param valueType the value type
+	 * @param <K> the key type
+	 * @param <V> the value type
+	 * @return the map, which is empty in a new group
 	 */
 	<K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, Class<V> valueType);
 
 	/**
-	 * Create a map whose values have type arguments.
-	 * @param name a name unique in the application
-	 * @param keyType the type of keys
-	 * @param valueType the type of values, such as {@code new ValueType<List<Item>>() {
-	 * }}
-	 * @param <K> the type of keys
-	 * @param <V> the type of values
-	 * @return a map that is empty in a new group
+	 * Create a replicated map with a generic value type.
+	 * @param name a name that is unique within the application
+	 * @param keyType the key type
+	 * @param valueType the value type, such as {@code new ValueType<List<Item>>() { }}
+	 * @param <K> the key type
+	 * @param <V> the value type
+	 * @return the map, which is empty in a new group
 	 */
 	<K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, ValueType<V> valueType);
 
 	/**
-	 * Create a single value.
-	 * @param name a name unique in the application
-	 * @param type the type of the value
-	 * @param initial what it is until it is set
-	 * @param <V> the type of the value
-	 * @return the value
+	 * Create a single replicated value.
+	 * @param name a name that is unique within the application
+	 * @param type the value type
+	 * @param initial the value to return until one is set
+	 * @param <V> the value type
+	 * @return the replicated value
 	 */
 	<V> ReplicatedValue<V> value(String name, Class<V> type, V initial);
 
 	/**
-	 * Create a single value whose type has type arguments.
-	 * @param name a name unique in the application
-	 * @param type the type of the value
-	 * @param initial what it is until it is set
-	 * @param <V> the type of the value
-	 * @return the value
+	 * Create a single replicated value with a generic type.
+	 * @param name a name that is unique within the application
+	 * @param type the value type
+	 * @param initial the value to return until one is set
+	 * @param <V> the value type
+	 * @return the replicated value
 	 */
 	<V> ReplicatedValue<V> value(String name, ValueType<V> type, V initial);
 

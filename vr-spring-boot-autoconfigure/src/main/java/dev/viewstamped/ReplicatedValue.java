@@ -1,33 +1,33 @@
 package dev.viewstamped;
 
 /**
- * A single value of the replicated state, such as a counter or a set of settings. Changed
- * only inside a {@link ReplicatedCommand command}, read only inside a command or a
- * {@link ReplicatedQuery query}, on the thread that runs the handler; anything else
- * throws {@link IllegalStateException} with the reason.
+ * A single value in the replicated state, such as a counter or a set of settings. It can
+ * be changed only in a {@link ReplicatedCommand command} handler, and read only in a
+ * command or {@link ReplicatedQuery query} handler, on the thread that runs the handler.
+ * Any other access throws an {@link IllegalStateException} that explains the problem.
  * <p>
- * As in a {@link ReplicatedMap}, what a command has read and changed is kept, whether or
- * not it calls {@link #set}.
+ * As with a {@link ReplicatedMap}, if a command modifies the object that it read, the
+ * modification is saved without a call to {@link #set}.
  *
- * @param <V> the type of the value
+ * @param <V> the value type
  */
 public interface ReplicatedValue<V> {
 
 	/**
-	 * The value's name.
-	 * @return the name it was created with
+	 * Return the name of the value.
+	 * @return the name with which the value was created
 	 */
 	String name();
 
 	/**
-	 * The value.
-	 * @return what was set last, or the initial value if nothing ever was
+	 * Return the current value.
+	 * @return the most recently set value, or the initial value if none has been set
 	 */
 	V get();
 
 	/**
 	 * Set the value.
-	 * @param value the value
+	 * @param value the new value
 	 */
 	void set(V value);
 

@@ -5,18 +5,18 @@ import java.lang.reflect.Type;
 
 /**
  * Super type token that captures the generic type of a replicated value, which a
- * {@link Class} cannot express. Made as an anonymous subclass: {@code new
+ * {@link Class} cannot express. Create one as an anonymous subclass: {@code new
  * ValueType<List<Item>>() { }}.
  *
- * @param <T> the type
+ * @param <T> the captured type
  */
 public abstract class ValueType<T> {
 
 	private final Type type;
 
 	/**
-	 * Remember the type argument of the subclass.
-	 * @throws IllegalArgumentException if the subclass names none
+	 * Capture the type argument of the subclass.
+	 * @throws IllegalArgumentException if the subclass does not specify a type argument
 	 */
 	protected ValueType() {
 		if (!(getClass().getGenericSuperclass() instanceof ParameterizedType parameterized)
@@ -29,8 +29,8 @@ public abstract class ValueType<T> {
 	}
 
 	/**
-	 * The type.
-	 * @return the type with its arguments
+	 * Return the captured type.
+	 * @return the type, including its type arguments
 	 */
 	public final Type type() {
 		return this.type;

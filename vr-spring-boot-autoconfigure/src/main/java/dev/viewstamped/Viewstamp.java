@@ -1,17 +1,18 @@
 package dev.viewstamped;
 
 /**
- * Identity of a log entry: the op-number together with the epoch and the view in which
- * the entry was made. Two entries of a group with the same viewstamp are the same entry.
+ * The identity of a log entry: its op-number, together with the epoch and view in which
+ * it was created. Within a group, two entries with the same viewstamp are the same entry.
  *
- * @param epoch the configuration's number, 0 for the first
- * @param view the view in which the primary made the entry
- * @param opNumber the position in the log, from 1; 0 is before the first entry
+ * @param epoch the number of the configuration, starting at 0
+ * @param view the view in which the primary created the entry
+ * @param opNumber the log position, starting at 1; 0 denotes the position before the
+ * first entry
  */
 public record Viewstamp(long epoch, long view, long opNumber) implements Comparable<Viewstamp> {
 
 	/**
-	 * What stands before the first entry.
+	 * The viewstamp that precedes the first entry.
 	 */
 	public static final Viewstamp ZERO = new Viewstamp(0, 0, 0);
 

@@ -8,28 +8,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Client API for sending commands and queries to the replica group (VR Revisited §4.1 and
- * §4.5). Works the same on every replica, primary or not, and in an application that has
- * no replica of its own. All methods may be called from any thread but a handler's:
- * inside a handler they throw {@link IllegalStateException}.
+ * §4.5). It works the same way on the primary, on a backup, and in an application that
+ * has no replica. The methods may be called from any thread, but throw
+ * {@link IllegalStateException} if called from within a handler.
  * <p>
- * Futures are complete already when they are returned, or complete on a thread of the
- * client. They fail with the same exceptions that the blocking methods throw.
+ * A returned future is either already complete or completes on one of the client's
+ * threads. It fails with the same exceptions that the blocking methods throw.
  * <p>
- * Methods that return a result are {@link NullUnmarked}: Kotlin would check that of a
- * {@code Command<Void>}, and throw after the command has happened.
+ * Methods that return a handler's result are {@link NullUnmarked}. Otherwise Kotlin would
+ * null-check the result of a {@code Command<Void>} and throw an exception after the
+ * command had taken effect.
  */
 public interface VrOperations {
 
 	/**
 	 * Execute a command exactly once and wait for its result.
-	 * @param command the command
-	 * @param <R> the type of the result
-	 * @return what the handler returned
-	 * @throws CommandRejectedException if the command did not happen: busy or too large
-	 * @throws ReplicaUnavailableException if the command did not happen: no primary known
-	 * in time
-	 * @throws CommandOutcomeUnknownException if the command may have happened
-	 * @throws CommandFailedException if the command ran and its handler threw
+	 * @param command the command to execute
+	 * @param <R> the result type
+	 * @return the handler's return value
+	 * @throws CommandRejectedException if the command was rejected, for example because
+	 * the group is busy or the command is too large; it did not take effect
+	 * @throws ReplicaUnavailableException if no primary was found in time; the command
+	 * did not take effect
+	 * @throws CommandOutcomeUnknownException if no usable response arrived in time; the
+	 * command may have taken effect, or may still do so
+	 * @throws CommandFailedException if the handler threw an exception or timed out; the
+	 * replicated state is unchanged
 	 */
 	@NullUnmarked
 	default <R extends @Nullable Object> R execute(Command<R> command) {
@@ -37,43 +41,52 @@ public interface VrOperations {
 	}
 
 	/**
-	 * Execute a command exactly once and wait for its result and position.
-	 * @param command the command
-	 * @param <R> the type of the result
-	 * @return what the handler returned, with the command's viewstamp and a token
-	 * @throws CommandRejectedException if the command did not happen: busy or too large
-	 * @throws ReplicaUnavailableException if the command did not happen: no primary known
-	 * in time
-	 * @throws CommandOutcomeUnknownException if the command may have happened
-	 * @throws CommandFailedException if the command ran and its handler threw
+	 * Execute a command exactly once and wait for its result and log position.
+	 * @param command the command to execute
+	 * @param <R> the result type
+	 * @return the handler's return value, with the command's viewstamp and a token for
+	 * causal reads
+	 * @throws CommandRejectedException if the command was rejected, for example because
+	 * the group is busy or the command is too large; it did not take effect
+	 * @throws ReplicaUnavailableException if no primary was found in time; the command
+	 * did not take effect
+	 * @throws CommandOutcomeUnknownException if no usable response arrived in time; the
+	 * command may have taken effect, or may still do so
+	 * @throws CommandFailedException if the handler threw an exception or timed out; the
+	 * replicated state is unchanged
 	 */
 	<R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command);
 
 	/**
-	 * Execute a command exactly once without waiting.
-	 * @param command the command
-	 * @param <R> the type of the result
-	 * @return the result to come; cancelling it does not cancel the command
+	 * Submit a command for exactly-once execution, without waiting for its result.
+	 * @param command the command to execute
+	 * @param <R> the result type
+	 * @return a future for the result, which fails with the exceptions listed for
+	 * {@link #executeForResult}; cancelling it does not cancel the command
 	 */
 	<R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command);
 
 	/**
-	 * Execute a command exactly once without waiting.
-	 * @param command the command
-	 * @param timeout how long to wait before the outcome is unknown
-	 * @param <R> the type of the result
-	 * @return the result to come; cancelling it does not cancel the command
+	 * Submit a command for exactly-once execution with the given timeout, without waiting
+	 * for its result.
+	 * @param command the command to execute
+	 * @param timeout how long to wait for a response before the outcome is reported as
+	 * unknown
+	 * @param <R> the result type
+	 * @return a future for the result, which fails with the exceptions listed for
+	 * {@link #executeForResult}; cancelling it does not cancel the command
 	 */
 	<R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command, Duration timeout);
 
 	/**
-	 * Answer a query linearizably.
-	 * @param query the query
-	 * @param <R> the type of the result
-	 * @return what the handler returned
-	 * @throws ReplicaUnavailableException if the query could not be answered in time
-	 * @throws CommandRejectedException if the query was refused: busy or too large
-	 * @throws CommandFailedException if the query's handler threw
+	 * Run a linearizable query and wait for its result.
+	 * @param query the query to run
+	 * @param <R> the result type
+	 * @return the handler's return value
+	 * @throws ReplicaUnavailableException if the query could not be served in time
+	 * @throws CommandRejectedException if the query was rejected, for example because the
+	 * group is busy or a size limit was exceeded
+	 * @throws CommandFailedException if the handler threw an exception
 	 */
 	@NullUnmarked
 	default <R extends @Nullable Object> R query(Query<R> query) {
@@ -81,14 +94,15 @@ public interface VrOperations {
 	}
 
 	/**
-	 * Answer a query.
-	 * @param query the query
-	 * @param options how fresh the answer must be
-	 * @param <R> the type of the result
-	 * @return what the handler returned
-	 * @throws ReplicaUnavailableException if the query could not be answered in time
-	 * @throws CommandRejectedException if the query was refused: busy or too large
-	 * @throws CommandFailedException if the query's handler threw
+	 * Run a query with the given read consistency and wait for its result.
+	 * @param query the query to run
+	 * @param options the required read consistency
+	 * @param <R> the result type
+	 * @return the handler's return value
+	 * @throws ReplicaUnavailableException if the query could not be served in time
+	 * @throws CommandRejectedException if the query was rejected, for example because the
+	 * group is busy or a size limit was exceeded
+	 * @throws CommandFailedException if the handler threw an exception
 	 */
 	@NullUnmarked
 	default <R extends @Nullable Object> R query(Query<R> query, ReadOptions options) {
@@ -96,14 +110,16 @@ public interface VrOperations {
 	}
 
 	/**
-	 * Answer a query, and say which state it was answered from.
-	 * @param query the query
-	 * @param options how fresh the answer must be
-	 * @param <R> the type of the result
-	 * @return what the handler returned, with a token of the state that it saw
-	 * @throws ReplicaUnavailableException if the query could not be answered in time
-	 * @throws CommandRejectedException if the query was refused: busy or too large
-	 * @throws CommandFailedException if the query's handler threw
+	 * Run a query with the given read consistency and wait for its result, which also
+	 * identifies the state that the query saw.
+	 * @param query the query to run
+	 * @param options the required read consistency
+	 * @param <R> the result type
+	 * @return the handler's return value, with a token for the state that the query saw
+	 * @throws ReplicaUnavailableException if the query could not be served in time
+	 * @throws CommandRejectedException if the query was rejected, for example because the
+	 * group is busy or a size limit was exceeded
+	 * @throws CommandFailedException if the handler threw an exception
 	 */
 	<R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options);
 

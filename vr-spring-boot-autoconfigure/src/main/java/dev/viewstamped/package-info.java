@@ -1,6 +1,6 @@
 /**
- * The API for applications: annotations, commands and queries, replicated maps,
- * operations and exceptions.
+ * The public API for applications: handler annotations, commands and queries, replicated
+ * state, events, locks, client operations and exceptions.
  */
 @NullMarked
 package dev.viewstamped;

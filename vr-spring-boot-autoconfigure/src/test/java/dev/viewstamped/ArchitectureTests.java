@@ -44,7 +44,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the order of the packages: each imports only those below it.
+ * Tests for the package layering: each package may depend only on lower layers.
  */
 class ArchitectureTests {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The documents about the code name classes that there are.
+ * Tests that the classes mentioned in the developer documentation exist.
  */
 class DocumentationTests {
 

@@ -5,8 +5,9 @@ import java.net.BindException;
 import java.net.ServerSocket;
 
 /**
- * Finds ports for tests that have to name them before anything listens there. They are
- * below those that the system hands out, which other tests might get meanwhile.
+ * Finds free ports for tests that must configure a port before binding to it. The ports
+ * are below the ephemeral range, so the operating system cannot assign them to another
+ * test in the meantime.
  */
 public final class FreePorts {
 
@@ -14,10 +15,11 @@ public final class FreePorts {
 	}
 
 	/**
-	 * Find free ports that follow each other.
-	 * @param from where to begin: below 32,000, and far from where other classes do
-	 * @param count how many
-	 * @return the first one
+	 * Find a range of consecutive free ports.
+	 * @param from the first port to try, which should be below 32,000 and far from the
+	 * ranges that other test classes use
+	 * @param count the number of ports
+	 * @return the first port of the range
 	 */
 	public static int find(int from, int count) throws IOException {
 		int first = from;

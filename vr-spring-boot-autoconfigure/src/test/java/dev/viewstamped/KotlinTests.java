@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What makes the results of commands and queries work in Kotlin, whose compiler believes
- * in the annotations.
+ * Tests for the nullability annotations that make command and query results usable from
+ * Kotlin, whose compiler enforces them.
  */
 class KotlinTests {
 

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The order of the packages below {@code dev.viewstamped}, from the bottom up. A package
- * imports only packages of earlier layers. {@code ArchitectureTests} enforces this.
+ * The layering of the packages under {@code dev.viewstamped}, from the bottom up. A
+ * package may import only packages of lower layers. {@code ArchitectureTests} enforces
+ * this.
  */
 public final class Layers {
 

@@ -5,16 +5,16 @@ import java.util.List;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
 /**
- * Connection details of a replica group: the addresses of its members. Asked anew at each
- * dial, so that addresses may become known, or change, after the start.
+ * Details required to connect to a replica group. The member addresses are read on each
+ * connection attempt, so they may become known or change after startup.
  */
 public interface VrConnectionDetails extends ConnectionDetails {
 
 	/**
-	 * Addresses of the members of the first configuration, in the order of their ids:
-	 * {@code host:port} or {@code ws[s]://host:port[/path]}. There are as many from the
-	 * start as the group has members; port 0 stands for one that is not known yet.
-	 * @return the addresses
+	 * Return the addresses of the initial members in member ID order, each as
+	 * {@code host:port} or {@code ws[s]://host:port[/path]}. The list must have one entry
+	 * per member from the start. Use port 0 for a port that is not yet known.
+	 * @return the member addresses
 	 */
 	List<String> getMembers();
 

@@ -27,9 +27,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for {@link VrHealthIndicator}, which
- * is a member of the readiness group unless the user says what is in that group. Comes
- * after the auto-configuration that makes the readiness group.
+ * {@link EnableAutoConfiguration Auto-configuration} for {@link VrHealthIndicator}. The
+ * indicator is added to the readiness group unless the user configures that group's
+ * members. Runs after the auto-configuration that creates the readiness group.
  */
 @AutoConfiguration(after = { AvailabilityProbesAutoConfiguration.class, VrAutoConfiguration.class })
 @ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
@@ -56,8 +56,8 @@ public final class VrHealthContributorAutoConfiguration {
 	}
 
 	/**
-	 * Matches unless the members of the readiness group are set, in any form that a list
-	 * may have.
+	 * Matches unless the members of the readiness group are configured, in any list
+	 * syntax.
 	 */
 	static class OnDefaultReadinessGroup extends SpringBootCondition {
 

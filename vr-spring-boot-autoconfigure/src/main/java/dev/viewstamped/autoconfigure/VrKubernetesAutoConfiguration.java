@@ -34,9 +34,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for replicas in the pods of a
- * Kubernetes StatefulSet: the group follows the size of the set, outdated pods are
- * replaced one at a time, and a ConfigMap remembers that the group was formed.
+ * {@link EnableAutoConfiguration Auto-configuration} for replicas that run in a
+ * Kubernetes StatefulSet. The group's membership tracks the size of the StatefulSet,
+ * outdated pods are replaced one at a time, and a ConfigMap records that the group has
+ * been bootstrapped.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass(KubernetesClient.class)

@@ -5,13 +5,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the Kubernetes integration: whether replicas use the
- * Kubernetes API, in which namespace, and which ConfigMap marks the group as formed.
+ * Configuration properties for the Kubernetes integration.
  *
- * @param enabled Whether replicas in pods of a StatefulSet talk to the API of Kubernetes,
- * so that the group follows the size of the set and its pods are replaced one at a time.
- * @param namespace Namespace of the StatefulSet. That of the pod when not set.
- * @param bootstrapMarker Name of the ConfigMap that remembers that the group was formed.
+ * @param enabled Whether replicas that run in a StatefulSet use the Kubernetes API to
+ * match the group's membership to the size of the StatefulSet and to replace outdated
+ * pods one at a time.
+ * @param namespace Namespace of the StatefulSet. Defaults to the namespace of the pod.
+ * @param bootstrapMarker Name of the ConfigMap that records that the group has been
+ * bootstrapped.
  */
 @ConfigurationProperties("vr.kubernetes")
 public record VrKubernetesProperties(@DefaultValue("true") boolean enabled, @Nullable String namespace,

@@ -57,71 +57,78 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		@DefaultValue Application application, @DefaultValue Locks locks) {
 
 	/**
-	 * What an application is to the group.
+	 * How an application participates in the group.
 	 */
 	public enum Mode {
 
-		/** Runs a replica. */
+		/** Run a replica in this application. */
 		REPLICA,
 
-		/** Has no replica and talks to the group. */
+		/** Connect to the group as a client, without running a replica. */
 		CLIENT
 
 	}
 
 	/**
-	 * What members do when none of them has state.
+	 * Action to take when all members start without state.
 	 */
 	public enum Bootstrap {
 
-		/** Form a new, empty group. */
+		/** Bootstrap a new, empty group. */
 		AUTO,
 
-		/** Wait for the operator. */
+		/** Never bootstrap a group, and wait for an operator instead. */
 		NEVER
 
 	}
 
 	/**
-	 * Replicas that run together in one JVM.
+	 * Settings for running several replicas in one JVM.
 	 *
-	 * @param replicas Number of replicas to run in this JVM when no members are set.
+	 * @param replicas Number of replicas to run in this JVM. Ignored if 'vr.members' or
+	 * 'vr.join' is set.
 	 */
 	public record Embedded(@DefaultValue("0") int replicas) {
 
 	}
 
 	/**
-	 * Where the replica keeps its promises.
+	 * Settings for storing the replica's persistent state.
 	 *
-	 * @param mode Where promises are kept: only in the memory of the members, or on disk
-	 * as well, so that the state survives a stop of all members.
-	 * @param directory Directory of the journal and the checkpoints of a durable replica,
-	 * for this replica alone. Embedded replicas use one subdirectory each.
+	 * @param mode Whether to hold the state in memory only, or to also write it to disk
+	 * so that it survives an outage of all members.
+	 * @param directory Directory for the journal and checkpoints in durable mode. Must
+	 * not be shared with another replica. Embedded replicas each use their own
+	 * subdirectory.
 	 */
 	public record Storage(@DefaultValue("memory") StorageMode mode, @DefaultValue("./vr-data") Path directory) {
 
 	}
 
 	/**
-	 * Where promises are kept.
+	 * Where replicas store their persistent state.
 	 */
 	public enum StorageMode {
 
-		/** In the memory of a quorum. */
+		/**
+		 * Hold the state in memory only, and rely on a quorum of members to preserve it.
+		 */
 		MEMORY,
 
-		/** On disk. */
+		/** Also write the state to disk, so that it survives an outage of all members. */
 		DURABLE
 
 	}
 
 	/**
-	 * Intervals and time-outs.
+	 * Protocol intervals and timeouts.
 	 *
-	 * @param heartbeatInterval Interval at which an idle primary says that it lives.
-	 * @param viewChangeTimeout Silence of the primary after which a backup suspects it.
-	 * @param requestTimeout How long a call waits before its outcome is unknown.
+	 * @param heartbeatInterval Interval at which an idle primary sends heartbeats. Must
+	 * be shorter than the view change timeout.
+	 * @param viewChangeTimeout Time without a message from the primary after which a
+	 * backup suspects that the primary has failed.
+	 * @param requestTimeout Maximum time that a call waits for a response. The outcome of
+	 * a call that times out is unknown.
 	 */
 	public record Timing(@DefaultValue("100ms") Duration heartbeatInterval,
 			@DefaultValue("1s") Duration viewChangeTimeout, @DefaultValue("5s") Duration requestTimeout) {
@@ -129,26 +136,26 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * Bounds of what the primary has under way.
+	 * Limits on the requests that the primary has in flight.
 	 *
-	 * @param maxRequests Maximum number of uncommitted requests that the primary takes
-	 * before it answers that it is busy.
-	 * @param maxBatch Maximum number of requests in one Prepare message.
+	 * @param maxRequests Maximum number of uncommitted requests. At this limit, the
+	 * primary responds to further requests that it is busy.
+	 * @param maxBatch Maximum number of requests to batch into one Prepare message.
 	 */
 	public record Pipeline(@DefaultValue("8192") int maxRequests, @DefaultValue("512") int maxBatch) {
 
 	}
 
 	/**
-	 * Clients of the group.
+	 * Settings for clients of the group.
 	 *
-	 * @param secret Secret of applications that only send commands and queries: it makes
-	 * nobody a member or an operator. The secret of the members when not set, with which
-	 * a client could be a member.
-	 * @param window Maximum number of requests that a session has in flight; that of the
-	 * primary counts.
-	 * @param maxSessions Maximum number of sessions in the client table; that of the
-	 * primary counts.
+	 * @param secret Shared secret for applications that only send commands and queries.
+	 * It does not grant member or operator access. Defaults to 'vr.transport.secret',
+	 * which allows a client to act as a member.
+	 * @param window Maximum number of in-flight requests per client session. The value
+	 * configured on the current primary applies.
+	 * @param maxSessions Maximum number of client sessions in the client table. The value
+	 * configured on the current primary applies.
 	 */
 	public record Client(@Nullable String secret, @DefaultValue("1024") int window,
 			@DefaultValue("1024") int maxSessions) {
@@ -162,51 +169,53 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * Checkpoints of the state.
+	 * Checkpoint settings.
 	 *
-	 * @param interval Number of operations after which a checkpoint of the state is due,
-	 * the same at all members. Checkpoints are also due by the size of the log, and wait
-	 * where they would follow each other too closely.
+	 * @param interval Number of operations between checkpoints. Must be the same on all
+	 * members. The size of the log can also trigger a checkpoint, and a checkpoint is
+	 * deferred if it would follow the previous one too closely.
 	 */
 	public record Checkpoint(@DefaultValue("1000") int interval) {
 
 	}
 
 	/**
-	 * Bounds of the log.
+	 * Log retention limits.
 	 *
-	 * @param maxEntries Maximum number of log entries kept for members that lag behind,
-	 * beyond what the two latest checkpoints need. Up to ten times as many are kept for a
-	 * member while it fetches the state.
-	 * @param maxSize Maximum size of the log entries kept for members that lag behind,
-	 * beyond what the two latest checkpoints need. More are kept for a member while it
-	 * fetches the state. No more than 1/32 of the heap, or 8 MB of a small one, is used,
-	 * whatever the value.
+	 * @param maxEntries Maximum number of log entries to retain for lagging members,
+	 * beyond those that the two latest checkpoints require. Up to ten times as many are
+	 * retained during a state transfer.
+	 * @param maxSize Maximum total size of the log entries to retain for lagging members,
+	 * beyond those that the two latest checkpoints require. The value is capped at 1/32
+	 * of the heap, or at 8MB if the heap is small. More may be retained during a state
+	 * transfer.
 	 */
 	public record Log(@DefaultValue("100000") int maxEntries, @DefaultValue("32MB") DataSize maxSize) {
 
 	}
 
 	/**
-	 * Limits of single commands.
+	 * Limits on commands and on the size of the replicated state.
 	 *
-	 * @param commandSize Size of the largest command that is accepted.
-	 * @param commandTime How long a command may run before it is given up. Other commands
-	 * wait for it meanwhile.
-	 * @param stateSize Quota of the replicated state, above which commands that grow it
-	 * are refused. Defaults to a fifth of the maximum heap, divided among embedded
-	 * replicas. The group enforces the smallest quota among its members.
-	 * @param stateShares Parts of the state quota that the library's features may take.
+	 * @param commandSize Maximum size of a command.
+	 * @param commandTime Maximum time that a command may run before it is aborted. A
+	 * running command blocks all other commands.
+	 * @param stateSize Quota for the replicated state. Above this size, commands that
+	 * grow the state are rejected. Defaults to a fifth of the maximum heap size, divided
+	 * among embedded replicas. The group enforces the smallest quota among its members.
+	 * @param stateShares Shares of the state quota that built-in features may use.
 	 */
 	public record Limits(@DefaultValue("1MB") DataSize commandSize, @DefaultValue("2s") Duration commandTime,
 			@Nullable DataSize stateSize, @DefaultValue StateShares stateShares) {
 
 		/**
-		 * Parts of the state quota that the library's features may take.
+		 * Shares of the state quota that built-in features may use.
 		 *
-		 * @param sessions Percentage of the state quota that HTTP sessions may take.
-		 * @param outbox Percentage of the state quota that undelivered events may take.
-		 * @param timers Percentage of the state quota that timers may take.
+		 * @param sessions Maximum percentage of the state quota that HTTP sessions may
+		 * use.
+		 * @param outbox Maximum percentage of the state quota that undelivered events may
+		 * use.
+		 * @param timers Maximum percentage of the state quota that timers may use.
 		 */
 		public record StateShares(@DefaultValue("25") int sessions, @DefaultValue("10") int outbox,
 				@DefaultValue("15") int timers) {
@@ -226,22 +235,23 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * How queries are answered.
+	 * Settings for serving queries.
 	 *
-	 * @param lease Whether the primary may answer reads on a lease, which assumes that
-	 * the clocks of all members run at nearly the same rate; off, a lease read is a
-	 * linearizable read. The same on all members.
+	 * @param lease Whether the primary may serve reads under a lease, without contacting
+	 * a quorum. Requires the clocks of all members to run at nearly the same rate. When
+	 * disabled, lease reads are served as linearizable reads. Must be the same on all
+	 * members.
 	 */
 	public record Reads(@DefaultValue("false") boolean lease) {
 
 	}
 
 	/**
-	 * What this application does for the group before it stops.
+	 * Settings for draining the replica on shutdown.
 	 *
-	 * @param timeout How long the application waits before it stops until the other
-	 * members can do without it: until another one is the primary and a quorum of others
-	 * is normal. 0 to stop at once.
+	 * @param timeout Maximum time to delay shutdown until the group can continue without
+	 * this replica, meaning that another member is the primary and the other members have
+	 * a quorum in normal status. Set to 0 to stop immediately.
 	 */
 	public record Drain(@DefaultValue("20s") Duration timeout) {
 
@@ -278,34 +288,36 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * When the group goes on to what only newer releases can do.
+	 * Settings for rolling upgrades.
 	 *
-	 * @param soak How long all members must have run a newer release before the group
-	 * goes on to what only that can do. Until then each of them can be replaced by the
-	 * release before. 0s for at once, never to leave it to an operator.
+	 * @param soak Time for which all members must run a newer release before the group
+	 * enables the formats and behavior that only that release supports. Until then, any
+	 * member can be rolled back to the previous release. Set to '0s' to upgrade
+	 * immediately, or to 'never' to let an operator trigger the upgrade.
 	 */
 	public record Upgrade(@DefaultValue("10m") String soak) {
 
 	}
 
 	/**
-	 * Which release of the application this is.
+	 * Release and level of this application.
 	 *
-	 * @param release Release of this application, such as 1.4.2. The primary's role goes
-	 * to a member of the newest one. Taken from the build information or the manifest
-	 * when not set.
-	 * @param level Level of the application's behaviour that all members must have before
-	 * any of them shows it. Only for applications that ask for it.
+	 * @param release Release of this application, such as 1.4.2. Leadership is
+	 * transferred to a member that runs the newest release. Defaults to the version in
+	 * the build information or the manifest.
+	 * @param level Behavior level that this release of the application supports. The
+	 * group enables a level only once all members support it. Needed only if command
+	 * handlers check the level.
 	 */
 	public record Application(@Nullable String release, @DefaultValue("0") int level) {
 
 	}
 
 	/**
-	 * Distributed locks.
+	 * Settings for distributed locks.
 	 *
-	 * @param lease How long the group keeps the locks of an application that it does not
-	 * hear of any more.
+	 * @param lease Time for which the group retains the locks of an instance after losing
+	 * contact with it.
 	 */
 	public record Locks(@DefaultValue("10s") Duration lease) {
 

@@ -67,8 +67,9 @@ public final class VrSessionAutoConfiguration {
 	}
 
 	/**
-	 * The session repository.
-	 * @param serializer as {@code JdbcHttpSessionConfiguration} takes it
+	 * Create the session repository.
+	 * @param serializer the conversion service for session attributes, with the same
+	 * qualifier as in {@code JdbcHttpSessionConfiguration}
 	 */
 	@Bean
 	ReplicatedSessionRepository vrSessionRepository(VrOperations vr,
@@ -110,8 +111,8 @@ public final class VrSessionAutoConfiguration {
 	}
 
 	/**
-	 * Makes Spring Security's {@code maximumSessions} count the sessions of all
-	 * instances. Its default registry knows only the logins of one.
+	 * Makes Spring Security's {@code maximumSessions} count the HTTP sessions of all
+	 * instances. The default registry tracks only the logins on the local instance.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(SessionRegistry.class)

@@ -49,7 +49,7 @@ import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the WebSocket endpoints on which
- * a replica accepts the links of other members and of clients.
+ * a replica accepts connections from other members and from clients.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass({ WebSocketHandler.class, HandlerMapping.class })
@@ -64,7 +64,7 @@ public final class VrWebSocketAutoConfiguration {
 	private static final boolean TOMCAT_PRESENT = ClassUtils.isPresent(
 			"org.springframework.boot.tomcat.TomcatWebServer", VrWebSocketAutoConfiguration.class.getClassLoader());
 
-	// Before the application's own mappings, one of which may take every path
+	// Ordered before the application's own mappings, which may include a catch-all.
 	private static final int ORDER = -10;
 
 	@Bean
@@ -110,14 +110,14 @@ public final class VrWebSocketAutoConfiguration {
 
 		@Bean
 		static WebServerFactoryCustomizer<TomcatServletWebServerFactory> vrTomcatCustomizer() {
-			// No constructor reference: that would link the class before it is tried
+			// A constructor reference would link the class outside the try block
 			return (factory) -> setProtocol(factory, () -> new GracefulProtocol());
 		}
 
 		/**
-		 * Close the port for new connections, and go on serving those there are. Spring
-		 * Boot's graceful shutdown also pauses Tomcat, which then closes connections
-		 * without an answer to the request that has just arrived there.
+		 * Stop accepting new connections, but keep serving existing ones. Spring Boot's
+		 * graceful shutdown also pauses Tomcat, which then closes connections without
+		 * responding to requests that have just arrived.
 		 */
 		static void closePort(ApplicationContext context) {
 			if (context instanceof WebServerApplicationContext web

@@ -21,9 +21,9 @@ final class EmbeddedContexts {
 	private final Map<Integer, ConfigurableApplicationContext> contexts = new ConcurrentSkipListMap<>();
 
 	/**
-	 * Start contexts, each on a thread of its own: a new group forms only when all its
-	 * members are there, so none may wait for another one to be ready. If one fails, all
-	 * are closed.
+	 * Start each context on its own thread. A new group bootstraps only once all members
+	 * are running, so no context may wait for another to become ready. If any context
+	 * fails to start, all of them are closed.
 	 */
 	void start(Map<Integer, Supplier<ConfigurableApplicationContext>> starts) {
 		Map<Integer, FutureTask<ConfigurableApplicationContext>> tasks = new TreeMap<>();
@@ -49,7 +49,8 @@ final class EmbeddedContexts {
 	}
 
 	/**
-	 * Start one context on this thread. The others are left alone if it fails.
+	 * Start one context on the calling thread. A failure does not affect the other
+	 * contexts.
 	 */
 	void start(int memberId, Supplier<ConfigurableApplicationContext> start) {
 		keep(memberId, start.get());
@@ -76,8 +77,8 @@ final class EmbeddedContexts {
 	}
 
 	/**
-	 * The context of a member.
-	 * @return its context; {@code null} if it is not running
+	 * Return the context of a member.
+	 * @return the context, or {@code null} if the member is not running
 	 */
 	@Nullable ConfigurableApplicationContext get(int memberId) {
 		return this.contexts.get(memberId);
@@ -98,8 +99,8 @@ final class EmbeddedContexts {
 	}
 
 	/**
-	 * Close all, the last member first and one after the other, so that what each has
-	 * under way can still be answered by those that remain.
+	 * Close all contexts one at a time, in reverse member order, so that the remaining
+	 * members can still complete the in-flight requests of the one that is closing.
 	 */
 	void close() {
 		List<Integer> memberIds = new ArrayList<>(this.contexts.keySet());

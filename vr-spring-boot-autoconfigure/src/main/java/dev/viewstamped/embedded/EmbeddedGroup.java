@@ -10,8 +10,8 @@ import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import org.springframework.core.env.Environment;
 
 /**
- * Connection details of a group whose replicas run in one JVM. Shared by their
- * application contexts; each one's port becomes known once its web server is up.
+ * Connection details of a group whose replicas run in one JVM, shared by their
+ * application contexts. A member's port becomes known once its web server has started.
  */
 final class EmbeddedGroup implements VrConnectionDetails {
 
@@ -22,9 +22,8 @@ final class EmbeddedGroup implements VrConnectionDetails {
 	private final ReentrantLock preparation = new ReentrantLock();
 
 	/**
-	 * A group on one host.
-	 * @param ports the ports in the order of the member ids, 0 for one that the system
-	 * chooses
+	 * Create a group on a single host.
+	 * @param ports the ports in member ID order, with 0 for an ephemeral port
 	 */
 	EmbeddedGroup(String host, int... ports) {
 		this.host = host;
@@ -41,7 +40,8 @@ final class EmbeddedGroup implements VrConnectionDetails {
 	}
 
 	/**
-	 * Held by the member that prepares its environment and logging.
+	 * Return the lock that a member holds while it prepares its environment and logging
+	 * system.
 	 */
 	ReentrantLock preparation() {
 		return this.preparation;
@@ -52,8 +52,8 @@ final class EmbeddedGroup implements VrConnectionDetails {
 	}
 
 	/**
-	 * The base URL of a member's application, with the context path but without a slash
-	 * at its end.
+	 * Return the base URL of a member's application, including the context path and
+	 * without a trailing slash.
 	 */
 	String baseUrl(int memberId, Environment environment) {
 		boolean secure = environment.getProperty("server.ssl.enabled", Boolean.class, true)

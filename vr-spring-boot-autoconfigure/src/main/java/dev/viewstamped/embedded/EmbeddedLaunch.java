@@ -27,7 +27,10 @@ final class EmbeddedLaunch {
 
 	private static final String MANAGEMENT_PORT = "management.server.port";
 
-	/** The first member watches the classes for all of them. */
+	/**
+	 * Disables DevTools in siblings, because the first member watches the classpath for
+	 * all of them.
+	 */
 	private static final Map<String, String> NO_DEVTOOLS = Map.of("spring.devtools.restart.enabled", "false",
 			"spring.devtools.livereload.enabled", "false");
 
@@ -42,8 +45,9 @@ final class EmbeddedLaunch {
 	private final List<PropertySource<?>> propertySources = new ArrayList<>();
 
 	/**
-	 * A launch.
-	 * @param environment its environment, before anything was added for member 0
+	 * Create a launcher for the given application.
+	 * @param environment the application's environment, before the properties of member 0
+	 * are added
 	 */
 	EmbeddedLaunch(EmbeddedGroup group, SpringApplication application, String[] args,
 			ConfigurableEnvironment environment) {
@@ -59,7 +63,7 @@ final class EmbeddedLaunch {
 	}
 
 	/**
-	 * Start a sibling and wait until it has started.
+	 * Start a sibling and wait for its startup to complete.
 	 */
 	ConfigurableApplicationContext start(int memberId) {
 		SpringApplication sibling = new SpringApplication(this.application.getResourceLoader());
@@ -102,7 +106,8 @@ final class EmbeddedLaunch {
 	}
 
 	/**
-	 * Those that every application has may know their context: the sibling keeps its own.
+	 * Add only objects whose type the sibling does not have yet. Default initializers and
+	 * listeners may hold a reference to their context, so the sibling keeps its own.
 	 */
 	private static <T> void addMissing(Collection<T> wanted, Collection<T> present, Consumer<T> add) {
 		Set<Class<?>> types = new LinkedHashSet<>();

@@ -25,9 +25,9 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Turns an application context into a member of a group in this JVM: gives it its member
- * id, address and port, and connects it with the others. Found as a singleton in such a
- * context, which is how one knows it from any other.
+ * Turns an application context into a member of an embedded group by assigning its member
+ * ID, address and port, and connecting it to the other members. Registers itself as a
+ * singleton, which marks the context as a member.
  */
 final class EmbeddedMember implements ApplicationContextInitializer<ConfigurableApplicationContext>,
 		ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
@@ -40,7 +40,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 
 	private static final String DRAIN_TIMEOUT = "vr.drain.timeout";
 
-	/** The members of a group in one JVM stop together. */
+	/** Embedded members stop together, so they do not drain. */
 	private static final String NO_DRAIN = "0s";
 
 	private static final String DIRECTORY = "vr.storage.directory";
@@ -53,7 +53,9 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 
 	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
 
-	/** Whoever knows of the group is in this JVM. */
+	/**
+	 * An authoritative guard, since no process outside this JVM can know of the group.
+	 */
 	private static final BootstrapGuard NOBODY_ELSE = new BootstrapGuard() {
 
 		@Override
@@ -77,9 +79,9 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	private final List<PropertySource<?>> inherited;
 
 	/**
-	 * A member.
-	 * @param inherited property sources that the context has besides those that it finds
-	 * by itself, in the order of precedence
+	 * Create a member.
+	 * @param inherited the property sources to add to those that the context discovers
+	 * itself, in order of precedence
 	 */
 	EmbeddedMember(EmbeddedGroup group, int memberId, Map<String, ?> properties, List<PropertySource<?>> inherited) {
 		this.group = group;
@@ -92,8 +94,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	}
 
 	/**
-	 * Run an application as this member. Logging belongs to the whole JVM, so members
-	 * prepare it one after the other.
+	 * Run an application as this member. The logging system is shared by the whole JVM,
+	 * so members initialize it one at a time.
 	 */
 	ConfigurableApplicationContext run(SpringApplication application, String... args) {
 		application.addListeners(this);
@@ -114,8 +116,9 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	}
 
 	/**
-	 * Whether an environment is that of a member beside the first. Unlike the singletons
-	 * of a context, its environment outlives a failed start.
+	 * Return whether the environment belongs to a member other than the first. This
+	 * checks the environment because, unlike the context's singletons, it survives a
+	 * failed startup.
 	 */
 	static boolean isSibling(ConfigurableEnvironment environment) {
 		return environment.getPropertySources().get(BEAN_NAME) instanceof MapPropertySource properties
@@ -123,8 +126,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	}
 
 	/**
-	 * Early enough for the properties of the application itself, and for its
-	 * configuration files.
+	 * Add this member's properties early enough to affect the application's own
+	 * properties and the loading of its configuration files.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
@@ -145,8 +148,9 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	}
 
 	/**
-	 * An application that was processed ahead of time has other connection details too:
-	 * at that time nobody knew that it would be a member.
+	 * Register the group as the primary connection details bean. An AOT-processed
+	 * application also has the default bean, because it was not known to be an embedded
+	 * member at build time.
 	 */
 	private void registerConnectionDetails(BeanDefinitionRegistry registry) {
 		RootBeanDefinition definition = new RootBeanDefinition(VrConnectionDetails.class, () -> this.group);
@@ -160,8 +164,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	}
 
 	/**
-	 * A directory is for one replica alone. Only now is it known which one the
-	 * application would take.
+	 * Give this member its own storage subdirectory, since replicas cannot share one. The
+	 * application's configured directory is not known any earlier.
 	 */
 	private void takeDirectory(ConfigurableEnvironment environment) {
 		String directory = Binder.get(environment).bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);

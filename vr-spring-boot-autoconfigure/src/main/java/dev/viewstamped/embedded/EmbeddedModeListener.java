@@ -19,9 +19,9 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Application listener that activates embedded mode, in which the application becomes the
- * first of {@code vr.embedded.replicas} replicas in one JVM. Does nothing in a context
- * that is a member already, nor while an application is processed ahead of time: how many
- * replicas there are is up to the settings at run time.
+ * first of {@code vr.embedded.replicas} replicas in one JVM. Does nothing if the context
+ * is already a member. Also does nothing during AOT processing, because the number of
+ * replicas depends on the runtime configuration.
  */
 class EmbeddedModeListener implements ApplicationListener<ApplicationContextInitializedEvent> {
 

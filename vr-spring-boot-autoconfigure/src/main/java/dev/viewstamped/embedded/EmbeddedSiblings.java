@@ -12,9 +12,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts and stops the other members of a group in this JVM: they start once the web
- * server and replica of the first one are up, and stop after its web server has answered
- * what it had under way, before its replica does.
+ * Starts and stops the other members of an embedded group. They start after the first
+ * member's web server and replica. They stop after that web server has completed its
+ * in-flight requests, and before the first member's replica stops.
  */
 final class EmbeddedSiblings implements SmartLifecycle, DisposableBean {
 
@@ -71,7 +71,7 @@ final class EmbeddedSiblings implements SmartLifecycle, DisposableBean {
 	}
 
 	/**
-	 * The contexts of all members.
+	 * Return the contexts of all members, including the first.
 	 */
 	List<ConfigurableApplicationContext> members() {
 		List<ConfigurableApplicationContext> members = new ArrayList<>();

@@ -11,9 +11,9 @@ import org.springframework.test.context.ContextCustomizerFactories;
 
 /**
  * Annotation for a {@code @SpringBootTest} class that runs the application as a
- * single-replica group, with real commands and queries. Its own settings may be made for
- * any group: other members are left out, and what it keeps on disk is in a temporary
- * directory, which is deleted when the application context is closed.
+ * single-replica group, with real commands and queries. The application may be configured
+ * for any group, because other members are ignored. Data on disk goes to a temporary
+ * directory, which is deleted when the application context closes.
  *
  * <pre class="code">
  * &#64;SpringBootTest
@@ -26,9 +26,9 @@ import org.springframework.test.context.ContextCustomizerFactories;
  * }
  * </pre>
  *
- * Tests whose contexts are cached share the state of the group, as they would share a
- * database. For several replicas, and for what happens when one of them fails, there is
- * {@link EmbeddedVrCluster}.
+ * Tests that share a cached context also share the state of the group, just as they would
+ * share a database. Use {@link EmbeddedVrCluster} to test with several replicas or to
+ * test replica failures.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -19,8 +19,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
 /**
- * A replica group in one JVM for tests: as many application contexts as it has members,
- * each with a web server on a random port and real links between them.
+ * A replica group that runs in one JVM, for use in tests. Each member has its own
+ * application context and a web server on a random port, and the members communicate over
+ * real connections.
  *
  * <pre class="code">
  * try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(ShopApplication.class).build()) {
@@ -30,7 +31,7 @@ import org.springframework.util.Assert;
  * }
  * </pre>
  *
- * All methods are to be called by one thread at a time.
+ * This class is not thread-safe.
  */
 public final class EmbeddedVrCluster implements AutoCloseable {
 
@@ -58,25 +59,25 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Build a cluster.
-	 * @param applicationClasses the sources of each application
-	 * @return a builder
+	 * Create a builder for a cluster that runs the given application.
+	 * @param applicationClasses the primary sources of each member's application
+	 * @return a new builder
 	 */
 	public static Builder of(Class<?>... applicationClasses) {
 		return new Builder(applicationClasses);
 	}
 
 	/**
-	 * The number of members.
-	 * @return the size
+	 * Return the number of members.
+	 * @return the size of the cluster
 	 */
 	public int size() {
 		return this.group.size();
 	}
 
 	/**
-	 * Start all members and wait until all of them serve.
-	 * @throws IllegalStateException if that takes longer than the cluster's timeout
+	 * Start all members and wait until they are all available.
+	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void start() {
 		Map<Integer, Supplier<ConfigurableApplicationContext>> starts = new TreeMap<>();
@@ -89,17 +90,17 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until all members that are running serve and agree on the primary.
-	 * @throws IllegalStateException if that takes longer than the cluster's timeout
+	 * Wait until all running members are available and agree on the primary.
+	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void awaitReady() {
 		await(() -> view().ready());
 	}
 
 	/**
-	 * The application context of a member.
-	 * @param memberId the member
-	 * @return its context
+	 * Return the application context of a member.
+	 * @param memberId the member ID
+	 * @return the application context
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public ConfigurableApplicationContext replica(int memberId) {
@@ -119,9 +120,10 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * The primary. Waits until there is one among the running members.
-	 * @return its member id
-	 * @throws IllegalStateException if that takes longer than the cluster's timeout
+	 * Return the member ID of the primary, waiting if necessary until one of the running
+	 * members is the primary.
+	 * @return the member ID of the primary
+	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public int primary() {
 		await(() -> view().primary() != null);
@@ -130,10 +132,10 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Where the application of a member is reached. The port changes with each restart of
-	 * the member.
-	 * @param memberId the member
-	 * @return the base URL, with the context path but without a slash at its end
+	 * Return the base URL of a member's application. The port changes each time the
+	 * member restarts.
+	 * @param memberId the member ID
+	 * @return the base URL, including the context path and without a trailing slash
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public String baseUrl(int memberId) {
@@ -141,11 +143,12 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * End a member as a crash does: it sends nothing more, its locks stay taken until
-	 * their lease expires, and {@code stop()} is not called on the application's leader
-	 * or {@code Lifecycle} beans. The JVM continues, so its context is then closed, which
-	 * destroys the beans and frees their resources. Does nothing if it is not running.
-	 * @param memberId the member
+	 * Simulate a crash of a member. The member sends no further messages, its locks
+	 * remain held until their lease expires, and {@code stop()} is not called on the
+	 * application's leader or {@code Lifecycle} beans. Since the JVM keeps running, the
+	 * member's context is then closed to destroy its beans and free their resources. Does
+	 * nothing if the member is not running.
+	 * @param memberId the member ID
 	 */
 	public void kill(int memberId) {
 		ConfigurableApplicationContext context = this.contexts.get(memberId);
@@ -157,18 +160,18 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Stop a member as a deployment does, which takes until the others can do without it.
-	 * Nothing if it is not running.
-	 * @param memberId the member
+	 * Stop a member gracefully, as a deployment would. Blocks until the other members can
+	 * continue without it. Does nothing if the member is not running.
+	 * @param memberId the member ID
 	 */
 	public void stop(int memberId) {
 		this.contexts.close(memberId);
 	}
 
 	/**
-	 * Start a member that was stopped or killed, and wait until its application has
-	 * started; it may still be recovering then.
-	 * @param memberId the member
+	 * Restart a member that was stopped or killed, and wait until its application has
+	 * started. The replica may still be recovering when this method returns.
+	 * @param memberId the member ID
 	 * @throws IllegalStateException if the member is running
 	 */
 	public void restart(int memberId) {
@@ -179,8 +182,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Close all members, and delete what they have kept on disk unless the property
-	 * {@code vr.storage.directory} of this cluster says where that is.
+	 * Close all members and delete their data on disk. The data is retained if
+	 * {@code vr.storage.directory} was set as a property of this cluster.
 	 */
 	@Override
 	public void close() {
@@ -224,7 +227,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * What a cluster is made of.
+	 * Builder for an {@link EmbeddedVrCluster}.
 	 */
 	public static final class Builder {
 
@@ -242,8 +245,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Set the number of members, 3 unless set.
-		 * @param size the size
+		 * Set the number of members. The default is 3.
+		 * @param size the number of members
 		 * @return this builder
 		 */
 		public Builder size(int size) {
@@ -253,9 +256,10 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Set a property of all applications. It wins over their own configuration.
-		 * @param name the name
-		 * @param value the value
+		 * Set a property on all members. It takes precedence over the application's own
+		 * configuration.
+		 * @param name the property name
+		 * @param value the property value
 		 * @return this builder
 		 */
 		public Builder property(String name, Object value) {
@@ -264,8 +268,9 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Set properties of all applications. They win over their own configuration.
-		 * @param properties the properties
+		 * Set properties on all members. They take precedence over the application's own
+		 * configuration.
+		 * @param properties the properties to set
 		 * @return this builder
 		 */
 		public Builder properties(Map<String, ?> properties) {
@@ -274,7 +279,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Set how long to wait for the group, 30 s unless set.
+		 * Set the maximum time to wait for the group. The default is 30 seconds.
 		 * @param timeout the timeout
 		 * @return this builder
 		 */
@@ -284,7 +289,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Build the cluster. Nothing is started yet.
+		 * Build the cluster without starting it.
 		 * @return the cluster
 		 */
 		public EmbeddedVrCluster build() {

@@ -22,7 +22,7 @@ class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 	}
 
 	/**
-	 * Equal to any other, so that tests share their contexts.
+	 * All instances are equal, so that tests can share a cached context.
 	 */
 	private record Customizer() implements ContextCustomizer {
 

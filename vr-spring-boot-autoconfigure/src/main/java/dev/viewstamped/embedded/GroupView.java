@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Status snapshot of the replicas in this JVM, which tells who the primary is and whether
- * the group is ready.
+ * Status snapshot of the replicas in this JVM, used to find the primary and to determine
+ * whether the group is ready.
  *
- * @param reports a report of each member that is running
+ * @param reports one report for each running member
  */
 record GroupView(List<NodeReport> reports) {
 
@@ -28,7 +28,7 @@ record GroupView(List<NodeReport> reports) {
 	}
 
 	/**
-	 * Whether every member serves, and all agree on the primary.
+	 * Return whether all members are available and agree on the primary.
 	 */
 	boolean ready() {
 		ReplicaReport primary = primary();
@@ -39,8 +39,8 @@ record GroupView(List<NodeReport> reports) {
 	}
 
 	/**
-	 * The primary.
-	 * @return the replica that serves as primary in the latest view, if there is one
+	 * Find the primary.
+	 * @return the available primary of the latest view, or {@code null} if there is none
 	 */
 	@Nullable ReplicaReport primary() {
 		long latestView = this.reports.stream()
@@ -59,7 +59,7 @@ record GroupView(List<NodeReport> reports) {
 	}
 
 	/**
-	 * What each member is doing.
+	 * Describe the status of each member.
 	 */
 	String describe() {
 		List<String> members = new ArrayList<>();

@@ -15,7 +15,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Logs the URLs of the members in this JVM, once all of them serve.
+ * Logs the URLs of the members in this JVM once they are all available.
  */
 final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEvent>, DisposableBean {
 

@@ -19,7 +19,7 @@ final class TestSettings implements DisposableBean {
 	private final Path directory = Path.of(System.getProperty("java.io.tmpdir"), "vr-test-" + UUID.randomUUID());
 
 	/**
-	 * The properties, which are to win over those of the application.
+	 * Return the properties that override those of the application.
 	 */
 	Map<String, Object> properties() {
 		Map<String, Object> properties = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class TestSettings implements DisposableBean {
 	}
 
 	/**
-	 * Delete the directory, which only a durable replica has made.
+	 * Delete the directory, which exists only if a durable replica created it.
 	 */
 	@Override
 	public void destroy() {

@@ -1,5 +1,5 @@
 /**
- * Groups of replicas in one JVM, for tests and for first steps.
+ * Support for running a replica group in one JVM, for testing and for getting started.
  */
 @NullMarked
 package dev.viewstamped.embedded;

@@ -16,8 +16,9 @@ import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * Adapts a replicated lock to Spring Integration's {@link DistributedLock}, reentrant and
- * owned by a thread. Only the first acquisition asks the group.
+ * Adapts a replicated lock to Spring Integration's {@link DistributedLock}. The lock is
+ * reentrant and owned by a thread. Only the first acquisition requests the lock from the
+ * group.
  */
 final class ReentrantReplicatedLock implements DistributedLock {
 
@@ -29,7 +30,9 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	private final ReplicatedLocks locks;
 
-	/** What threads hold. Each reads and changes its own entries only. */
+	/**
+	 * The locks that threads hold. Each thread reads and modifies only its own entries.
+	 */
 	private final Map<Owner, Hold> holds;
 
 	private final Supplier<@Nullable TaskScheduler> renewalScheduler;
@@ -122,7 +125,8 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		}
 		Duration period = ttl.dividedBy(RENEWALS_PER_TTL);
 		try {
-			// The scheduler logs a renewal that throws, and runs the next one
+			// If a renewal throws, the scheduler logs the exception and still runs the
+			// next one
 			return scheduler.scheduleAtFixedRate(() -> lock.renew(ttl), period);
 		}
 		catch (RuntimeException ex) {
@@ -155,8 +159,9 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	/**
-	 * Let the lock last longer.
-	 * @param ttl its time to live from now on; {@code null} for the same as before
+	 * Renew the lock.
+	 * @param ttl the new time to live, measured from now, or {@code null} to reuse the
+	 * original one
 	 */
 	void renew(@Nullable Duration ttl) {
 		if (!hold().renew(ttl)) {
@@ -165,7 +170,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	/**
-	 * What the current thread holds.
+	 * Return the current thread's hold on this lock.
 	 */
 	Hold hold() {
 		Hold hold = this.holds.get(owner());
@@ -186,7 +191,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	/**
-	 * Locks are equal if one registry returned them for the same key.
+	 * Two locks are equal if the same registry returned them for the same key.
 	 */
 	@Override
 	public boolean equals(@Nullable Object other) {
@@ -208,11 +213,12 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	/**
-	 * A lock that a thread has.
+	 * A thread's hold on a lock.
 	 *
-	 * @param ttl its time to live; {@code null} if it lasts as long as the process
-	 * @param count how often the thread has taken it
-	 * @param renewal the task that renews it; {@code null} if there is none
+	 * @param ttl the time to live, or {@code null} if the lock lasts as long as the
+	 * process
+	 * @param count the number of times that the thread has acquired the lock
+	 * @param renewal the task that renews the lock, or {@code null} if there is none
 	 */
 	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
 
@@ -221,8 +227,8 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		}
 
 		/**
-		 * Let the lock last for so long from now on.
-		 * @return {@code false} if it is lost
+		 * Renew the lock for the given time, measured from now.
+		 * @return {@code false} if the lock has been lost
 		 */
 		boolean renew(@Nullable Duration time) {
 			if (this.ttl == null) {
@@ -232,8 +238,9 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		}
 
 		/**
-		 * Let the lock last for so long at least.
-		 * @return {@code false} if it is lost
+		 * Ensure that the lock lasts for at least the given time, renewing it if
+		 * necessary.
+		 * @return {@code false} if the lock has been lost
 		 */
 		boolean lasts(@Nullable Duration time) {
 			return (time != null && this.lock.remaining().compareTo(time) >= 0) || renew(time);

@@ -24,10 +24,10 @@ import org.springframework.scheduling.TaskScheduler;
  * strings of any length. If the group does not respond in time, {@code tryLock} throws
  * {@link dev.viewstamped.ReplicaUnavailableException}.
  * <p>
- * A lock belongs to the thread that took it, which may take it again, at no cost. It
- * lasts as long as this process can be reached, unless it was taken with a time to live;
- * only then there is anything to renew. Whoever goes on with a lock that was lost
- * meanwhile, by taking it again or by {@code unlock()}, gets a
+ * A lock is owned by the thread that acquired it, and that thread can reacquire it at no
+ * cost. A lock lasts as long as this process is reachable, unless it was acquired with a
+ * time to live. Only locks with a time to live need to be renewed. Reacquiring or
+ * unlocking a lock that has been lost throws a
  * {@link java.util.ConcurrentModificationException}.
  */
 public final class ReplicatedLockRegistry
@@ -44,8 +44,8 @@ public final class ReplicatedLockRegistry
 	private volatile @Nullable TaskScheduler renewalScheduler;
 
 	/**
-	 * Create a registry.
-	 * @param locks grants the locks
+	 * Create a new registry.
+	 * @param locks the replicated locks to delegate to
 	 */
 	public ReplicatedLockRegistry(ReplicatedLocks locks) {
 		this.locks = locks;
@@ -78,8 +78,9 @@ public final class ReplicatedLockRegistry
 	}
 
 	/**
-	 * Set the scheduler that renews each lock acquired with a time to live, three times
-	 * per time to live, until it is unlocked. Other locks need no renewal.
+	 * Set the scheduler that renews locks acquired with a time to live. Each such lock is
+	 * renewed at a third of its time to live until it is unlocked. Other locks do not
+	 * need to be renewed.
 	 */
 	@Override
 	public void setRenewalTaskScheduler(TaskScheduler renewalTaskScheduler) {
@@ -87,10 +88,11 @@ public final class ReplicatedLockRegistry
 	}
 
 	/**
-	 * Fencing number of a lock that the current thread holds, for whatever must never be
-	 * written by two holders.
-	 * @param lockKey the lock's key
-	 * @return the number, higher than that of every holder in another process before
+	 * Return the fencing token of a lock that the current thread holds. Use the token to
+	 * protect a resource that two holders must never write to concurrently.
+	 * @param lockKey the lock key
+	 * @return the fencing token, which is higher than that of any previous holder in
+	 * another process
 	 * @throws IllegalMonitorStateException if the current thread does not hold the lock
 	 */
 	public long fencingToken(Object lockKey) {
@@ -108,7 +110,7 @@ public final class ReplicatedLockRegistry
 	}
 
 	/**
-	 * Does nothing: this registry keeps no lock that is not held.
+	 * Do nothing, since this registry retains only locks that are currently held.
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {

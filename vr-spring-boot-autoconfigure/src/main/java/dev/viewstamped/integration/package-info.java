@@ -1,5 +1,5 @@
 /**
- * Spring Integration's lock registry on replicated locks.
+ * Spring Integration lock registry backed by replicated locks.
  */
 @NullMarked
 package dev.viewstamped.integration;

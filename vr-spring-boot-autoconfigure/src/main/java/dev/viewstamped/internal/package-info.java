@@ -1,6 +1,6 @@
 /**
- * The implementation. Nothing in this package or below it is API: any release may change
- * or remove it.
+ * Internal implementation. This package and its subpackages are not public API, and may
+ * change or be removed in any release.
  */
 @NullMarked
 package dev.viewstamped.internal;

@@ -24,9 +24,9 @@ import org.springframework.session.PrincipalNameIndexResolver;
 import org.springframework.session.Session;
 
 /**
- * One request's working copy of an HTTP {@link Session}, which tracks changes so that
- * only these are saved to the replica group. Thread-safe, because an asynchronous request
- * uses it on several threads.
+ * One request's working copy of an HTTP {@link Session}. It tracks changes so that only
+ * those are saved to the replica group. Thread-safe, because an asynchronous request uses
+ * it from several threads.
  */
 public final class ReplicatedSession implements Session {
 
@@ -36,12 +36,12 @@ public final class ReplicatedSession implements Session {
 	private static final PrincipalNameIndexResolver<Session> USER = new PrincipalNameIndexResolver<>();
 
 	/**
-	 * The stored form of a timeout of zero, which means no expiry. Older releases in the
-	 * same group expire a session with a stored zero immediately.
+	 * The stored form of a zero timeout, which means no expiry. Older releases in the
+	 * same group would immediately expire a session with a stored zero.
 	 */
 	private static final long ZERO_TIMEOUT_MILLIS = -1;
 
-	/** An access is recorded at least this often, whatever the timeout. */
+	/** An access is recorded at least this often, regardless of the timeout. */
 	private static final Duration MAX_ACCESS_INTERVAL = Duration.ofMinutes(3);
 
 	private final ReplicatedSessionRepository repository;
@@ -54,7 +54,10 @@ public final class ReplicatedSession implements Session {
 
 	private final Map<String, SessionAttribute> attributes = new ConcurrentHashMap<>();
 
-	/** What the group has; {@code null} if it has no such session yet. */
+	/**
+	 * The state stored in the group, or {@code null} if the session has not been saved
+	 * yet.
+	 */
 	private volatile @Nullable Saved saved;
 
 	private volatile String id;
@@ -64,7 +67,7 @@ public final class ReplicatedSession implements Session {
 	private volatile Duration timeout;
 
 	/**
-	 * Create a session that the group does not have yet.
+	 * Create a new, unsaved session.
 	 */
 	ReplicatedSession(ReplicatedSessionRepository repository, String id, Instant now, Duration timeout) {
 		this.repository = repository;
@@ -76,7 +79,7 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * Create a session of what the group has.
+	 * Create a session from its stored state.
 	 */
 	ReplicatedSession(ReplicatedSessionRepository repository, String id, FoundSession found) {
 		this.repository = repository;
@@ -90,7 +93,7 @@ public final class ReplicatedSession implements Session {
 		this.saved = new Saved(id, this.usedAt, this.timeout, found.superseded());
 	}
 
-	/** What stays the same when its id changes. */
+	/** Return the session key, which stays the same when the ID changes. */
 	public UUID key() {
 		return this.key;
 	}
@@ -101,8 +104,9 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * Change the id. A session that is already stored is saved immediately, so that the
-	 * old id stops working and the new one can be used to find or delete it.
+	 * Change the session ID. A session that is already stored is saved immediately, so
+	 * that the old ID stops working and the new one can be used to find or delete the
+	 * session.
 	 */
 	@Override
 	public String changeSessionId() {
@@ -131,7 +135,7 @@ public final class ReplicatedSession implements Session {
 
 	/**
 	 * Set an attribute.
-	 * @throws IllegalArgumentException if the value cannot be serialized and read back
+	 * @throws IllegalArgumentException if the value cannot be serialized and deserialized
 	 */
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
@@ -178,7 +182,7 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * Send the changes since the last save, if there are any.
+	 * Send any changes made since the last save.
 	 * @param sender executes the command
 	 * @throws IllegalArgumentException if an attribute cannot be serialized
 	 */
@@ -224,9 +228,9 @@ public final class ReplicatedSession implements Session {
 		}
 
 		/**
-		 * Whether an access has to be recorded: to postpone expiry, or because it changes
-		 * which session of the user is the most recently used. An access long before the
-		 * recorded one comes from a clock that is behind.
+		 * Return whether an access must be recorded, either to postpone expiry or because
+		 * it changes which of the user's sessions was used most recently. An access time
+		 * long before the recorded one indicates a clock that is behind.
 		 */
 		private boolean isOutdatedBy(Instant access) {
 			Duration since = Duration.between(this.usedAt, access).abs();

@@ -36,14 +36,15 @@ import org.springframework.session.events.SessionExpiredEvent;
 
 /**
  * Spring Session {@link FindByIndexNameSessionRepository repository} that stores HTTP
- * sessions in the replica group, by sending it commands and queries. All copies have all
- * sessions, and each request sees what every request before it has saved. Saving sends a
- * command only if the group has to know: of changed attributes, or of a use after a tenth
- * of the time-out. So a session ends when it was not used for its time-out and at most a
- * tenth of that. An access that changes which session of a user is the most recently used
- * is always recorded.
+ * sessions in the replica group. Every replica holds all sessions, and each request sees
+ * everything that earlier requests saved.
  * <p>
- * Methods throw what {@link VrOperations} throws.
+ * Saving sends a command only if the session has changed, or if the last recorded access
+ * is older than a tenth of the timeout or three minutes. An idle session therefore
+ * expires after its timeout plus at most one tenth. An access that changes which of a
+ * user's sessions was used most recently is always recorded.
+ * <p>
+ * The methods throw the same exceptions as {@link VrOperations}.
  */
 public final class ReplicatedSessionRepository
 		implements FindByIndexNameSessionRepository<ReplicatedSession>, ApplicationEventPublisherAware {
@@ -83,17 +84,17 @@ public final class ReplicatedSessionRepository
 	}
 
 	/**
-	 * Set how long new sessions are kept unused, 30 minutes unless set.
-	 * @param defaultMaxInactiveInterval the timeout; zero or negative if sessions never
-	 * expire
+	 * Set the maximum inactive interval for new sessions. Defaults to 30 minutes.
+	 * @param defaultMaxInactiveInterval the timeout, or zero or a negative value if
+	 * sessions never expire
 	 */
 	public void setDefaultMaxInactiveInterval(Duration defaultMaxInactiveInterval) {
 		this.defaultMaxInactiveInterval = defaultMaxInactiveInterval;
 	}
 
 	/**
-	 * Set when changes are sent to the group, {@link FlushMode#ON_SAVE} unless set.
-	 * @param flushMode the mode
+	 * Set when changes are sent to the group. Defaults to {@link FlushMode#ON_SAVE}.
+	 * @param flushMode the flush mode
 	 */
 	public void setFlushMode(FlushMode flushMode) {
 		this.flushMode = flushMode;
@@ -140,7 +141,8 @@ public final class ReplicatedSessionRepository
 		if (session == null || !session.isExpired()) {
 			return session;
 		}
-		// Its timer is late, or this copy's clock is early: the group's time decides
+		// Either the expiry timer is overdue or the local clock is ahead, so let the
+		// group's time decide
 		SessionRequest.current().send(() -> this.vr.execute(new ExpireSession(session.key())));
 		return find(id);
 	}
@@ -190,7 +192,7 @@ public final class ReplicatedSessionRepository
 	}
 
 	/**
-	 * A session has changed.
+	 * Called when a session has changed.
 	 */
 	void changed(ReplicatedSession session) {
 		if (this.flushMode == FlushMode.IMMEDIATE) {

@@ -18,8 +18,9 @@ import org.apache.commons.logging.LogFactory;
 
 /**
  * ShedLock {@link LockProvider} backed by {@link ReplicatedLocks}, so that a scheduled
- * job runs on one instance at a time. A lock belongs to one run of a job: a run that took
- * longer than {@code lockAtMostFor} cannot unlock or extend the lock of the next one.
+ * job runs on one instance at a time. Each lock belongs to a single run of a job. A run
+ * that exceeds {@code lockAtMostFor} therefore cannot release or extend the lock of the
+ * next run.
  */
 public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
@@ -30,8 +31,8 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 	private final ReplicatedLocks locks;
 
 	/**
-	 * Create a provider.
-	 * @param locks grants the locks
+	 * Create a new provider.
+	 * @param locks the locks to delegate to
 	 */
 	public ReplicatedLockProvider(ReplicatedLocks locks) {
 		this.locks = locks;
@@ -51,7 +52,7 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 	}
 
 	/**
-	 * The lock of one run.
+	 * The lock for one run of a job.
 	 */
 	private static final class RunLock extends AbstractSimpleLock {
 
@@ -64,8 +65,8 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
 		@Override
 		protected void doUnlock() {
-			// At the earliest the time of this call, so it has to come before the present
-			// time
+			// The unlock time is never earlier than this call, so read it before the
+			// current time
 			Instant end = this.lockConfiguration.getUnlockTime();
 			Duration rest = Duration.between(ClockProvider.now(), end);
 			if (rest.isZero() || rest.isNegative()) {

@@ -1,5 +1,5 @@
 /**
- * ShedLock's lock provider on replicated locks.
+ * ShedLock lock provider backed by replicated locks.
  */
 @NullMarked
 package dev.viewstamped.shedlock;

@@ -15,7 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class ConfigurationMetadataTests {
 
-	/** Their descriptions say what holds when they are not set. */
+	/**
+	 * Properties without a default value. Their descriptions explain what happens when
+	 * they are not set.
+	 */
 	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.group", "vr.members", "vr.address", "vr.member-id",
 			"vr.join", "vr.client.secret", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
 			"vr.application.release", "vr.limits.state-size");

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What an application can do with its group while it starts.
+ * Tests for using the group during application startup.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")

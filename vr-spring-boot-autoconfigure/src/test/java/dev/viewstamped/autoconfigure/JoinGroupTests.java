@@ -40,7 +40,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Applications with real web servers that join a group and become its members.
+ * Integration tests in which applications with real web servers join a group and become
+ * members.
  */
 @Tag("slow")
 @Timeout(240)
@@ -105,7 +106,8 @@ class JoinGroupTests {
 	}
 
 	/**
-	 * Its settings say that it is alone, and it has no state.
+	 * The restarted member has no state, and its properties still list it as the only
+	 * member.
 	 */
 	@Test
 	void founderOfAGroupThatHasGrownIsFoundByTheOthers() {

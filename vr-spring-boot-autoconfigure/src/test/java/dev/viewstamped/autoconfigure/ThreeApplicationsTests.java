@@ -45,7 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Three applications with real web servers, and a fourth one that is only a client.
+ * Integration tests with three replicas on real web servers and a fourth, client-only
+ * application.
  */
 @Tag("slow")
 @Timeout(180)
@@ -91,7 +92,7 @@ class ThreeApplicationsTests {
 		VrOperations clientVr = client.getBean(VrOperations.class);
 		assertThat(clientVr.execute(new Append("y"))).isEqualTo("xxxy");
 		assertThat(clientVr.query(new Read())).isEqualTo("xxxy");
-		// Whoever has read the first answer must not keep the second one from being read
+		// A callback on the first response must not block delivery of the second response
 		for (VrOperations each : List.of(clientVr, vr(0), vr(1), vr(2))) {
 			assertThat(each.submit(new Append("")).thenApply((result) -> each.query(new Read())))
 				.succeedsWithin(PATIENCE)
@@ -133,7 +134,8 @@ class ThreeApplicationsTests {
 	}
 
 	/**
-	 * A call whose outcome is unknown is made again, so the text may have it twice.
+	 * Execute an append, retrying on failure. A call with an unknown outcome is also
+	 * retried, so the text may be appended twice.
 	 */
 	private static String executeInTheEnd(VrOperations vr, String text) {
 		return Awaitility.await()

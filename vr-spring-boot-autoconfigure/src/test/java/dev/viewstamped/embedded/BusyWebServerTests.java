@@ -26,8 +26,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the members say to each other passes also where callers hold all threads of the
- * web server, as they do when they wait for a new primary.
+ * Tests that members can exchange messages even when callers occupy all web server
+ * threads, as happens while they wait for a new primary.
  */
 @Tag("slow")
 class BusyWebServerTests {
@@ -82,7 +82,7 @@ class BusyWebServerTests {
 	}
 
 	/**
-	 * Gives a number back.
+	 * Returns the given number.
 	 *
 	 * @param number the number
 	 */
@@ -91,7 +91,7 @@ class BusyWebServerTests {
 	}
 
 	/**
-	 * Keeps the threads that call it.
+	 * Blocks request threads until it is released.
 	 */
 	@SuppressWarnings("serial")
 	static class HoldingServlet extends HttpServlet {

@@ -21,8 +21,8 @@ class CertificateChangeTests {
 	private Path directory;
 
 	/**
-	 * Each certificate is its own authority, so the new one is worth nothing to whoever
-	 * still trusts the old one.
+	 * The certificates are self-signed, so a member that still trusts the old one rejects
+	 * the new one.
 	 */
 	@Test
 	void memberRejoinsAfterCertificateAndAuthorityWereReplaced() throws Exception {

@@ -40,10 +40,10 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A rolling deployment of a release with another model: one command more and one less, a
- * new member of a command and of a stored value, a new constant, and a handler that
- * computes something else. Callers at the new copies use all of it at once, and each copy
- * crashes on the way.
+ * Tests a rolling upgrade to a release with a different model. The release adds one
+ * command and removes another, adds a property to a command and to a stored value, adds
+ * an enum constant, and changes what a handler computes. Callers on upgraded replicas use
+ * the new features immediately, and every replica crashes during the upgrade.
  */
 @Tag("slow")
 @Timeout(180)
@@ -51,16 +51,16 @@ class ChangedApplicationTests {
 
 	private static final int CHECKPOINT_INTERVAL = 20;
 
-	/** So that writers leave the processors to copies that start. */
+	/** The pause between writes, which leaves CPU time for replicas that are starting. */
 	private static final long BREAK_NANOS = 5_000_000;
 
-	/** Whether replicas that start now are of the new release. */
+	/** Whether newly started replicas run the new release. */
 	private static volatile boolean upgraded;
 
-	/** What callers at copies of the new release were told. */
+	/** The results returned to callers on replicas of the new release. */
 	private final Map<String, String> shipped = new ConcurrentHashMap<>();
 
-	/** What callers at copies of the old release were told. */
+	/** The results returned to callers on replicas of the old release. */
 	private final Map<String, String> paid = new ConcurrentHashMap<>();
 
 	private final List<Integer> oldCopies = new ArrayList<>();
@@ -104,8 +104,8 @@ class ChangedApplicationTests {
 	}
 
 	/**
-	 * Have a copy crash, and start it with the release of the moment.
-	 * @param callers where callers knew it until then
+	 * Kill a replica and restart it with the current release.
+	 * @param callers the list through which callers have reached the replica so far
 	 */
 	private void replace(EmbeddedVrCluster cluster, int copy, List<Integer> callers) {
 		synchronized (callers) {
@@ -120,7 +120,8 @@ class ChangedApplicationTests {
 	}
 
 	/**
-	 * Write through any copy of a release, as long as there is one or there may be.
+	 * Keep writing through the given replicas in turn until the test is done. The list
+	 * may be empty at times.
 	 */
 	private void write(EmbeddedVrCluster cluster, List<Integer> copies, Writer writer) {
 		for (int i = 0; !this.done; i++) {
@@ -133,7 +134,7 @@ class ChangedApplicationTests {
 					writer.write(operations(cluster, copy), i);
 				}
 				catch (ReplicaUnavailableException | CommandOutcomeUnknownException ex) {
-					// Nothing was promised: this copy's turn has come
+					// This replica is being restarted, and the write was not acknowledged
 				}
 				catch (CommandRejectedException ex) {
 					assertThat(ex.isRetryable()).as(ex.toString()).isTrue();
@@ -152,7 +153,7 @@ class ChangedApplicationTests {
 			operations.execute(new OldShop.Cancel("regretted"));
 		}
 		catch (CommandRejectedException ex) {
-			// The new release does not know it any more
+			// The new release has removed this command
 			assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.UNKNOWN_COMMAND);
 		}
 	}
@@ -185,7 +186,7 @@ class ChangedApplicationTests {
 	}
 
 	/**
-	 * The shop as it was.
+	 * The old release of the shop.
 	 */
 	static class OldShop {
 
@@ -237,7 +238,8 @@ class ChangedApplicationTests {
 	}
 
 	/**
-	 * The shop that ships, with notes and other prices, and takes nothing back.
+	 * The new release of the shop, which adds shipping and notes, changes prices and
+	 * removes cancellation.
 	 */
 	static class NewShop {
 

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Groups that keep their state on disk.
+ * Tests for groups in durable mode.
  */
 @Tag("slow")
 @Timeout(180)

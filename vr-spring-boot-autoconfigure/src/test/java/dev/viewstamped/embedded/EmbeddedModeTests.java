@@ -207,7 +207,8 @@ class EmbeddedModeTests {
 	}
 
 	/**
-	 * The condition of Spring Boot's developer tools, each of which restarts them all.
+	 * Evaluate the condition under which Spring Boot DevTools enables restarts. Each
+	 * member that enables them would restart all members.
 	 */
 	private static boolean restartsWithDevtools(ConfigurableApplicationContext context) {
 		return context.getEnvironment().getProperty("spring.devtools.restart.enabled", Boolean.class, true);

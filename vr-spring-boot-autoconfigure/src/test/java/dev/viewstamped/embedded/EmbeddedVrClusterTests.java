@@ -138,8 +138,8 @@ class EmbeddedVrClusterTests {
 	}
 
 	/**
-	 * Threads that write new keys at the members that stay, until they are stopped. A
-	 * write that was not acknowledged may have happened; it is not repeated.
+	 * Threads that write new keys through the surviving members until stopped. An
+	 * unacknowledged write may have been committed and is not retried.
 	 */
 	private static final class Writers {
 
@@ -192,7 +192,7 @@ class EmbeddedVrClusterTests {
 	}
 
 	/**
-	 * Gives a key the next number.
+	 * Assigns the next number to a key.
 	 *
 	 * @param key the key
 	 */

@@ -22,8 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class EmbeddedVrTests {
 
 	/**
-	 * As the test framework does it for one class after the other, without closing the
-	 * first context.
+	 * Starts the second context without closing the first, as the test framework does for
+	 * consecutive test classes.
 	 */
 	@Test
 	@Tag("slow")

@@ -22,7 +22,7 @@ import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebSer
 import org.springframework.context.annotation.Bean;
 
 /**
- * A web application whose replica only claims to be one: it serves as soon as the web
+ * A web application with a fake replica, which reports a quorum as soon as the web
  * servers of all members are up.
  */
 @ImportAutoConfiguration(TomcatServletWebServerAutoConfiguration.class)

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A group whose state reaches the quota, and the group that replaces it.
+ * Tests for a group whose state reaches the quota, and for the group that replaces it.
  */
 @Tag("slow")
 @Timeout(180)

@@ -34,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Handlers that take all the time, stack or memory that there is. The commands of others
- * go on, and no copy stops.
+ * Tests for handlers that hang, overflow the stack or run out of memory. Other commands
+ * still succeed, and no replica stops.
  */
 @Tag("slow")
 @Timeout(180)
@@ -88,7 +88,7 @@ class HarmfulCommandTests {
 	}
 
 	/**
-	 * It runs on the thread of the replica, which cannot look after it.
+	 * The handler runs on the replica's own thread, so the replica cannot monitor it.
 	 */
 	@Test
 	void kindThatWasQuickAndHangsIsInterrupted(CapturedOutput output) {
@@ -109,7 +109,7 @@ class HarmfulCommandTests {
 	}
 
 	/**
-	 * What a handler can do wrong.
+	 * The ways in which a handler can misbehave.
 	 */
 	enum Harm {
 
@@ -161,14 +161,19 @@ class HarmfulCommandTests {
 			}
 		}
 
-		/** Until the process ends, were it not a test. */
+		/**
+		 * Spin until interrupted. A real endless loop would run until the process exits.
+		 */
 		private static void loop() {
 			while (!Thread.currentThread().isInterrupted()) {
 				Thread.onSpinWait();
 			}
 		}
 
-		/** Asks for more than any heap has, rather than fill the one of all tests. */
+		/**
+		 * Request an array that is too large for any heap, instead of filling the heap
+		 * that all tests share.
+		 */
 		private static void allocate() {
 			List<long[]> arrays = new ArrayList<>();
 			while (true) {

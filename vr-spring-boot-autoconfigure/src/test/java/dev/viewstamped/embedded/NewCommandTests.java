@@ -31,8 +31,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A command and a query that came with a release work as soon as its first copy runs, and
- * an operator may have the group go on to newer versions at once.
+ * Tests that a command and a query added by a release work as soon as the first replica
+ * runs that release, and that an operator can request an upgrade of the group's versions
+ * immediately.
  */
 @Tag("slow")
 @Timeout(120)
@@ -40,7 +41,7 @@ class NewCommandTests {
 
 	private static final String NEW = "1.10";
 
-	/** The release of replicas that start now. */
+	/** The release that newly started replicas run. */
 	private static volatile String release = "1.9";
 
 	@Test

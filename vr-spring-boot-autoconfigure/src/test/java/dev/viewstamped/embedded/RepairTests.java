@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * A member whose memory does not keep what was written there.
+ * Tests for repairing a member whose in-memory state is corrupt.
  */
 @Tag("slow")
 @Timeout(180)

@@ -33,8 +33,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deployments of another release, copy by copy, while clients write: its handlers compute
- * something else.
+ * Tests rolling deployments, while clients write, of a release whose handlers compute
+ * different results.
  */
 @Tag("slow")
 @Timeout(180)
@@ -44,21 +44,21 @@ class RollingReleaseTests {
 
 	private static final int WRITERS = 3;
 
-	/** So that writers leave the processors to copies that start. */
+	/** The pause between writes, which leaves CPU time for replicas that are starting. */
 	private static final long BREAK_NANOS = 5_000_000;
 
 	private static final String OLD = "old";
 
 	private static final String NEW = "new";
 
-	/** The release of replicas that start now. */
+	/** The release that newly started replicas run. */
 	private static volatile String release = OLD;
 
 	private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
 
 	private final AtomicInteger written = new AtomicInteger();
 
-	/** A copy that is not being restarted. */
+	/** The ID of a member that is not being restarted. */
 	private volatile int inService;
 
 	private volatile boolean done;
@@ -116,7 +116,7 @@ class RollingReleaseTests {
 				assertThat(find(cluster, this.inService, key)).isEqualTo(this.acknowledged.get(key));
 			}
 			catch (VrException ex) {
-				// Nothing was promised: this copy's turn has come
+				// This replica is being restarted, so the call may fail
 			}
 			LockSupport.parkNanos(BREAK_NANOS);
 		}
@@ -143,7 +143,7 @@ class RollingReleaseTests {
 	}
 
 	/**
-	 * Stores names in the way of its release.
+	 * Stores names in a format that depends on the release.
 	 */
 	static class Names {
 

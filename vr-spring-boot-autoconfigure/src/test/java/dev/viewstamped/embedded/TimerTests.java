@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Timers of a group whose primary is killed, and which is stopped as a whole.
+ * Tests that timers survive a crash of the primary and a full shutdown of the group.
  */
 @Tag("slow")
 @Timeout(180)

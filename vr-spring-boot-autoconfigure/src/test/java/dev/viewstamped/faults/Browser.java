@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client of a {@link LocalGroup} that keeps its session cookie.
+ * An HTTP client for a {@link LocalGroup} that retains its session cookie.
  */
 final class Browser {
 
@@ -64,7 +64,7 @@ final class Browser {
 		connection.setRequestProperty("Content-Type",
 				connection.getRequestMethod().equals("POST") ? "application/x-www-form-urlencoded" : "text/plain");
 		connection.setDoOutput(true);
-		// Streaming also keeps the JDK from repeating the request
+		// Streaming mode also prevents the JDK from retrying the request
 		connection.setFixedLengthStreamingMode(body.length);
 		try (OutputStream out = connection.getOutputStream()) {
 			out.write(body);
@@ -84,11 +84,11 @@ final class Browser {
 
 	record Response(int status, String body) {
 
-		/** The status of a request without a response. */
+		/** The status of a request that received no response. */
 		static final int NONE = 0;
 
 		/**
-		 * Whether the group was busy or failing over, or the replica was down.
+		 * Return whether the group was busy or failing over, or the replica was down.
 		 */
 		boolean isTransientFailure() {
 			return this.status == NONE || this.status == 429 || this.status == 500 || this.status == 503;

@@ -17,14 +17,14 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Thread that takes locks without end, and counts at the {@link GuardedResource} with
- * each.
+ * A thread that acquires locks in an endless loop and, while holding each one, increments
+ * its counter in the {@link GuardedResource}.
  *
  * @param locks the locks
- * @param number how many names there are
- * @param port where the resource is
- * @param process number of this process
- * @param thread number of this thread
+ * @param number the number of distinct lock names
+ * @param port the port of the resource
+ * @param process the index of this process
+ * @param thread the index of this thread
  */
 record Contender(ReplicatedLocks locks, int number, int port, int process, int thread) implements Runnable {
 

@@ -21,7 +21,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Application whose processes take locks from each other, and share a scheduled job.
+ * An application whose processes compete for locks and share a scheduled job.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -42,7 +42,7 @@ class ContendingApplication {
 	}
 
 	/**
-	 * Writes down each of its runs.
+	 * A scheduled job that records each run in a file.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnProperty("job")
@@ -50,12 +50,14 @@ class ContendingApplication {
 	@EnableSchedulerLock(defaultLockAtMostFor = Job.AT_MOST)
 	static class Job {
 
-		/** So that a dead holder does not cost the next tick. */
+		/**
+		 * Short enough that the lock of a crashed holder expires before the next tick.
+		 */
 		static final String AT_MOST = "4s";
 
 		/**
-		 * So that neither a process that is late runs it again, nor a late run costs the
-		 * next tick.
+		 * Long enough that a late process does not repeat the job, and short enough that
+		 * a late run does not block the next tick.
 		 */
 		private static final String AT_LEAST = "2500ms";
 

@@ -47,7 +47,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * An application with a form login, a session for each visitor, and a map of values. It
- * does nothing to limit its own use of memory.
+ * does nothing to limit its own memory use.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -93,7 +93,7 @@ class FloodedApplication {
 	}
 
 	/**
-	 * Stores each value in a number of entries.
+	 * Stores each value in a given number of entries.
 	 */
 	static class Values {
 
@@ -126,7 +126,7 @@ class FloodedApplication {
 	}
 
 	/**
-	 * Makes each replica buffer the changes of the map.
+	 * A listener that forces each replica to buffer the changes to the map.
 	 */
 	@ConditionalOnBooleanProperty("listener")
 	static class ChangeCounter {

@@ -15,12 +15,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Server with a counter for each lock, which refuses a fencing number that is lower than
- * one that it has seen. Its clients read a counter and write what comes next, so two that
- * are let in at the same time lose an update.
+ * A server that holds a counter for each lock and rejects any fencing token lower than
+ * the highest it has seen. Clients read a counter and write back the next value, so
+ * admitting two clients concurrently causes a lost update.
  * <p>
- * A client says {@code read LOCK NUMBER PROCESS THREAD ASKED FROM} and gets the counter,
- * then {@code write LOCK NUMBER COUNTER UNTIL}.
+ * A client sends {@code read LOCK TOKEN PROCESS THREAD REQUESTED FROM}, receives the
+ * counter, and then sends {@code write LOCK TOKEN COUNTER UNTIL}.
  */
 final class GuardedResource implements AutoCloseable {
 
@@ -58,7 +58,7 @@ final class GuardedResource implements AutoCloseable {
 				this.threads.execute(() -> serve(client));
 			}
 			catch (IOException ex) {
-				// Closed
+				// The server socket was closed
 				return;
 			}
 		}
@@ -121,28 +121,29 @@ final class GuardedResource implements AutoCloseable {
 	}
 
 	/**
-	 * When each thread got its latest lock, by process and number.
+	 * Return the time at which each thread last acquired a lock, keyed by process and
+	 * thread index.
 	 */
 	synchronized Map<String, Long> latest() {
 		return Map.copyOf(this.latest);
 	}
 
 	/**
-	 * All holds, in the order in which they began here.
+	 * Return all holds in the order in which this server first saw them.
 	 */
 	synchronized List<Hold> holds() {
 		return List.copyOf(this.holds);
 	}
 
 	/**
-	 * Updates that were lost.
+	 * Return the lost updates.
 	 */
 	synchronized List<String> violations() {
 		return List.copyOf(this.violations);
 	}
 
 	/**
-	 * How often a fencing number was too low.
+	 * Return the number of requests that were rejected because of a stale fencing token.
 	 */
 	synchronized int refused() {
 		return this.refused;

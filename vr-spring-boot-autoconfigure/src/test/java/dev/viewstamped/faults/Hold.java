@@ -1,16 +1,16 @@
 package dev.viewstamped.faults;
 
 /**
- * The time for which a thread knew that it held a lock. All processes of a machine have
- * the same {@link System#nanoTime()}, so no difference between clocks is allowed for.
+ * An interval during which a thread knew that it held a lock. All processes on a machine
+ * share the same {@link System#nanoTime()}, so no allowance is made for clock skew.
  *
- * @param lock name of the lock
- * @param number its fencing number
- * @param process the process
- * @param thread number of the thread there
- * @param asked when it asked for the lock
- * @param from when it had it
- * @param until the last time that the lock said that it was held
+ * @param lock the name of the lock
+ * @param number the fencing token
+ * @param process the index of the process
+ * @param thread the index of the thread within the process
+ * @param asked the time at which the thread requested the lock
+ * @param from the time at which the thread acquired the lock
+ * @param until the last time at which the lock reported that it was held
  */
 record Hold(String lock, long number, int process, int thread, long asked, long from, long until) {
 

@@ -9,16 +9,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Checks who held which lock when.
+ * A history of lock holds that can be checked for safety and liveness.
  *
  * @param holds all holds
- * @param faults what happened to the processes meanwhile
+ * @param faults the faults that were injected during the run
  */
 record HoldHistory(List<Hold> holds, List<Fault> faults) {
 
 	/**
-	 * Find what locks must never do: have two holders at a time, or give a later holder a
-	 * lower number.
+	 * Find safety violations: two concurrent holders of a lock, or a later holder with a
+	 * lower fencing token.
 	 */
 	List<String> violations() {
 		List<String> violations = new ArrayList<>();
@@ -39,9 +39,11 @@ record HoldHistory(List<Hold> holds, List<Fault> faults) {
 	}
 
 	/**
-	 * The longest time that somebody waited for a lock that nobody held. It is counted
-	 * from the latest fault, since a lock may have belonged to its victim.
-	 * @param begin when processes had started; who asked before does not count
+	 * Return the longest time that a thread waited for a lock that had no holder. The
+	 * time is measured from the most recent fault, because the faulty process may have
+	 * held the lock.
+	 * @param begin the time by which all processes had started; earlier requests are
+	 * ignored
 	 */
 	Idle longestIdle(long begin) {
 		return byLock().values()
@@ -69,19 +71,19 @@ record HoldHistory(List<Hold> holds, List<Fault> faults) {
 	}
 
 	/**
-	 * What was done to a process.
+	 * A fault that was injected into a process.
 	 *
-	 * @param what a name
-	 * @param process the process
-	 * @param from when it began
-	 * @param until when it was over
+	 * @param what the kind of fault
+	 * @param process the index of the process
+	 * @param from the time at which the fault started
+	 * @param until the time at which the fault ended
 	 */
 	record Fault(String what, int process, long from, long until) {
 
 	}
 
 	/**
-	 * Time for which a lock that somebody waited for had no holder.
+	 * An interval during which a lock had a waiter but no holder.
 	 */
 	record Idle(long nanos, Hold last, Hold next) {
 

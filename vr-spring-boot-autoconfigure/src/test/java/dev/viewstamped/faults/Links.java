@@ -15,12 +15,13 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TCP relay through which processes of this machine reach each other, so that one of them
- * can be cut off. As in a network that loses everything, connections stay open, and what
- * was sent arrives when the network works again.
+ * A TCP relay between local processes that can partition one of them from the others.
+ * During a partition, connections stay open and data is held back until the partition
+ * heals, as on a network that drops all packets.
  * <p>
- * Who dials is known by the address: Linux has all of 127.0.0.0/8, and for each process
- * {@code localhost} is another one of them.
+ * The relay identifies the connecting process by address. Linux treats all of 127.0.0.0/8
+ * as loopback, and each process resolves {@code localhost} to a different address in that
+ * range.
  */
 final class Links implements AutoCloseable {
 
@@ -35,9 +36,9 @@ final class Links implements AutoCloseable {
 	private @Nullable Integer cutOff;
 
 	/**
-	 * Relay between processes.
-	 * @param processes number of processes that dial
-	 * @param ports where they listen at 127.0.0.1, by process
+	 * Start the relay.
+	 * @param processes the number of processes that open connections
+	 * @param ports the port on 127.0.0.1 on which each process listens
 	 */
 	Links(int processes, List<Integer> ports) throws IOException {
 		for (int dialer = 0; dialer < processes; dialer++) {
@@ -52,15 +53,15 @@ final class Links implements AutoCloseable {
 	}
 
 	/**
-	 * What {@code localhost} has to be for a process.
+	 * Return the address to which the given process must resolve {@code localhost}.
 	 */
 	static String localhost(int process) {
 		return "127.0.%d.1".formatted(process + 1);
 	}
 
 	/**
-	 * Cut a process off from all others.
-	 * @param process the process; {@code null} for none any more
+	 * Partition a process from all others.
+	 * @param process the process, or {@code null} to heal the partition
 	 */
 	synchronized void cutOff(@Nullable Integer process) {
 		this.cutOff = process;
@@ -81,7 +82,7 @@ final class Links implements AutoCloseable {
 				this.threads.execute(() -> connect(near, link));
 			}
 			catch (IOException ex) {
-				// Closed
+				// The server socket was closed
 				return;
 			}
 		}
@@ -96,7 +97,7 @@ final class Links implements AutoCloseable {
 			copy(near, far, link);
 		}
 		catch (IOException ex) {
-			// Nobody listens
+			// The target is not listening
 			close(near);
 		}
 		catch (InterruptedException ex) {
@@ -117,7 +118,7 @@ final class Links implements AutoCloseable {
 			await(link);
 		}
 		catch (IOException ex) {
-			// One end is gone, and the other one learns it
+			// One side has disconnected, so close the other side too
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

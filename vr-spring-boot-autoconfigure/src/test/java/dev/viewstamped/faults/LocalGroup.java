@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Three replicas, and maybe a client, each in a process that a later one can replace.
+ * A group of three replicas and an optional client, each in its own restartable process.
  */
 final class LocalGroup implements AutoCloseable {
 
@@ -35,10 +35,10 @@ final class LocalGroup implements AutoCloseable {
 
 	/**
 	 * Start a group.
-	 * @param program what each process runs
-	 * @param name the folder of its logs, relative to {@code target}
-	 * @param size number of processes: the members, and clients
-	 * @param arguments properties of the application
+	 * @param program the program that each process runs
+	 * @param name the log directory, relative to {@code target}
+	 * @param size the number of processes, including members and clients
+	 * @param arguments the application properties
 	 */
 	LocalGroup(Program program, String name, int size, String... arguments) throws IOException {
 		this.program = program;
@@ -67,7 +67,7 @@ final class LocalGroup implements AutoCloseable {
 	}
 
 	/**
-	 * The members as {@code vr.members} takes them.
+	 * Return the member addresses in the format of {@code vr.members}.
 	 */
 	static String members() {
 		return IntStream.range(0, MEMBERS)
@@ -76,7 +76,7 @@ final class LocalGroup implements AutoCloseable {
 	}
 
 	/**
-	 * The address of a process's web server, without the relay.
+	 * Return a URI on the web server of a process, bypassing the relay.
 	 */
 	static URI uri(int id, String path) {
 		return URI.create("http://127.0.0.1:" + (PORT + id) + path);
@@ -103,7 +103,7 @@ final class LocalGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Start a process in the place of one that has ended.
+	 * Start a new process to replace one that has exited.
 	 */
 	void restart(int id) throws IOException {
 		this.processes.set(id, launch(id));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process of a {@link Program}. It ends with this one.
+ * A child process that runs a {@link Program} and exits when this process does.
  */
 final class LocalProcess {
 
@@ -23,11 +23,11 @@ final class LocalProcess {
 
 	/**
 	 * Start a process.
-	 * @param program what it runs
-	 * @param name its name
-	 * @param localhost what {@code localhost} is for it
-	 * @param log where it writes to
-	 * @param arguments properties of the application
+	 * @param program the program to run
+	 * @param name the name of the process
+	 * @param localhost the address to which the process resolves {@code localhost}
+	 * @param log the log file
+	 * @param arguments the application properties
 	 */
 	LocalProcess(Program program, String name, String localhost, Path log, List<String> arguments) throws IOException {
 		this.name = name;
@@ -47,7 +47,7 @@ final class LocalProcess {
 	}
 
 	/**
-	 * Make sure that it has not ended by itself.
+	 * Check that the process has not exited unexpectedly.
 	 */
 	void checkAlive() {
 		if (!this.process.isAlive()) {
@@ -55,7 +55,7 @@ final class LocalProcess {
 		}
 	}
 
-	/** SIGTERM. */
+	/** Stop the process with SIGTERM. */
 	void stop() throws InterruptedException {
 		this.process.destroy();
 		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
@@ -63,7 +63,7 @@ final class LocalProcess {
 		}
 	}
 
-	/** SIGKILL. */
+	/** Kill the process with SIGKILL. */
 	void kill() {
 		this.process.destroyForcibly();
 		this.process.onExit().join();

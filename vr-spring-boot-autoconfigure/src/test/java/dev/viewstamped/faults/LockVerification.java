@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Threads of three replicas and a client fight for locks, while one process after the
- * other is killed, stopped or cut off. See {@code CONTRIBUTING.md}.
+ * Verifies locks under contention between the threads of three replicas and a client,
+ * while one process at a time is killed, paused or partitioned. See
+ * {@code CONTRIBUTING.md}.
  */
 class LockVerification {
 
@@ -36,7 +37,7 @@ class LockVerification {
 
 	private static final Duration LEASE = Duration.ofSeconds(3);
 
-	/** After this, a thread that waits is forgotten. */
+	/** A thread that waits longer than this for a lock is considered starved. */
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
 	private final List<Fault> faults = new ArrayList<>();
@@ -100,7 +101,7 @@ class LockVerification {
 	}
 
 	/**
-	 * Wait until each thread has had a lock.
+	 * Wait until every thread has acquired a lock.
 	 */
 	private void awaitAll(LocalGroup group, GuardedResource resource) throws Exception {
 		long now = System.nanoTime();
@@ -141,7 +142,7 @@ class LockVerification {
 	}
 
 	/**
-	 * What to do to a process.
+	 * A fault to inject into a process.
 	 */
 	private record Trouble(String what, int process) {
 

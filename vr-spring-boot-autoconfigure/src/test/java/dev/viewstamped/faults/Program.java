@@ -9,16 +9,16 @@ import java.util.List;
 import org.springframework.boot.SpringApplication;
 
 /**
- * What a {@link LocalProcess} runs.
+ * The program that a {@link LocalProcess} runs.
  *
  * @param application the configuration class of a Spring Boot application
- * @param jvmOptions options of its JVM
+ * @param jvmOptions the JVM options
  */
 record Program(Class<?> application, List<String> jvmOptions) {
 
 	/**
-	 * Run an application until the parent process ends.
-	 * @param args the name of its class, followed by its arguments
+	 * Run an application until the parent process exits.
+	 * @param args the name of the application class, followed by its arguments
 	 */
 	public static void main(String[] args) throws ClassNotFoundException {
 		Thread parent = new Thread(Program::endWithParent, "parent");

@@ -66,7 +66,7 @@ class QuotaVerification {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-	/** Leaves a replica that restarts some processor time. */
+	/** Leaves some CPU time for a replica that is restarting. */
 	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
 	private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(3);
@@ -77,7 +77,7 @@ class QuotaVerification {
 
 	private final List<Future<?>> loops = new ArrayList<>();
 
-	/** The number of responses by kind of request and status. */
+	/** The number of responses by request type and status. */
 	private final Map<String, Long> responses = new ConcurrentSkipListMap<>();
 
 	private final List<Browser> users = new ArrayList<>();
@@ -254,7 +254,7 @@ class QuotaVerification {
 	}
 
 	/**
-	 * Repeat a request until it has a definite response.
+	 * Retry a request until the response is not a transient failure.
 	 */
 	static Response retry(Supplier<Response> request) {
 		return Awaitility.await()

@@ -12,7 +12,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 
 /**
- * Commands that are executed later.
+ * Handlers that schedule delayed commands and record their execution.
  */
 class Reminders {
 
@@ -50,11 +50,11 @@ class Reminders {
 	}
 
 	/**
-	 * A command that was executed.
+	 * A record of an executed reminder.
 	 *
-	 * @param name its name
-	 * @param due when it was to be executed
-	 * @param time when it was
+	 * @param name the name of the reminder
+	 * @param due the scheduled execution time
+	 * @param time the actual execution time
 	 */
 	record Reminder(String name, Instant due, Instant time) {
 

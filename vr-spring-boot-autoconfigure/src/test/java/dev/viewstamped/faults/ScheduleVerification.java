@@ -23,7 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Scheduled jobs and commands in a group whose processes are killed. See
+ * Verifies scheduled jobs and commands in a group whose processes are killed. See
  * {@code CONTRIBUTING.md}.
  */
 class ScheduleVerification {
@@ -35,8 +35,8 @@ class ScheduleVerification {
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
 
 	/**
-	 * Who ran a job last is killed, a little later in the time between two ticks each
-	 * time.
+	 * Repeatedly kills the process that last ran the job, each time slightly later in the
+	 * interval between two ticks.
 	 */
 	@Test
 	void jobRunsOncePerTick() throws Exception {
@@ -44,7 +44,7 @@ class ScheduleVerification {
 				"--job")) {
 			Path runs = group.folder().resolve("runs");
 			Awaitility.await("first run").atMost(PATIENCE).until(() -> Files.exists(runs));
-			// The first run waits for the group, and may keep the lock over the next tick
+			// The first run waits for the group and may hold the lock past the next tick
 			long first = tick() + 2;
 			Set<Long> ticksWithKill = new HashSet<>();
 			for (int i = 0; i < KILLS; i++) {
@@ -68,7 +68,8 @@ class ScheduleVerification {
 	}
 
 	/**
-	 * A process may die after it has the lock, and before it has written anything.
+	 * Check that the job ran once per tick. A tick with a kill may have no run, because a
+	 * process can die after acquiring the lock but before recording the run.
 	 */
 	private static void check(List<String> runs, long first, long last, Set<Long> ticksWithKill) {
 		for (long tick = first; tick <= last; tick++) {

@@ -12,8 +12,8 @@ import dev.viewstamped.faults.Browser.Response;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Writes values under keys of its own, and remembers which versions each key may have.
- * All versions of a key have the same size, so the quota admits every overwrite. Not
+ * Writes values under its own keys and tracks which versions each key may have. All
+ * versions of a key have the same size, so the quota admits every overwrite. Not
  * thread-safe.
  */
 final class ValueWriter {
@@ -104,10 +104,10 @@ final class ValueWriter {
 	}
 
 	/**
-	 * What a writer's commands look like.
+	 * The shape of a writer's commands.
 	 *
-	 * @param minBytes the smallest value
-	 * @param maxBytes the largest value
+	 * @param minBytes the minimum value size
+	 * @param maxBytes the maximum value size
 	 * @param entries the number of entries in which a command stores its value
 	 * @param echo whether a command returns its value
 	 */

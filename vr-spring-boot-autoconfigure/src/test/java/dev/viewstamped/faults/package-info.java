@@ -1,7 +1,8 @@
 /**
- * Groups in processes of their own, which are killed, stopped and cut off while they use
- * locks, jobs and timers, or are flooded. Not part of the default build:
- * {@code mvn -Plocks verify} and {@code mvn -Pquota verify}.
+ * Fault-injection tests for multi-process groups. The processes are killed, paused and
+ * partitioned while they use locks, jobs and timers, or are flooded with requests. These
+ * tests are not part of the default build. Run them with {@code mvn -Plocks verify} and
+ * {@code mvn -Pquota verify}.
  */
 @NullMarked
 package dev.viewstamped.faults;

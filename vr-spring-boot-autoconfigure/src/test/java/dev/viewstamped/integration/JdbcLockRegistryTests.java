@@ -18,7 +18,8 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /**
- * Checks the contract that we hold our registry to with Spring Integration's own one.
+ * Validates the lock registry contract itself by running it against Spring Integration's
+ * JDBC registry.
  */
 @Tag("slow")
 class JdbcLockRegistryTests extends LockRegistryContract<JdbcLockRegistry> {

@@ -20,7 +20,8 @@ import org.springframework.integration.support.leader.LockRegistryLeaderInitiato
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Spring Integration's {@link LockRegistryLeaderInitiator} on our registry.
+ * Tests for Spring Integration's {@link LockRegistryLeaderInitiator} with a
+ * {@code ReplicatedLockRegistry}.
  */
 class LeaderInitiatorTests {
 
@@ -57,7 +58,8 @@ class LeaderInitiatorTests {
 	}
 
 	/**
-	 * On a database, the initiator would keep the lock for ever once it had lost it.
+	 * With a JDBC registry, the initiator would never release the lock after it had lost
+	 * it once.
 	 */
 	@Test
 	void roleIsLostRegainedAndFreeInTheEnd() throws InterruptedException {

@@ -20,8 +20,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * What Spring Integration documents of its lock registries, and what users of them rely
- * on. Where a registry differs on purpose, its tests say so by overriding the method.
+ * Contract tests for the lock registry behavior that Spring Integration documents or that
+ * its users rely on. Where a registry differs deliberately, its subclass overrides the
+ * test.
  *
  * @param <R> the type of the registry
  */
@@ -48,7 +49,8 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	/**
-	 * The registry of a process. All locks are free when a test begins.
+	 * Return the registry of the given process. All locks are free at the start of each
+	 * test.
 	 */
 	abstract R registry(int process);
 
@@ -64,8 +66,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	/**
-	 * Let the time to live run out, after which another process has the lock if it wants
-	 * to.
+	 * Acquire the lock, let its time to live expire, and have another process acquire it.
 	 */
 	private void lockUntilAnotherProcessHasIt() throws InterruptedException {
 		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
@@ -73,7 +74,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	/**
-	 * Let the time to live run out while nobody wants the lock.
+	 * Acquire the lock and let its time to live expire with no other contender.
 	 */
 	private void lockUntilItHasExpired() throws InterruptedException {
 		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();

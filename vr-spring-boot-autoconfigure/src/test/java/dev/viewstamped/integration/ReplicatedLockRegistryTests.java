@@ -40,8 +40,8 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 	}
 
 	/**
-	 * It cannot: a database would give it to the thread again, as if nobody had had it
-	 * meanwhile.
+	 * Unlike the JDBC registry, which lets the thread reenter as if no other process had
+	 * held the lock in between, this registry throws an exception.
 	 */
 	@Override
 	@Test

@@ -16,7 +16,8 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 
 /**
- * Who may do what: the pods may do what package {@code kubernetes} asks for, and no more.
+ * Checks the access rules: the pods must have exactly the permissions that the
+ * {@code kubernetes} package needs.
  */
 final class AccessRules {
 

@@ -6,11 +6,11 @@ import java.util.TreeSet;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicy;
 
 /**
- * What the pods ask of the API server.
+ * The permissions that the pods need on the API server.
  */
 final class ApiAccess {
 
-	/** Name of the ConfigMap that remembers that the group has been formed. */
+	/** The name of the ConfigMap that records that the group was bootstrapped. */
 	static final String MARKER = "vr-cluster";
 
 	private static final String SET = "vr";
@@ -32,8 +32,8 @@ final class ApiAccess {
 	}
 
 	/**
-	 * What pods ask for that have all components.
-	 * @return the rights
+	 * Return the permissions that pods need when all components are enabled.
+	 * @return the permissions
 	 */
 	static Set<String> all() {
 		Set<String> all = new TreeSet<>(ALWAYS);
@@ -43,9 +43,9 @@ final class ApiAccess {
 	}
 
 	/**
-	 * What the pods of an overlay ask for.
+	 * Return the permissions that the pods of an overlay need.
 	 * @param manifests the overlay
-	 * @return the rights
+	 * @return the permissions
 	 */
 	static Set<String> needed(Manifests manifests) {
 		Set<String> needed = new TreeSet<>();

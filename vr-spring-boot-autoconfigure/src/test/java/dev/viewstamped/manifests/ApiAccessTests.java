@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * {@link ApiAccess}, by which the rights in the manifests are checked, is what the code
- * asks of the API server.
+ * Verifies that {@link ApiAccess}, against which the manifests' permissions are checked,
+ * matches the requests that the code sends to the API server.
  */
 @EnableKubernetesMockClient(crud = true, https = false)
 @Tag("slow")
@@ -47,7 +47,7 @@ class ApiAccessTests {
 	private static final Pattern PATH = Pattern.compile("/apis?/(?:(?<group>[a-z.]+)/)?v1/namespaces/" + NAMESPACE
 			+ "/(?<resource>[a-z]+)(?:/(?<name>[a-z0-9-]+))?(?:/(?<sub>[a-z]+))?");
 
-	/** Those that talk to the API server, all of which are called below. */
+	/** The classes that call the API server. The test below exercises all of them. */
 	private static final Set<Class<?>> CALLERS = Set.of(KubernetesCluster.class);
 
 	KubernetesMockServer server;
@@ -149,7 +149,8 @@ class ApiAccessTests {
 		};
 		String name = path.group("name");
 		String resource = path.group("resource");
-		// Rights to pods are not bound to names, which change with the size
+		// Pod permissions are not restricted by name, because the names change with the
+		// group size
 		return ApiAccess.right(verb, (path.group("group") != null) ? path.group("group") : "",
 				(path.group("sub") != null) ? resource + "/" + path.group("sub") : resource,
 				(name == null || resource.equals("pods")) ? "" : name);

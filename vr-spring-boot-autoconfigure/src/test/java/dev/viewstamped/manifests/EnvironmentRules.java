@@ -13,8 +13,8 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /**
- * What the application needs of the environment of its container: names of properties
- * that exist, and addresses and ports that fit the other objects.
+ * Checks the container's environment: variables must name existing properties, and
+ * addresses and ports must match the other objects.
  */
 final class EnvironmentRules {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The operations of JSON patches (RFC 6902) that occur in {@code k8s/}.
+ * Implements the JSON Patch (RFC 6902) operations that {@code k8s/} uses.
  */
 final class JsonPatch {
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The properties that this library and Spring Boot describe in their metadata.
+ * The properties described in the configuration metadata of this library and Spring Boot.
  */
 final class KnownProperties {
 
@@ -54,9 +54,9 @@ final class KnownProperties {
 	}
 
 	/**
-	 * Whether an environment variable sets a property.
-	 * @param variable name of the environment variable
-	 * @return whether there is such a property
+	 * Return whether the given environment variable sets a known property.
+	 * @param variable the name of the environment variable
+	 * @return whether such a property exists
 	 */
 	boolean contains(String variable) {
 		return this.names.contains(variable) || this.maps.stream().anyMatch((map) -> variable.startsWith(map + "_"));

@@ -9,16 +9,17 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Renders the part of kustomize that {@code k8s/} uses, so that the manifests are checked
- * also where kustomize is not installed. Refuses whatever it does not know.
- * {@link KustomizationTests} compares it with the real one where that is installed.
+ * Implements the subset of kustomize that {@code k8s/} uses, so that the manifests can be
+ * checked where kustomize is not installed. Rejects any feature that it does not support.
+ * {@link KustomizationTests} compares its output with the real tool when that is
+ * installed.
  */
 final class Kustomization {
 
 	private static final Set<String> KNOWN = Set.of("apiVersion", "kind", "namespace", "resources", "components",
 			"patches", "replicas", "images", "transformers", "configurations");
 
-	/** Those that kustomize knows. */
+	/** The cluster-scoped kinds that kustomize recognizes. */
 	private static final Set<String> CLUSTER_SCOPED = Set.of("Namespace", "ClusterRole", "ClusterRoleBinding");
 
 	private final Path directory;
@@ -27,7 +28,7 @@ final class Kustomization {
 
 	private final List<Map<String, Object>> objects;
 
-	/** Fields that hold the namespace, beside those that kustomize knows. */
+	/** Fields that hold the namespace, in addition to those that kustomize recognizes. */
 	private final List<Map<String, Object>> namespaceFields;
 
 	private Kustomization(Path directory, List<Map<String, Object>> objects,
@@ -44,9 +45,9 @@ final class Kustomization {
 	}
 
 	/**
-	 * Render what {@code kubectl kustomize} would.
+	 * Render the same objects as {@code kubectl kustomize}.
 	 * @param directory a directory with a {@code kustomization.yaml}
-	 * @return the objects
+	 * @return the rendered objects
 	 */
 	static List<Map<String, Object>> render(Path directory) {
 		return render(directory, new ArrayList<>());

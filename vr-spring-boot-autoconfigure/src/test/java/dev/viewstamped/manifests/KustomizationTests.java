@@ -22,8 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Compares what {@link Kustomization} renders with what kustomize renders, where
- * {@code kubectl} or {@code kustomize} is installed.
+ * Compares the output of {@link Kustomization} with that of kustomize, if {@code kubectl}
+ * or {@code kustomize} is installed.
  */
 @Tag("slow")
 class KustomizationTests {

@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /**
- * What an overlay renders to, and the problems that were found in it.
+ * The rendered objects of an overlay, and the problems found in them.
  */
 final class Manifests {
 
@@ -29,9 +29,9 @@ final class Manifests {
 	}
 
 	/**
-	 * Render an overlay and check it.
-	 * @param directory directory of the overlay
-	 * @return a sentence for each problem
+	 * Render and check an overlay.
+	 * @param directory the directory of the overlay
+	 * @return a description of each problem
 	 */
 	static List<String> problemsOf(Path directory) {
 		Manifests manifests = new Manifests(Kustomization.render(directory));
@@ -76,18 +76,18 @@ final class Manifests {
 		return variable(name).map(EnvVar::getValue).orElse("");
 	}
 
-	/** Whether the pods ask the API server for anything. */
+	/** Return whether the pods call the API server. */
 	boolean usesApi() {
 		return !value("VR_KUBERNETES_ENABLED").equals("false");
 	}
 
-	/** Whether labels that pods have are those that a selector wants. */
+	/** Return whether the given selector matches the pod labels. */
 	boolean selectsPods(Map<String, String> selector) {
 		Map<String, String> labels = statefulSet().getSpec().getTemplate().getMetadata().getLabels();
 		return selector != null && !selector.isEmpty() && labels.entrySet().containsAll(selector.entrySet());
 	}
 
-	/** Whether a port, by name or by number, is one of the container. */
+	/** Return whether the container has the given port, by name or number. */
 	boolean hasPort(IntOrString port) {
 		return port != null && container().getPorts()
 			.stream()

@@ -11,7 +11,8 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 
 /**
- * What the pods may reach and be reached by, which is closed from the first policy on.
+ * Checks the network policies. Once any policy selects the pods, all traffic that is not
+ * explicitly allowed is denied.
  */
 final class NetworkRules {
 

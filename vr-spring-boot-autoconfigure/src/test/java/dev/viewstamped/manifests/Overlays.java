@@ -9,7 +9,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * The overlays of {@code k8s/}, and the production overlay with all that it offers.
+ * The overlays in {@code k8s/}, plus the production overlay with all optional components
+ * enabled.
  */
 final class Overlays {
 
@@ -21,20 +22,20 @@ final class Overlays {
 	}
 
 	/**
-	 * Find an overlay.
-	 * @param name its name
-	 * @param scratch where a copy may be made
-	 * @return its directory
+	 * Locate an overlay.
+	 * @param name the name of the overlay
+	 * @param scratch a directory in which a copy may be created
+	 * @return the directory of the overlay
 	 */
 	static Path directory(String name, Path scratch) {
 		return WITH_ALL.equals(name) ? copyOf(name, scratch) : ROOT.resolve("overlays").resolve(name);
 	}
 
 	/**
-	 * Copy {@code k8s/} to the directory of that name.
-	 * @param name name of an overlay
-	 * @param scratch where the copy goes
-	 * @return directory of the overlay there
+	 * Copy {@code k8s/} to a subdirectory of the same name in the scratch directory.
+	 * @param name the name of an overlay
+	 * @param scratch the directory to copy into
+	 * @return the directory of the overlay in the copy
 	 */
 	static Path copyOf(String name, Path scratch) {
 		Path overlays = scratch.resolve("k8s").resolve("overlays");
@@ -48,7 +49,7 @@ final class Overlays {
 	}
 
 	/**
-	 * Replace text in a file that has it.
+	 * Replace text in a file, failing if the file does not contain it.
 	 */
 	static void edit(Path file, String before, String after) {
 		try {

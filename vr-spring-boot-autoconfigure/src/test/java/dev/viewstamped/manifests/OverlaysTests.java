@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The overlays of {@code k8s/} are what the application needs.
+ * Verifies that the overlays in {@code k8s/} meet the application's requirements.
  */
 @Tag("slow")
 class OverlaysTests {
@@ -29,7 +29,7 @@ class OverlaysTests {
 	}
 
 	/**
-	 * What has no namespace would be taken away from the group that was there first.
+	 * Otherwise the second group would take over the cluster-scoped objects of the first.
 	 */
 	@Test
 	void groupsInTwoNamespacesHaveNothingInCommon() {

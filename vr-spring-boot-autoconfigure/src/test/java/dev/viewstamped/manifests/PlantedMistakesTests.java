@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Mistakes that are planted in a copy of {@code k8s/} are found.
+ * Verifies that the checks detect mistakes injected into a copy of {@code k8s/}.
  */
 @Tag("slow")
 class PlantedMistakesTests {

@@ -21,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * The runbook, {@code k8s/README.md}, uses the names that code and manifests have.
+ * Verifies that the runbook, {@code k8s/README.md}, uses the same names as the code and
+ * the manifests.
  */
 class RunbookTests {
 
@@ -46,8 +47,8 @@ class RunbookTests {
 	}
 
 	/**
-	 * What is written like a reason is one that the code gives, or a name of the
-	 * manifests.
+	 * Every term that looks like a reason must be a reason that the code reports or a
+	 * name in the manifests.
 	 */
 	@Test
 	void reasonsAreThoseOfTheCode() {

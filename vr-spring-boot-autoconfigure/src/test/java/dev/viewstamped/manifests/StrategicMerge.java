@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Kubernetes' strategic merge for the lists that occur in {@code k8s/}: elements with the
- * same key are merged, and those of the patch come first.
+ * Implements the Kubernetes strategic merge for the lists that {@code k8s/} uses.
+ * Elements with the same key are merged, and the patch's elements come first.
  */
 final class StrategicMerge {
 

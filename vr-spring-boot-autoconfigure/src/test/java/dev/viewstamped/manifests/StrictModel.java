@@ -13,8 +13,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 /**
- * Turns rendered objects into the model of the Kubernetes API, and finds what the model
- * has no place for: unknown kinds, unknown fields, and values of the wrong type.
+ * Converts rendered objects to the Kubernetes API model and reports anything that the
+ * model does not support: unknown kinds, unknown fields, and values of the wrong type.
  */
 final class StrictModel {
 
@@ -23,7 +23,7 @@ final class StrictModel {
 	private static final String REST = "additionalProperties";
 
 	/**
-	 * Fields of kinds that come with the Prometheus operator, as far as they are used.
+	 * The fields that the manifests use from the Prometheus operator's kinds.
 	 */
 	private static final Map<String, Set<String>> OPERATOR_KINDS = Map.of("PodMonitor",
 			Set.of("spec", "spec.selector", "spec.selector.matchLabels",
@@ -45,9 +45,9 @@ final class StrictModel {
 	}
 
 	/**
-	 * Read an object and note what the model has no place for.
+	 * Read an object and record anything that the model does not support.
 	 * @param object the rendered object
-	 * @return the object of the model; {@code null} if it cannot be one
+	 * @return the model object, or {@code null} if the conversion fails
 	 */
 	HasMetadata read(Map<String, Object> object) {
 		String where = object.get("kind") + " " + YamlDocuments.asMap(object.get("metadata")).get("name") + ": ";

@@ -22,14 +22,15 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * What a group needs of its StatefulSet and of what selects its pods.
+ * Checks the StatefulSet, and the objects that select its pods, against the requirements
+ * of a group.
  */
 final class WorkloadRules {
 
-	/** The requests under way, and then the replica. */
+	/** Shutdown waits first for in-flight requests and then for the replica. */
 	private static final int LONG_PHASES = 2;
 
-	/** So long a stop waits for locks that are in use. */
+	/** How long shutdown waits for locks that are in use. */
 	private static final int LOCK_LEASE_SECONDS = 10;
 
 	private final Manifests manifests;

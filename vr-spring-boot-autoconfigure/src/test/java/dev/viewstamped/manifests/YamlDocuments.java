@@ -14,7 +14,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * Reads YAML as maps, lists and scalars, and refuses keys that occur twice.
+ * Reads YAML as maps, lists and scalars, and rejects duplicate keys.
  */
 final class YamlDocuments {
 
@@ -61,7 +61,7 @@ final class YamlDocuments {
 	}
 
 	/**
-	 * Copy what was read, so that changes of the copy do not show in the original.
+	 * Return a deep copy of a parsed value.
 	 */
 	static Object copy(Object value) {
 		if (value instanceof Map<?, ?> map) {

@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.within;
 import static org.springframework.session.FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
 
 /**
- * What the repositories of Spring Session promise, and what this one does on top.
+ * Tests the Spring Session repository contract and the additional behavior of this
+ * implementation.
  */
 @SpringBootTest(classes = ReplicatedSessionRepositoryTests.Application.class, properties = "spring.session.timeout=20m")
 @EmbeddedVr
@@ -192,7 +193,7 @@ class ReplicatedSessionRepositoryTests {
 		ReplicatedSession session = find(used);
 		session.setLastAccessedTime(Instant.now());
 		this.repository.save(session);
-		// Timers go off one after the other
+		// Timers fire in order
 		awaitEnd(unused);
 		assertThat(this.repository.findById(used)).isNotNull();
 		session.setMaxInactiveInterval(Duration.ofMillis(1));

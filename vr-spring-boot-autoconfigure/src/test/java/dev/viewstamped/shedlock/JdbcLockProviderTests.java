@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Checks the contract that we hold our provider to with ShedLock's own one for databases.
+ * Validates our provider contract by running it against ShedLock's own JDBC provider.
  */
 @Tag("slow")
 class JdbcLockProviderTests extends LockProviderContract {
@@ -38,7 +38,8 @@ class JdbcLockProviderTests extends LockProviderContract {
 	}
 
 	/**
-	 * It does: a table of ShedLock knows the host only.
+	 * The JDBC provider fails this test, because ShedLock's table identifies the holder
+	 * only by host.
 	 */
 	@Override
 	@Test

@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What ShedLock documents of its lock providers, and what users of them rely on. Where a
- * provider differs on purpose, its tests say so by overriding the method.
+ * The lock provider behavior that ShedLock documents and that users rely on. If a
+ * provider differs on purpose, its test class overrides the test method.
  */
 abstract class LockProviderContract {
 
@@ -29,7 +29,7 @@ abstract class LockProviderContract {
 
 	private ExtensibleLockProvider provider;
 
-	/** Another process, perhaps on the same host. */
+	/** The provider of another process, possibly on the same host. */
 	private ExtensibleLockProvider remoteProvider;
 
 	@BeforeEach
@@ -39,7 +39,7 @@ abstract class LockProviderContract {
 	}
 
 	/**
-	 * The provider of a process. All locks are free when a test begins.
+	 * Return the provider of the given process. All locks are free when a test starts.
 	 */
 	abstract ExtensibleLockProvider provider(int process);
 
@@ -52,7 +52,7 @@ abstract class LockProviderContract {
 	}
 
 	/**
-	 * Let the next run begin as soon as it can.
+	 * Start the next run as soon as the lock is available.
 	 */
 	private SimpleLock awaitNextRun() {
 		return Awaitility.await()
@@ -91,7 +91,7 @@ abstract class LockProviderContract {
 	}
 
 	/**
-	 * A run that takes too long, and the next one, which has begun meanwhile.
+	 * The next run starts while an overdue run is still in progress.
 	 */
 	@Test
 	void overdueRunDoesNotTouchTheLockOfTheNextOne() {

@@ -9,9 +9,8 @@ import java.util.Set;
 import dev.viewstamped.internal.protocol.model.Configuration;
 
 /**
- * Sets of members that each have to go on with a quorum: those of the latest epoch, those
- * of the one before until the latest is known to have begun, and those that an operator
- * has asked for.
+ * The member sets that must each retain a quorum: the latest epoch, the previous epoch
+ * until the latest is known to have started, and any sets that an operator requested.
  */
 final class ActiveGroups {
 
@@ -26,9 +25,9 @@ final class ActiveGroups {
 	}
 
 	/**
-	 * An operator asks for other members.
-	 * @param expectedEpoch the epoch that is to end
-	 * @param addresses where they are
+	 * Record an operator's reconfiguration request.
+	 * @param expectedEpoch the epoch that the request would end
+	 * @param addresses the addresses of the new members
 	 */
 	void request(long expectedEpoch, List<String> addresses) {
 		if (expectedEpoch >= this.requestedEpoch) {
@@ -41,21 +40,21 @@ final class ActiveGroups {
 	}
 
 	/**
-	 * Whether what an operator has asked for may come yet.
+	 * Return whether a requested reconfiguration can still take effect.
 	 */
 	boolean isRequested() {
 		return !this.requested.isEmpty() && this.requestedEpoch >= this.cluster.epochs().latest();
 	}
 
 	/**
-	 * The members of the latest epoch.
+	 * Return the members of the latest epoch.
 	 */
 	List<SimulatedReplica> latest() {
 		return of(this.cluster.epochs().configuration(this.cluster.epochs().latest()));
 	}
 
 	/**
-	 * All sets.
+	 * Return all active member sets.
 	 */
 	List<List<SimulatedReplica>> all() {
 		List<List<SimulatedReplica>> result = new ArrayList<>();
@@ -72,7 +71,7 @@ final class ActiveGroups {
 	}
 
 	/**
-	 * Whether each set survives the loss of what a replica has.
+	 * Return whether every set can tolerate losing the state of the given replica.
 	 * @param victim the replica
 	 */
 	boolean mayLose(SimulatedReplica victim) {
@@ -80,8 +79,8 @@ final class ActiveGroups {
 	}
 
 	/**
-	 * Whether a set of members loses no more than it survives.
-	 * @param addresses where they are
+	 * Return whether a member set has no more failures than it can tolerate.
+	 * @param addresses the addresses of the members
 	 */
 	boolean isSafe(List<String> addresses) {
 		List<SimulatedReplica> group = at(addresses);

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * Each alarm goes off once, never early, and none before an earlier one; and whoever
- * listens to them hears the same.
+ * Checks that each alarm fires once, never early, and in order, and that all listeners
+ * observe the same events.
  */
 final class AlarmChecker {
 
@@ -26,7 +26,7 @@ final class AlarmChecker {
 	private boolean stopped;
 
 	/**
-	 * The number of an alarm that is to be set, or 0 if there are to be no more.
+	 * Return the number of the next alarm to set, or 0 if no more alarms should be set.
 	 */
 	long nextNumber() {
 		return this.stopped ? 0 : ++this.lastNumber;
@@ -41,14 +41,14 @@ final class AlarmChecker {
 	}
 
 	/**
-	 * Whether none is still to go off.
+	 * Return whether no alarm is pending.
 	 */
 	boolean areOver() {
 		return this.latest == null || this.latest.pending.isEmpty();
 	}
 
 	/**
-	 * What the alarms of a group have been through.
+	 * Return the alarm history of the given group.
 	 */
 	Group of(UUID groupId) {
 		Group group = this.groups.computeIfAbsent(groupId, (id) -> new Group());
@@ -63,14 +63,14 @@ final class AlarmChecker {
 
 		private final TreeMap<Long, Heard> heard = new TreeMap<>();
 
-		/** Alarms that are still to go off, by their time. */
+		/** The pending alarms, by due time. */
 		private final TreeMap<Instant, Long> pending = new TreeMap<>();
 
 		/**
-		 * A process has heard of a command.
-		 * @param before the command that it has heard of before, 0 if it may have missed
-		 * some
-		 * @param now what it has heard
+		 * Record that a process observed a command.
+		 * @param before the op-number of the previous command that it observed, or 0 if
+		 * it may have missed some
+		 * @param now the new observation
 		 */
 		void hears(long before, Heard now) {
 			if (before != 0) {
@@ -113,11 +113,11 @@ final class AlarmChecker {
 	}
 
 	/**
-	 * What a listener has heard.
+	 * An event that a listener observed.
 	 *
-	 * @param opNumber op-number of the command
-	 * @param number number of the alarm, 0 if one was given up
-	 * @param after the alarm after the command, {@code null} if it is no more
+	 * @param opNumber the op-number of the command
+	 * @param number the number of the alarm, or 0 if an alarm was aborted
+	 * @param after the alarm after the command, or {@code null} if it no longer exists
 	 */
 	record Heard(long opNumber, long number, @Nullable Alarm after) {
 

@@ -12,7 +12,7 @@ import dev.viewstamped.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service with timers, as an application writes it.
+ * A service that uses timers as an application would.
  */
 public final class Alarms {
 
@@ -29,7 +29,8 @@ public final class Alarms {
 	}
 
 	/**
-	 * Set an alarm. No two go off at the same microsecond, unless there are very many.
+	 * Set an alarm. No two alarms are due in the same microsecond unless there are very
+	 * many.
 	 */
 	@ReplicatedCommand
 	public void set(SetAlarm command, CommandContext context) {
@@ -70,9 +71,9 @@ public final class Alarms {
 	/**
 	 * An alarm.
 	 *
-	 * @param timer its timer
-	 * @param due when it is to go off
-	 * @param wentOff when it did; {@code null} until then
+	 * @param timer the ID of its timer
+	 * @param due when it is due
+	 * @param wentOff when it fired, or {@code null} if it is still pending
 	 */
 	record Alarm(UUID timer, Instant due, @Nullable Instant wentOff) {
 

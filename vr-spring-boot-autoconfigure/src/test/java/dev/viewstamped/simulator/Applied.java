@@ -3,12 +3,12 @@ package dev.viewstamped.simulator;
 import dev.viewstamped.Viewstamp;
 
 /**
- * A command that a state machine executed.
+ * A command that a state machine applied.
  *
- * @param viewstamp identity of the log entry
- * @param timestampNanos its replicated time
+ * @param viewstamp the viewstamp of the log entry
+ * @param timestampNanos the replicated time of the entry
  * @param command the command
- * @param result what the state machine returned
+ * @param result the result that the state machine returned
  */
 record Applied(Viewstamp viewstamp, long timestampNanos, String command, String result) {
 

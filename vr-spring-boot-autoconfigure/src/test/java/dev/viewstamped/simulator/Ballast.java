@@ -4,12 +4,13 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
 /**
- * What each command writes besides what its client asked for, so that the state of a
- * short run has many pages, and some of them are large. No query sees it; digests do.
+ * Filler data that each command writes in addition to the client's write, so that even a
+ * short run has many pages, including large ones. Queries do not see this data, but
+ * digests cover it.
  *
- * @param keys how many keys there are
- * @param perCommand how many of them a command writes at most
- * @param maxCharacters how long a value is at most
+ * @param keys the number of keys
+ * @param perCommand the maximum number of keys that a command writes
+ * @param maxCharacters the maximum length of a value
  */
 record Ballast(int keys, int perCommand, int maxCharacters) {
 
@@ -18,17 +19,17 @@ record Ballast(int keys, int perCommand, int maxCharacters) {
 	private static final int LONG_VALUES = 50;
 
 	/**
-	 * About how many bytes all keys take.
+	 * Return the approximate total size of all entries in bytes.
 	 */
 	long bytes() {
 		return this.keys * (30L + this.maxCharacters / 40);
 	}
 
 	/**
-	 * Write what a command writes.
-	 * @param opNumber op-number of the command's entry
-	 * @param timestampNanos replicated time of the entry
-	 * @param target takes keys and values
+	 * Generate the filler writes of a command.
+	 * @param opNumber the op-number of the command's entry
+	 * @param timestampNanos the replicated time of the entry
+	 * @param target receives the keys and values
 	 */
 	void write(long opNumber, long timestampNanos, BiConsumer<String, String> target) {
 		if (this.keys == 0) {

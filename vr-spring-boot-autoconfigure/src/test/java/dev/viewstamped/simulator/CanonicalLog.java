@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one sequence of commands that a group has executed, as god sees it, and what the
- * state is after each of them.
+ * The authoritative sequence of commands that a group applied, and the state after each
+ * command.
  */
 final class CanonicalLog {
 
@@ -36,15 +36,15 @@ final class CanonicalLog {
 
 	/**
 	 * Create an empty log.
-	 * @param writes what each command writes besides
+	 * @param writes the filler data that each command writes
 	 */
 	CanonicalLog(Ballast writes) {
 		this.writes = writes;
 	}
 
 	/**
-	 * Add the next command.
-	 * @param applied the command, as the first replica executed it
+	 * Append the next command.
+	 * @param applied the command, as the first replica applied it
 	 */
 	void append(Applied applied) {
 		long op = applied.opNumber();
@@ -78,9 +78,9 @@ final class CanonicalLog {
 	}
 
 	/**
-	 * The last command up to an op-number.
+	 * Return the last command at or before the given op-number.
 	 * @param opNumber the op-number
-	 * @return the op-number of the command, 0 if there is none
+	 * @return the op-number of the command, or 0 if there is none
 	 */
 	long floor(long opNumber) {
 		Long floor = this.commands.floorKey(opNumber);
@@ -92,7 +92,7 @@ final class CanonicalLog {
 	}
 
 	/**
-	 * What the model returned to the last command.
+	 * Return the model's result for the last command.
 	 * @return the result
 	 */
 	String lastModelResult() {
@@ -100,9 +100,9 @@ final class CanonicalLog {
 	}
 
 	/**
-	 * Whether a state is the one after its last command.
-	 * @param restored the state
-	 * @return {@code true} if it is
+	 * Return whether a restored state equals the canonical state after its last command.
+	 * @param restored the restored state
+	 * @return {@code true} if the states are equal
 	 */
 	boolean isState(Restored restored) {
 		Restored known = (restored.opNumber() == 0) ? Restored.NOTHING : this.states.get(restored.opNumber());
@@ -110,10 +110,10 @@ final class CanonicalLog {
 	}
 
 	/**
-	 * The answer to {@code get key} after an op-number.
+	 * Return the result of {@code get key} after the given op-number.
 	 * @param key the key
 	 * @param opNumber the op-number
-	 * @return the answer
+	 * @return the result
 	 */
 	String valueAt(String key, long opNumber) {
 		Map.Entry<Long, String> value = this.described.getOrDefault(key, new TreeMap<>()).floorEntry(opNumber);
@@ -125,7 +125,7 @@ final class CanonicalLog {
 	}
 
 	/**
-	 * The greatest op-number that any replica has executed.
+	 * Return the highest op-number that any replica has applied.
 	 * @return the op-number
 	 */
 	long maxExecutedNumber() {

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * The sentences of a {@link Story} about groups that change.
+ * The {@link Story} steps for reconfiguration.
  *
- * @param <S> the story
+ * @param <S> the story type
  */
 abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 
@@ -25,9 +25,9 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * Something becomes so in bounded time.
-	 * @param goal what becomes so
-	 * @param condition whether it is
+	 * Expect a condition to hold within a bounded time.
+	 * @param goal a description of the condition
+	 * @param condition the condition
 	 */
 	public S eventually(String goal, Predicate<Cluster> condition) {
 		return tell(() -> this.simulator.until(goal, () -> condition.test(this.simulator.cluster()),
@@ -35,8 +35,8 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * Machines join, one after the other, and become standbys.
-	 * @param ids the ids that the group gives them
+	 * Have new machines join as standbys, one at a time.
+	 * @param ids the member IDs that the group assigns to them
 	 */
 	public S join(int... ids) {
 		for (int id : ids) {
@@ -50,8 +50,8 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * An operator asks for other members, until there is an answer.
-	 * @param ids the members
+	 * Have an operator request a reconfiguration, retrying until a reply arrives.
+	 * @param ids the new members
 	 */
 	public S reconfigure(int... ids) {
 		return tell(() -> this.simulator.operator()
@@ -59,10 +59,10 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * An operator asks a member for other members, and then any, until there is an
-	 * answer.
-	 * @param asked the member that is asked first
-	 * @param ids the members that are to be
+	 * Have an operator request a reconfiguration through the given member, retrying
+	 * through any member until a reply arrives.
+	 * @param asked the member that receives the first request
+	 * @param ids the new members
 	 */
 	public S reconfigureAt(int asked, int... ids) {
 		return tell(() -> this.simulator.operator()
@@ -70,15 +70,15 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * The operator does not ask again.
+	 * Stop the operator from retrying.
 	 */
 	public S operatorGivesUp() {
 		return tell(this.simulator.operator()::stop);
 	}
 
 	/**
-	 * The operator's latest request is answered.
-	 * @param outcome how
+	 * Expect a reply to the operator's latest request.
+	 * @param outcome the expected outcome
 	 */
 	public S operatorIsAnswered(Outcome outcome) {
 		eventually("the operator receives a response", (cluster) -> reply() != null);
@@ -89,7 +89,7 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * Replicas are normal members of an epoch.
+	 * Expect the given replicas to become normal members of an epoch.
 	 * @param epoch the epoch
 	 * @param ids the members
 	 */
@@ -101,14 +101,14 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * The epoch is complete.
+	 * Expect the epoch change to complete.
 	 */
 	public S eventuallyChecked(long epoch) {
 		return eventually("epoch " + epoch + " is checked", (cluster) -> cluster.epochs().isChecked(epoch));
 	}
 
 	/**
-	 * Replicas that were replaced have nothing to do any more.
+	 * Expect the given replaced replicas to retire.
 	 */
 	public S eventuallyRetired(int... ids) {
 		return eventually("members " + Arrays.toString(ids) + " have retired", (cluster) -> Arrays.stream(ids)
@@ -116,7 +116,7 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	}
 
 	/**
-	 * Replicas that have retired are switched off for good.
+	 * Shut down the given retired replicas permanently.
 	 */
 	public S switchOff(int... ids) {
 		return tell(() -> Arrays.stream(ids).forEach((id) -> replica(id).goAway()));

@@ -14,15 +14,15 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * Checkpoints at the same op-number are the same, to the last byte: state, client table
- * and all else that is in them.
+ * Checks that checkpoints at the same op-number are identical byte for byte, including
+ * the state and the client table.
  */
 final class CheckpointChecker {
 
 	private final Map<UUID, Map<Viewstamp, Digest>> digests = new HashMap<>();
 
 	/**
-	 * A replica sent a message.
+	 * Record a message that a replica sent.
 	 * @param message the message
 	 */
 	void sent(PeerMessage message) {

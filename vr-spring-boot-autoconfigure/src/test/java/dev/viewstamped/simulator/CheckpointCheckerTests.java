@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link CheckpointChecker}, and for states that members are given.
+ * Tests for {@link CheckpointChecker} and for the check of transferred states.
  */
 class CheckpointCheckerTests {
 

@@ -11,9 +11,9 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
- * The connections of clients to replicas. A message travels on one connection, at most
- * once, and is lost with it. A client in the process of a replica has origin 0 and loses
- * nothing.
+ * Simulated connections from clients to replicas. A message travels on one connection, is
+ * delivered at most once, and is lost if the connection closes. A client that runs in a
+ * replica's process has origin 0 and never loses messages.
  */
 final class ClientLinks {
 
@@ -35,8 +35,8 @@ final class ClientLinks {
 	/**
 	 * Connect a client to a replica.
 	 * @param client the client
-	 * @param replica the replica, which is up
-	 * @return the origin of the connection
+	 * @param replica a running replica
+	 * @return the origin that identifies the connection
 	 */
 	long open(LinkEnd client, SimulatedReplica replica) {
 		long origin = ++this.lastOrigin;
@@ -49,7 +49,7 @@ final class ClientLinks {
 	}
 
 	/**
-	 * Close a connection; the replica notices.
+	 * Close a connection and notify the replica.
 	 * @param origin the connection
 	 */
 	void close(long origin) {
@@ -74,7 +74,7 @@ final class ClientLinks {
 	}
 
 	/**
-	 * A client sends on a connection.
+	 * Send a message from a client to the replica that it is connected to.
 	 * @param origin the connection
 	 * @param message the message
 	 */
@@ -91,7 +91,7 @@ final class ClientLinks {
 	}
 
 	/**
-	 * The client in the process of a replica sends.
+	 * Send a message to a replica from the client in the same process.
 	 * @param replica the replica
 	 * @param message the message
 	 */
@@ -114,7 +114,7 @@ final class ClientLinks {
 	}
 
 	/**
-	 * A replica answers.
+	 * Send a reply from a replica to a client.
 	 * @param replica the replica
 	 * @param origin the connection
 	 * @param message the message
@@ -140,17 +140,17 @@ final class ClientLinks {
 	}
 
 	/**
-	 * Who is at the client's end of a connection.
+	 * The client side of a connection.
 	 */
 	interface LinkEnd {
 
 		/**
-		 * Its number in the network.
+		 * Return the client's node number in the simulated network.
 		 */
 		int node();
 
 		/**
-		 * A replica answers.
+		 * Handle a message from a replica.
 		 * @param replica the replica
 		 * @param message the message
 		 */

@@ -21,7 +21,7 @@ import dev.viewstamped.simulator.ViewLog.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of the group, and what connects them.
+ * The simulated replicas and the network that connects them.
  */
 public final class Cluster {
 
@@ -91,7 +91,7 @@ public final class Cluster {
 	}
 
 	/**
-	 * Note that a replica made a step.
+	 * Record that a replica took a step.
 	 * @param replica the replica
 	 */
 	public void stepped(SimulatedReplica replica) {
@@ -109,44 +109,44 @@ public final class Cluster {
 	}
 
 	/**
-	 * Where a process that starts now is told that a member is.
+	 * Return the address of a member, as configured for a process that starts now.
 	 * @param memberId the member
-	 * @return its address
+	 * @return the address
 	 */
 	public String address(int memberId) {
 		return this.addresses.getOrDefault(memberId, "member" + memberId + ":8080");
 	}
 
 	/**
-	 * A member gets another address, of which processes learn when they start.
+	 * Change the address of a member. Processes learn the new address when they start.
 	 * @param memberId the member
-	 * @param address the address
+	 * @param address the new address
 	 */
 	public void setAddress(int memberId, String address) {
 		this.addresses.put(memberId, address);
 	}
 
 	/**
-	 * The replica that has an id, whether it is up or not.
-	 * @param memberId an id that the group has assigned
+	 * Return the replica with the given ID, whether or not it is running.
+	 * @param memberId an ID that the group has assigned
 	 */
 	public SimulatedReplica replica(int memberId) {
 		return Objects.requireNonNull(this.byId.get(memberId), () -> "There is no member " + memberId);
 	}
 
 	/**
-	 * The replica that has an id.
-	 * @param memberId an id
-	 * @return the replica, {@code null} if its process has not learned its id yet
+	 * Find the replica with the given ID.
+	 * @param memberId the member ID
+	 * @return the replica, or {@code null} if its process has not learned its ID yet
 	 */
 	@Nullable SimulatedReplica find(int memberId) {
 		return this.byId.get(memberId);
 	}
 
 	/**
-	 * The replica that is up at an address.
+	 * Find the replica that is running at the given address.
 	 * @param address the address
-	 * @return the replica, {@code null} if nobody is there
+	 * @return the replica, or {@code null} if there is none
 	 */
 	@Nullable SimulatedReplica at(String address) {
 		for (SimulatedReplica replica : this.replicas) {
@@ -158,10 +158,11 @@ public final class Cluster {
 	}
 
 	/**
-	 * The replica of an id that the group has assigned to an address.
-	 * @param memberId the id
+	 * Return the replica for an ID that the group has assigned to an address, creating it
+	 * if necessary.
+	 * @param memberId the member ID
 	 * @param address the address
-	 * @return the replica, which is not up
+	 * @return the replica, which is not running
 	 */
 	SimulatedReplica assigned(int memberId, String address) {
 		SimulatedReplica known = find(memberId);
@@ -187,8 +188,8 @@ public final class Cluster {
 	}
 
 	/**
-	 * A process is started that is to join the group.
-	 * @param address where it is
+	 * Start a process that joins the group.
+	 * @param address the address of the process
 	 */
 	Newcomer join(String address) {
 		Newcomer newcomer = new Newcomer(address, this, this.newcomerRandom.split());
@@ -198,14 +199,14 @@ public final class Cluster {
 	}
 
 	/**
-	 * A clock that nobody has set.
+	 * Create a clock without skew or drift.
 	 */
 	SimulatedTime.Clock newClock() {
 		return this.time.clock(this.newcomerRandom.nextLong(1L << 40), 0, 0);
 	}
 
 	/**
-	 * Processes that are about to join.
+	 * Return the processes that are about to join.
 	 */
 	List<Newcomer> newcomers() {
 		return this.newcomers;
@@ -216,43 +217,44 @@ public final class Cluster {
 	}
 
 	/**
-	 * The number of a new node in the network that is no member.
+	 * Allocate a network node number for a process that is not a member.
 	 */
 	int nextNode() {
 		return ++this.lastNode;
 	}
 
 	/**
-	 * The epochs of the group that members are or were normal in.
+	 * Return the epochs of the group in which members are, or last were, in normal
+	 * status.
 	 */
 	GroupEpochs epochs() {
 		return this.checker.epochs().of(this.groupId);
 	}
 
 	/**
-	 * The latest epoch that has begun.
+	 * Return the latest epoch that has started.
 	 */
 	public long epoch() {
 		return epochs().latest();
 	}
 
 	/**
-	 * The members of the latest epoch; those of the first configuration while there is no
-	 * group.
+	 * Return the members of the latest epoch, or those of the initial configuration
+	 * before bootstrap.
 	 */
 	List<SimulatedReplica> members() {
 		return this.groups.latest();
 	}
 
 	/**
-	 * The groups of members that may not lose too many.
+	 * Return the sets of members that must each retain a quorum.
 	 */
 	ActiveGroups groups() {
 		return this.groups;
 	}
 
 	/**
-	 * Who is told of processes.
+	 * Set the listener for process events.
 	 */
 	void setProcessListener(ProcessListener listener) {
 		this.processes = listener;
@@ -263,7 +265,8 @@ public final class Cluster {
 	}
 
 	/**
-	 * Whether the group has ever changed, or is asked to.
+	 * Return whether the group has ever been reconfigured or a reconfiguration has been
+	 * requested.
 	 */
 	boolean isChanging() {
 		return this.epochs().latest() > 0 || this.groups.isRequested();
@@ -274,7 +277,7 @@ public final class Cluster {
 	}
 
 	/**
-	 * Replicas that are up or may be started again.
+	 * Return the replicas that are running or may be restarted.
 	 */
 	List<SimulatedReplica> present() {
 		return this.replicas.stream().filter((replica) -> !replica.isGone()).toList();
@@ -288,7 +291,7 @@ public final class Cluster {
 	}
 
 	/**
-	 * The normal primary of the latest view.
+	 * Return the primary of the latest view that is in normal status.
 	 * @return the replica, or {@code null} if there is none
 	 */
 	@Nullable SimulatedReplica primary() {
@@ -303,15 +306,15 @@ public final class Cluster {
 	}
 
 	/**
-	 * How many members make a quorum of the latest epoch.
-	 * @return the number
+	 * Return the quorum size of the latest epoch.
+	 * @return the quorum size
 	 */
 	int quorum() {
 		return members().size() / 2 + 1;
 	}
 
 	/**
-	 * Who has to return to order when the faults end.
+	 * Return the replicas that must converge once the faults stop.
 	 */
 	Healed healed() {
 		return this.healed;
@@ -322,8 +325,8 @@ public final class Cluster {
 	}
 
 	/**
-	 * Identities of the groups that members are normal in.
-	 * @return the identities
+	 * Return the IDs of the groups that have members in normal status.
+	 * @return the group IDs
 	 */
 	public Set<UUID> normalGroups() {
 		return this.replicas.stream()
@@ -337,7 +340,7 @@ public final class Cluster {
 	}
 
 	/**
-	 * Counts what members do for a long life.
+	 * Return the counters for the housekeeping that a long-running group needs.
 	 */
 	Progress progress() {
 		return this.progress;
@@ -352,7 +355,7 @@ public final class Cluster {
 	}
 
 	/**
-	 * The latest view; of all epochs together, if there are several.
+	 * Return the latest view, or the sum of the latest views if there are several epochs.
 	 */
 	public long maxView() {
 		return this.views.values().stream().mapToLong(Long::longValue).sum();
@@ -367,8 +370,8 @@ public final class Cluster {
 	}
 
 	/**
-	 * How far the time of the last command is from the true time.
-	 * @return the distance in view-change time-outs
+	 * Return how far the timestamp of the last command is from the true time.
+	 * @return the difference, in view-change timeouts
 	 */
 	public double clockError() {
 		Applied last = Objects.requireNonNull(this.checker.canon(normalGroups().iterator().next()).last());

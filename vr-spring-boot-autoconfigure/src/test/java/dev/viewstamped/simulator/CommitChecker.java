@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What is committed is the same everywhere, never leaves a log, and is held by a quorum.
- * A member that crashed counts as if it still held what its process had, until another
- * process of it has recovered: then that one must have it.
+ * Checks that committed entries are identical on all replicas, are never removed from a
+ * log, and are held by a quorum. A crashed member still counts as holding the entries of
+ * its last process. Once a new process of that member has recovered, it must hold those
+ * entries itself.
  */
 final class CommitChecker {
 
@@ -40,8 +41,8 @@ final class CommitChecker {
 
 	/**
 	 * Create a checker.
-	 * @param disks what disks must have
-	 * @param epochs knows the members of each epoch
+	 * @param disks the checker that knows the expected disk contents
+	 * @param epochs the checker that knows the members of each epoch
 	 */
 	CommitChecker(DurabilityChecker disks, EpochChecker epochs) {
 		this.disks = disks;
@@ -49,7 +50,7 @@ final class CommitChecker {
 	}
 
 	/**
-	 * A process was started.
+	 * Record that a process started.
 	 * @param life the process
 	 */
 	void started(Life life) {
@@ -60,7 +61,7 @@ final class CommitChecker {
 	}
 
 	/**
-	 * A process was dropped.
+	 * Record that a process crashed.
 	 * @param life the process
 	 */
 	void crashed(Life life) {
@@ -71,9 +72,9 @@ final class CommitChecker {
 	}
 
 	/**
-	 * What the disk of a member had is lost.
+	 * Record that a member lost the contents of its disk.
 	 * @param memberId the member
-	 * @param had what it had
+	 * @param had the lost contents
 	 */
 	void diskLost(int memberId, Kept had) {
 		Holder holder = this.holders.get(memberId);
@@ -83,9 +84,9 @@ final class CommitChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step.
+	 * Check a replica after a step.
 	 * @param life the process
-	 * @param report its report
+	 * @param report the replica's report
 	 */
 	void observe(Life life, ReplicaReport report) {
 		Holder holder = this.holders.get(life.memberId());
@@ -109,8 +110,8 @@ final class CommitChecker {
 	}
 
 	/**
-	 * Look at the log of a replica that made a step, and at what was sent; the replica
-	 * says the same as after the step before.
+	 * Check the log and the sent messages of a replica after a step that did not change
+	 * its report.
 	 * @param life the process
 	 */
 	void observeSame(Life life) {
@@ -123,16 +124,16 @@ final class CommitChecker {
 	}
 
 	/**
-	 * How often more was committed.
+	 * Return how many times the committed log has grown.
 	 */
 	long additions() {
 		return this.additions;
 	}
 
 	/**
-	 * What a group has committed.
+	 * Return the committed entries of a group.
 	 * @param groupId the group
-	 * @return the entries from op-number 1 on
+	 * @return the entries, starting at op-number 1
 	 */
 	List<Committed> canon(UUID groupId) {
 		return this.canons.computeIfAbsent(groupId, (id) -> new ArrayList<>());
@@ -159,7 +160,8 @@ final class CommitChecker {
 	}
 
 	/**
-	 * Of entries that are no longer in the log the viewstamps are known.
+	 * Check the entries that were truncated from the log. Only their viewstamps are
+	 * known.
 	 */
 	private static void commitUpToBase(Holder holder, Inside inside, ReplicaReport report, List<Committed> canon) {
 		long base = inside.baseOpNumber();
@@ -186,8 +188,8 @@ final class CommitChecker {
 	}
 
 	/**
-	 * The last entry is held by a quorum of its epoch; what ends the epoch may be held by
-	 * one of the next epoch instead.
+	 * Check that a quorum of its epoch holds the last committed entry. The entry that
+	 * ends an epoch may be held by a quorum of the next epoch instead.
 	 */
 	private void checkHeld(UUID groupId, List<Committed> canon) {
 		if (canon.isEmpty()) {
@@ -230,7 +232,7 @@ final class CommitChecker {
 	 * A committed entry.
 	 *
 	 * @param entry the entry
-	 * @param view the view in which it was committed first
+	 * @param view the view in which it was first committed
 	 */
 	record Committed(Entry entry, View view) {
 

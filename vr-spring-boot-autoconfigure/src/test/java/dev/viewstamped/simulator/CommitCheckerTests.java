@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link CommitChecker}: each fabricated loss is found.
+ * Tests for {@link CommitChecker}, which must detect each fabricated loss.
  */
 class CommitCheckerTests {
 

@@ -10,8 +10,8 @@ import dev.viewstamped.simulator.ViewLog.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a group comes to once nothing disturbs it any more. The name of a property begins
- * with its number in the protocol's notes.
+ * The liveness properties that a group must reach once the faults stop. Each property
+ * name starts with the property's number, such as L1.
  */
 final class Convergence {
 
@@ -27,8 +27,8 @@ final class Convergence {
 	}
 
 	/**
-	 * What is still missing.
-	 * @return the first property that is not reached, {@code null} if all are
+	 * Find a property that does not hold yet.
+	 * @return the first such property, or {@code null} if all hold
 	 */
 	@Nullable Shortfall shortfall() {
 		Shortfall result = oneView();
@@ -41,8 +41,8 @@ final class Convergence {
 	}
 
 	/**
-	 * There are no endless view changes.
-	 * @param views how many views were begun after all faults had ended
+	 * Check that view changes do not continue forever.
+	 * @param views the number of views started after all faults stopped
 	 */
 	void checkViews(long views) {
 		InvariantViolation.check(views <= this.cluster.members().size() + VIEWS_AFTER_FAULTS, "L4-VIEWS-AFTER-FAULTS",
@@ -50,8 +50,8 @@ final class Convergence {
 	}
 
 	/**
-	 * Whether all members that are bound to return to order are normal in one view.
-	 * @return what is missing, {@code null} if they are
+	 * Check that all members that must converge are in normal status in the same view.
+	 * @return the unmet property, or {@code null} if they are
 	 */
 	@Nullable Shortfall oneView() {
 		SimulatedReplica first = null;
@@ -72,8 +72,8 @@ final class Convergence {
 	}
 
 	/**
-	 * Why the group need not come to this.
-	 * @return the reason, {@code null} if it has to
+	 * Return the reason why the group is not required to converge.
+	 * @return the reason, or {@code null} if it must converge
 	 */
 	@Nullable Excuse excuse() {
 		long withState = this.cluster.members().stream().filter(this::hasState).count();
@@ -81,7 +81,10 @@ final class Convergence {
 		return (formed && withState < this.cluster.quorum()) ? Excuse.STATE_LOST : null;
 	}
 
-	/** Who is to get the state from the members before has it as long as they do. */
+	/**
+	 * Return whether a replica has the state. A new member that still has to fetch the
+	 * state from the previous members counts as having it for as long as they do.
+	 */
 	private boolean hasState(SimulatedReplica replica) {
 		if (this.cluster.options().isDurable(replica.memberId())) {
 			return replica.memory().isOnDisk();
@@ -91,8 +94,8 @@ final class Convergence {
 	}
 
 	/**
-	 * The latest epoch has begun for certain, who was replaced in it has retired, and
-	 * standbys follow.
+	 * Check that the latest epoch has definitely started, that the members it replaced
+	 * have retired, and that the standbys have caught up.
 	 */
 	private @Nullable Shortfall changed() {
 		GroupEpochs epochs = this.cluster.epochs();
@@ -142,7 +145,8 @@ final class Convergence {
 	}
 
 	/**
-	 * An entry that some replica once had is in all logs, and committed, or in none.
+	 * Check that every entry that a replica ever held is either committed and in all
+	 * logs, or in no log.
 	 */
 	private @Nullable Shortfall allOrNothing() {
 		for (SimulatedReplica replica : this.cluster.healed().boundToConverge()) {
@@ -162,23 +166,23 @@ final class Convergence {
 	}
 
 	/**
-	 * A property that is not reached.
+	 * A property that does not hold yet.
 	 *
-	 * @param property its name
-	 * @param detail what is missing
+	 * @param property the name of the property
+	 * @param detail a description of what is missing
 	 */
 	record Shortfall(String property, String detail) {
 
 	}
 
 	/**
-	 * A reason for which a group may never return to order.
+	 * A legitimate reason why a group may never converge.
 	 */
 	enum Excuse {
 
 		/**
-		 * In memory mode, more members lost their state at once than the group survives:
-		 * those that have it are no quorum.
+		 * In memory mode, more members lost their state simultaneously than the group
+		 * tolerates, so the members that still have it do not form a quorum.
 		 */
 		STATE_LOST
 

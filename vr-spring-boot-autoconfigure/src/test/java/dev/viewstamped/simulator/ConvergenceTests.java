@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link Convergence}: a group that does not return to order is found.
+ * Tests for {@link Convergence}, which must detect a group that does not converge.
  */
 class ConvergenceTests {
 
-	/** With leases, backups hear late of what is committed. */
+	/** Uses leases, so that backups learn of commits late. */
 	private final Simulator simulator = new Simulator(SimulatorOptions.quiet(1, 3).withLeases(), false);
 
 	@Test

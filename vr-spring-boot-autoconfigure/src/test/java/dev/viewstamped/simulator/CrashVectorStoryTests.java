@@ -5,8 +5,7 @@ import org.junit.jupiter.api.Test;
 import dev.viewstamped.internal.protocol.message.Recovery;
 
 /**
- * Stories of members that restart several times. Members 0 to 4 are A to E of the
- * protocol's notes.
+ * Scenarios in which members restart several times. Members 0 to 4 are named A to E.
  */
 class CrashVectorStoryTests {
 
@@ -21,9 +20,9 @@ class CrashVectorStoryTests {
 	private static final int E = 4;
 
 	/**
-	 * The third life of C learns from E of the second one, tells E alone of itself and
-	 * crashes. The fourth life does not hear E, takes an earlier number than the third
-	 * one's, and then needs E.
+	 * The third incarnation of C learns of the second from E, announces itself only to E,
+	 * and crashes. The fourth incarnation cannot receive from E, so it picks a lower
+	 * number than the third. It then needs E to recover.
 	 */
 	@Test
 	void recoveringLifeThatIsTakenForAnEarlierOneTakesALaterNumber() {

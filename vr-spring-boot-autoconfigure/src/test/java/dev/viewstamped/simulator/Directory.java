@@ -11,9 +11,9 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
- * Tells processes outside the group where it is when none of the replicas that they know
- * leads there any more (§7.4): these are gone, or will not be healed, or were replaced so
- * long ago that all the replicas that they know are.
+ * Supplies the group's location to outside processes that can no longer find it through
+ * the replicas they know (§7.4). This happens when those replicas are gone, will not be
+ * healed, or were replaced so long ago that the same applies to every replica they know.
  */
 final class Directory {
 
@@ -24,9 +24,9 @@ final class Directory {
 	}
 
 	/**
-	 * Whether the group cannot be found from some addresses, by asking whoever is told
-	 * of.
-	 * @param addresses the addresses
+	 * Return whether the group cannot be found by following referrals from the given
+	 * addresses.
+	 * @param addresses the addresses to start from
 	 */
 	boolean isNeeded(Collection<String> addresses) {
 		List<SimulatedReplica> core = this.cluster.healed().core();
@@ -40,7 +40,7 @@ final class Directory {
 		}
 		while (!told.isEmpty()) {
 			SimulatedReplica next = told.remove();
-			// Who is down may come back with what is on its disk
+			// A replica that is down may restart from its disk
 			if (!next.isUp() || members.contains(next)) {
 				return false;
 			}
@@ -53,7 +53,10 @@ final class Directory {
 		return true;
 	}
 
-	/** A replica without state does not say where the group is. */
+	/**
+	 * Return whether a replica reports the group's location. A replica without state does
+	 * not.
+	 */
 	private static boolean answers(SimulatedReplica replica) {
 		ReplicaReport report = replica.known();
 		return report.status() != Status.RECOVERING || report.membership()

@@ -6,9 +6,9 @@ import java.util.SplittableRandom;
 import dev.viewstamped.simulator.FaultInjector.Kind;
 
 /**
- * Faults of machines and their disks in durable mode. What a group keeps on its disks it
- * has to survive all of; of the disks themselves it loses never more at once than it
- * survives crashes in memory mode.
+ * Injects machine and disk faults in durable mode. The data on the group's disks must
+ * survive all of them. The group never loses more disks at a time than the number of
+ * crashes it would tolerate in memory mode.
  */
 final class DiskFaults {
 
@@ -25,7 +25,7 @@ final class DiskFaults {
 	}
 
 	/**
-	 * All machines stop at the same moment.
+	 * Stop all machines at the same moment.
 	 */
 	void losePower() {
 		List<SimulatedReplica> up = this.faults.up();
@@ -41,7 +41,7 @@ final class DiskFaults {
 	}
 
 	/**
-	 * A machine comes back with an empty disk.
+	 * Restart a machine with an empty disk.
 	 */
 	void loseDisk() {
 		SimulatedReplica victim = this.faults.pick(this.cluster.present());
@@ -54,7 +54,7 @@ final class DiskFaults {
 	}
 
 	/**
-	 * A process comes back, and a sector of its disk is bad.
+	 * Restart a process with a corrupt sector on its disk.
 	 */
 	void corrupt() {
 		SimulatedReplica victim = this.faults.pick(this.cluster.present());
@@ -67,8 +67,8 @@ final class DiskFaults {
 	}
 
 	/**
-	 * A disk fails to synchronize, or is full. Its replica stops, and an operator sees to
-	 * it.
+	 * Make a disk fail to sync or run out of space. Its replica stops, and an operator
+	 * repairs it later.
 	 */
 	void fail() {
 		List<SimulatedReplica> up = this.faults.up();
@@ -96,7 +96,7 @@ final class DiskFaults {
 	}
 
 	/**
-	 * An operator mends the machine of a member, and starts it again.
+	 * Repair and restart the machine of a member, as an operator would.
 	 * @param replica the member
 	 */
 	void repair(SimulatedReplica replica) {
@@ -111,7 +111,7 @@ final class DiskFaults {
 	}
 
 	/**
-	 * Whether the group survives the loss of a member's disk.
+	 * Return whether the group tolerates the loss of a member's disk.
 	 */
 	private boolean mayLose(SimulatedReplica victim) {
 		return victim.memory().isOnDisk() && this.cluster.groups().mayLose(victim);

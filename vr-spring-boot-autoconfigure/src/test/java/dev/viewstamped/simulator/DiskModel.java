@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What the disk of a member must have, whatever becomes of its processes: the contract of
- * {@link Storage}. Calls have their effect in order. All up to a flush that was reported
- * as stored survive, and of those after it a prefix.
+ * A model of the {@link Storage} contract: the contents that a member's disk must have,
+ * whatever happens to its processes. Calls take effect in order. All calls before a flush
+ * that was reported as stored survive, as does a prefix of the later calls.
  */
 final class DiskModel {
 
 	private final int memberId;
 
-	/** Calls that may have had their effect. */
+	/** Calls that may or may not have taken effect. */
 	private final Deque<Consumer<Kept>> pending = new ArrayDeque<>();
 
 	private final Deque<Flush> flushes = new ArrayDeque<>();
@@ -50,7 +50,7 @@ final class DiskModel {
 
 	private long changes;
 
-	/** The newest of what was ever written, so that older releases cannot read it. */
+	/** The newest versions ever written to the disk. Older releases cannot read them. */
 	private Versions versions = Versions.FIRST;
 
 	private boolean damaged;
@@ -63,14 +63,14 @@ final class DiskModel {
 	}
 
 	/**
-	 * What is on the disk for certain.
+	 * Return the contents that are guaranteed to be on disk.
 	 */
 	Kept kept() {
 		return this.kept;
 	}
 
 	/**
-	 * What a process has to be able to do to read the disk.
+	 * Return the versions that a process must support to read the disk.
 	 */
 	Versions versions() {
 		return this.versions;
@@ -85,40 +85,40 @@ final class DiskModel {
 	}
 
 	/**
-	 * The disk was replaced by an empty one, or damaged, so that what was on it may be
-	 * gone.
+	 * Record that the disk was damaged or replaced with an empty one, so its contents may
+	 * be lost.
 	 */
 	void damaged() {
 		this.damaged = true;
 	}
 
 	/**
-	 * Whether what is on the disk may be gone.
+	 * Return whether the contents of the disk may be lost.
 	 */
 	boolean isDamaged() {
 		return this.damaged;
 	}
 
 	/**
-	 * Whether the latest process went on from the disk.
+	 * Return whether the latest process resumed from the disk.
 	 */
 	boolean isResumed() {
 		return this.resumed;
 	}
 
 	/**
-	 * Whether an earlier process has promised anything that is on the disk.
+	 * Return whether an earlier process wrote persistent state to the disk.
 	 */
 	boolean isUsed() {
 		return this.kept.promises() != null;
 	}
 
 	/**
-	 * The storage of a new process, watched.
+	 * Wrap the storage of a new process so that this model observes its calls.
 	 * @param storage the storage
-	 * @param takenUp told when the process goes on from what is on the disk
-	 * @param lost told when what was on the disk turns out to be lost
-	 * @return the same storage
+	 * @param takenUp called when the process resumes from the disk
+	 * @param lost called when the contents of the disk turn out to be lost
+	 * @return the wrapped storage
 	 */
 	Storage watch(Storage storage, Runnable takenUp, Consumer<Kept> lost) {
 		this.flushes.clear();
@@ -127,8 +127,8 @@ final class DiskModel {
 	}
 
 	/**
-	 * The storage says that all is durable that was handed over until a flush.
-	 * @param sequence the number of the flush
+	 * Record the storage's report that everything submitted before a flush is durable.
+	 * @param sequence the sequence number of the flush
 	 */
 	void stored(long sequence) {
 		this.storedSequence = sequence;
@@ -141,7 +141,7 @@ final class DiskModel {
 	}
 
 	/**
-	 * How often that which is on the disk for certain has changed.
+	 * Return how many times the guaranteed contents of the disk have changed.
 	 */
 	long changes() {
 		return this.changes;
@@ -179,8 +179,8 @@ final class DiskModel {
 	}
 
 	/**
-	 * There is nothing on the disk any more.
-	 * @return what was there
+	 * Reset the model to an empty disk.
+	 * @return the previous contents
 	 */
 	Kept startOver() {
 		Kept had = this.kept;
@@ -195,7 +195,7 @@ final class DiskModel {
 	}
 
 	/**
-	 * How what was read differs from what is expected.
+	 * Describe how the loaded state differs from the expected state.
 	 */
 	private @Nullable String difference(StoredState state) {
 		PersistentState promises = this.kept.promises();
@@ -243,7 +243,7 @@ final class DiskModel {
 	}
 
 	/**
-	 * Hands all calls on.
+	 * Records each call and delegates it to the real storage.
 	 */
 	private final class Watched implements Storage {
 
@@ -326,7 +326,7 @@ final class DiskModel {
 			long sequence = this.storage.flush();
 			DiskModel.this.flushes.addLast(new Flush(sequence, DiskModel.this.called));
 			if (sequence <= DiskModel.this.storedSequence) {
-				// It was written without being asked
+				// The storage wrote the data before the flush was requested
 				stored(DiskModel.this.storedSequence);
 			}
 			return sequence;

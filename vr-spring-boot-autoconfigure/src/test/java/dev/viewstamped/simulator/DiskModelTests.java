@@ -21,8 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link DiskModel}, {@link Kept} and {@link DurabilityChecker}: each disk that
- * forgets is found.
+ * Tests for {@link DiskModel}, {@link Kept} and {@link DurabilityChecker}, which must
+ * detect a disk that loses data.
  */
 class DiskModelTests {
 
@@ -149,7 +149,7 @@ class DiskModelTests {
 	}
 
 	/**
-	 * Finds what the test says.
+	 * A storage that loads whatever state the test sets.
 	 */
 	private static final class FakeStorage implements Storage {
 

@@ -5,16 +5,16 @@ import java.util.SplittableRandom;
 import dev.viewstamped.internal.io.storage.DurableOptions;
 
 /**
- * Disks of a run in durable mode. Intervals are means; 0 means never.
+ * The disk settings of a run in durable mode. Intervals are means, and 0 disables the
+ * fault.
  *
- * @param meanNanos mean of the time that a task of a storage takes
- * @param options sizes of the storages
- * @param powerLossNanos time between losses of power, when all machines stop
- * @param lostDiskNanos time between disks that are lost
- * @param corruptionNanos time between sectors that go bad
- * @param failureNanos time between disks that fail or are full
- * @param everywhere whether all members are in durable mode, and not only every second
- * one
+ * @param meanNanos the mean duration of a storage task
+ * @param options the size settings of each storage
+ * @param powerLossNanos the interval between power failures, which stop all machines
+ * @param lostDiskNanos the interval between disk losses
+ * @param corruptionNanos the interval between sector corruptions
+ * @param failureNanos the interval between disks failing or running out of space
+ * @param everywhere whether all members are in durable mode, rather than every second one
  */
 record DiskOptions(long meanNanos, DurableOptions options, long powerLossNanos, long lostDiskNanos,
 		long corruptionNanos, long failureNanos, boolean everywhere) {
@@ -22,15 +22,15 @@ record DiskOptions(long meanNanos, DurableOptions options, long powerLossNanos, 
 	private static final long MILLI = 1_000_000L;
 
 	/**
-	 * Disks on which nothing goes wrong.
+	 * Return options without disk faults.
 	 */
 	static DiskOptions quiet() {
 		return new DiskOptions(MILLI, new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20), 0, 0, 0, 0, true);
 	}
 
 	/**
-	 * These disks at members with odd ids only. Slow ones would never catch up with the
-	 * others, which wait for no disk.
+	 * Return these options for members with odd IDs only. The latency is capped because
+	 * members with slow disks would never catch up with the members in memory mode.
 	 */
 	DiskOptions atEverySecondMember() {
 		return new DiskOptions(Math.min(this.meanNanos, MILLI), this.options, this.powerLossNanos, this.lostDiskNanos,
@@ -38,8 +38,8 @@ record DiskOptions(long meanNanos, DurableOptions options, long powerLossNanos, 
 	}
 
 	/**
-	 * Disks with faults.
-	 * @param random decides how many
+	 * Return random options with disk faults.
+	 * @param random the source of randomness
 	 * @param timeoutNanos the view-change timeout
 	 */
 	static DiskOptions random(SplittableRandom random, long timeoutNanos) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * What happens in a {@link Story} to the disks of members, of which those that go bad are
- * down.
+ * Disk faults for use in a {@link Story}. A member must be down when its disk is lost or
+ * corrupted.
  */
 public final class Disks {
 
@@ -13,7 +13,7 @@ public final class Disks {
 	}
 
 	/**
-	 * A machine gets another disk, an empty one.
+	 * Replace the disk of a member with an empty one.
 	 * @param member the member
 	 */
 	public static Consumer<Cluster> lose(int member) {
@@ -21,7 +21,7 @@ public final class Disks {
 	}
 
 	/**
-	 * What was written last to the journal goes bad.
+	 * Corrupt the data that was last written to the journal.
 	 * @param member the member
 	 */
 	public static Consumer<Cluster> corruptJournalEnd(int member) {
@@ -29,7 +29,7 @@ public final class Disks {
 	}
 
 	/**
-	 * The superblocks of members go bad.
+	 * Corrupt the superblocks of the given members.
 	 * @param members the members
 	 */
 	public static Consumer<Cluster> corruptSuperblock(int... members) {
@@ -38,7 +38,7 @@ public final class Disks {
 	}
 
 	/**
-	 * The disks of members do nothing any more, and do not say so.
+	 * Make the disks of the given members hang without reporting an error.
 	 * @param members the members
 	 */
 	public static Consumer<Cluster> hang(int... members) {
@@ -46,7 +46,7 @@ public final class Disks {
 	}
 
 	/**
-	 * Disks that hang go on.
+	 * Resume disks that are hanging.
 	 * @param members the members
 	 */
 	public static Consumer<Cluster> free(int... members) {

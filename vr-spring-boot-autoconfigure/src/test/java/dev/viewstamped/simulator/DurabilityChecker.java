@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * In durable mode, what a message promises is on the disk of its sender before the
- * message is on its way.
+ * Checks that, in durable mode, the state that a message vouches for is on the sender's
+ * disk before the message is sent.
  */
 final class DurabilityChecker {
 
@@ -32,9 +32,9 @@ final class DurabilityChecker {
 	private final List<DiskModel> watched = new ArrayList<>();
 
 	/**
-	 * A member has a disk.
+	 * Register the disk of a member.
 	 * @param memberId the member
-	 * @param disk what its disk must have
+	 * @param disk the model of its disk
 	 */
 	void watch(int memberId, DiskModel disk) {
 		this.disks.put(memberId, disk);
@@ -42,16 +42,16 @@ final class DurabilityChecker {
 	}
 
 	/**
-	 * What the disk of a member must have.
+	 * Return the model of a member's disk.
 	 * @param memberId the member
-	 * @return the model, {@code null} in memory mode
+	 * @return the model, or {@code null} in memory mode
 	 */
 	@Nullable DiskModel disk(int memberId) {
 		return this.disks.get(memberId);
 	}
 
 	/**
-	 * How often that which is on any disk for certain has changed.
+	 * Return how many times the guaranteed contents of any disk have changed.
 	 */
 	long changes() {
 		long changes = 0;
@@ -62,9 +62,9 @@ final class DurabilityChecker {
 	}
 
 	/**
-	 * Whether a member that is normal in a view may have told others of it. In durable
-	 * mode nobody hears of it before its disk has it: if it restarts before that, it may
-	 * start the view again, with another log.
+	 * Return whether a member that is in normal status in a view may have announced that
+	 * view. In durable mode, it announces the view only once the view is on disk. If it
+	 * restarts before then, it may start the same view again with a different log.
 	 * @param memberId the member
 	 * @param view the view
 	 */
@@ -75,8 +75,8 @@ final class DurabilityChecker {
 	}
 
 	/**
-	 * A replica sent a message.
-	 * @param inside the sender, {@code null} if nothing is known of it
+	 * Check a message that a replica sent.
+	 * @param inside the sender's internal state, or {@code null} if unknown
 	 * @param message the message
 	 */
 	void sent(@Nullable Inside inside, PeerMessage message) {

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * An epoch begins when the reconfiguration that ends the one before is committed, with
- * the members that it names, after all that was committed before; and nobody is
- * discharged as long as it is needed.
+ * Checks epoch transitions. An epoch starts when the reconfiguration that ends the
+ * previous epoch commits. It has the members that the reconfiguration names and follows
+ * all previously committed entries. No member retires while it is still needed.
  */
 final class EpochChecker {
 
@@ -51,34 +51,34 @@ final class EpochChecker {
 
 	/**
 	 * Create a checker.
-	 * @param disks what disks must have
+	 * @param disks the checker that knows the expected disk contents
 	 */
 	EpochChecker(DurabilityChecker disks) {
 		this.disks = disks;
 	}
 
 	/**
-	 * What is known of a group.
+	 * Return the known epochs of a group.
 	 * @param groupId the group
-	 * @return its epochs
+	 * @return the epochs
 	 */
 	GroupEpochs of(UUID groupId) {
 		return this.groups.computeIfAbsent(groupId, (id) -> new GroupEpochs());
 	}
 
 	/**
-	 * The members of an epoch.
+	 * Return the members of an epoch.
 	 * @param groupId the group
 	 * @param epoch the epoch
-	 * @return the members, {@code null} if the epoch has not begun
+	 * @return the members, or {@code null} if the epoch has not started
 	 */
 	@Nullable Configuration configuration(UUID groupId, long epoch) {
 		return of(groupId).configuration(epoch);
 	}
 
 	/**
-	 * A replica sent a message.
-	 * @param life the sender, {@code null} if nothing is known of it
+	 * Record a message that a replica sent.
+	 * @param life the sender, or {@code null} if unknown
 	 * @param message the message
 	 */
 	void sent(@Nullable Life life, PeerMessage message) {
@@ -116,7 +116,7 @@ final class EpochChecker {
 	}
 
 	/**
-	 * A message arrives at a process.
+	 * Record that a message was delivered to a process.
 	 * @param life the process
 	 * @param message the message
 	 */
@@ -130,10 +130,10 @@ final class EpochChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step.
+	 * Check a replica after a step.
 	 * @param life the process
-	 * @param report its report
-	 * @param canon what its group has committed
+	 * @param report the replica's report
+	 * @param canon the committed entries of its group
 	 */
 	void observe(Life life, ReplicaReport report, List<Committed> canon) {
 		GroupEpochs epochs = of(report.groupId());
@@ -150,7 +150,7 @@ final class EpochChecker {
 		check(members != null, "S12-EFFECT-AT-COMMIT", "member %d is in epoch %d, which has not started", id, epoch);
 		checkSame(id, epochs, report.configuration());
 		Long end = epochs.start(epoch + 1);
-		// It may have stopped while it took over the log of a later one
+		// The replica may have stopped while installing the log of a later epoch
 		boolean isWhole = report.status() != Status.STOPPED;
 		check(end == null || !isWhole || report.commitNumber() <= end, "S12-OLD-EPOCH-COMMITS",
 				"member %d, in epoch %d, treats op %d as committed, but the epoch ended with op %d", id, epoch,
@@ -178,7 +178,10 @@ final class EpochChecker {
 		}
 	}
 
-	/** What a step has sent is looked at when it is known what the step has committed. */
+	/**
+	 * Check the messages that a step sent. This is deferred until the step's commits are
+	 * known.
+	 */
 	void checkSent() {
 		if (this.sent.isEmpty()) {
 			return;
@@ -195,8 +198,9 @@ final class EpochChecker {
 	}
 
 	/**
-	 * A quorum of lives that the replica does not know to be over has told it that they
-	 * have the state, and the new group has checked its epoch.
+	 * Check that a quorum of the new members reported to the replica that they have the
+	 * state, and that the new group has checked its epoch. Reports from incarnations that
+	 * the replica knows to be superseded do not count.
 	 */
 	private void checkRetired(Life life, Inside inside, ReplicaReport report, GroupEpochs epochs) {
 		long latest = epochs.latest();
@@ -227,8 +231,9 @@ final class EpochChecker {
 	}
 
 	/**
-	 * Who speaks in an epoch has all that was committed before it; in durable mode on its
-	 * disk, before it says that it has entered.
+	 * Check that the sender of a message has all entries committed before the message's
+	 * epoch. In durable mode, they must be on disk before the sender reports that it has
+	 * entered the epoch.
 	 */
 	private void checkHasStart(GroupEpochs epochs, @Nullable Life life, PeerMessage message) {
 		Header header = message.header();

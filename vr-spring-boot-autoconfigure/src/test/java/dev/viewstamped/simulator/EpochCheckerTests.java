@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * {@link EpochChecker}, and what {@link CommitChecker} and {@link LogChecker} hold of
- * epochs.
+ * Tests for {@link EpochChecker} and for the epoch invariants of {@link CommitChecker}
+ * and {@link LogChecker}.
  */
 class EpochCheckerTests {
 

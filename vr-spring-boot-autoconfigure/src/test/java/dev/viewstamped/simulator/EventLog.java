@@ -11,7 +11,8 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last events of a run, to be printed when it fails, and the hash of all of them.
+ * Retains the most recent events of a run, which are printed on failure, and a hash of
+ * all its events.
  */
 final class EventLog {
 
@@ -33,8 +34,8 @@ final class EventLog {
 	}
 
 	/**
-	 * Note that something happened to a packet.
-	 * @param what what happened
+	 * Record an event that concerns a packet.
+	 * @param what a description of the event
 	 * @param packet the packet
 	 */
 	void packet(String what, Packet packet) {
@@ -46,11 +47,11 @@ final class EventLog {
 	}
 
 	/**
-	 * Note that a member ignored a message. What is said about a run is no part of it, so
-	 * the hash does not change.
+	 * Record that a member ignored a message. This is only a diagnostic, so it does not
+	 * affect the hash.
 	 * @param memberId the member
 	 * @param message the message
-	 * @param reason why
+	 * @param reason the reason for ignoring it
 	 */
 	void ignored(int memberId, PeerMessage message, String reason) {
 		Packet packet = new Packet(message.header().from(), memberId, message, false, (arrived) -> {
@@ -59,15 +60,15 @@ final class EventLog {
 	}
 
 	/**
-	 * Note that something happened.
-	 * @param what what happened
+	 * Record an event.
+	 * @param what a description of the event
 	 */
 	void note(String what) {
 		add(new Event(this.step, this.time.nowNanos(), what, null));
 	}
 
 	/**
-	 * Note that a step of the run was made and checked.
+	 * Record that a step of the run was taken and checked.
 	 */
 	void step() {
 		this.step++;
@@ -91,8 +92,8 @@ final class EventLog {
 	}
 
 	/**
-	 * The last events.
-	 * @return one line each
+	 * Format the most recent events.
+	 * @return one line per event
 	 */
 	String text() {
 		StringBuilder text = new StringBuilder();
@@ -132,9 +133,9 @@ final class EventLog {
 	}
 
 	/**
-	 * Note what a member is now, if that is not what it was.
-	 * @param before its report of the step before, {@code null} at its first step
-	 * @param now its report
+	 * Record the state of a member if its status, role, view or epoch changed.
+	 * @param before the report after the previous step, or {@code null} at the first step
+	 * @param now the current report
 	 */
 	void noteChange(@Nullable ReplicaReport before, ReplicaReport now) {
 		boolean same = before != null && before.status() == now.status() && before.role() == now.role()

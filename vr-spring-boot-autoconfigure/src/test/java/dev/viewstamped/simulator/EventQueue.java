@@ -3,7 +3,7 @@ package dev.viewstamped.simulator;
 import java.util.PriorityQueue;
 
 /**
- * What is going to happen, in order of time, and of arrival where times are equal.
+ * The scheduled events, ordered by time and then by insertion order.
  */
 final class EventQueue {
 
@@ -26,9 +26,10 @@ final class EventQueue {
 	}
 
 	/**
-	 * Run the next event, if it is due by a time.
-	 * @param limitNanos the time
-	 * @return {@code false} if there is none; the time is then the limit
+	 * Run the next event if it is due by the given time.
+	 * @param limitNanos the time limit
+	 * @return {@code false} if no event is due, in which case the time advances to the
+	 * limit
 	 */
 	boolean runNext(long limitNanos) {
 		Event next = this.events.peek();

@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process has executed.
+ * The commands that a process has applied.
  *
- * @param restored the state that it went on from
- * @param applied what it executed since, in order
- * @param state the state that it has now; {@code null} if only the commands are known
+ * @param restored the state that it resumed from
+ * @param applied the commands that it has applied since, in order
+ * @param state its current state, or {@code null} if only the commands are known
  */
 record Executed(Restored restored, List<Applied> applied, @Nullable Restored state) {
 
 	/**
-	 * All from the beginning.
+	 * Create a history that starts from the empty state.
 	 * @param applied the commands
-	 * @return what was executed
+	 * @return the history
 	 */
 	static Executed all(List<Applied> applied) {
 		return new Executed(Restored.NOTHING, applied, null);

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * All replicas of a group execute the same commands in the same order, each once, with
- * the results of a model, and so have the same client table.
+ * Checks that all replicas of a group apply the same commands exactly once and in the
+ * same order, that the results match a model, and that the replicas therefore have the
+ * same client table.
  */
 final class ExecutionChecker {
 
@@ -43,10 +44,10 @@ final class ExecutionChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step.
+	 * Check a replica after a step.
 	 * @param life the process
-	 * @param report its report
-	 * @param executed all that the process has executed
+	 * @param report the replica's report
+	 * @param executed everything that the process has applied
 	 */
 	void observe(Life life, ReplicaReport report, Executed executed) {
 		Progress own = this.progress.computeIfAbsent(life.memberId(), (id) -> new Progress());
@@ -79,8 +80,8 @@ final class ExecutionChecker {
 	}
 
 	/**
-	 * What entries have changed is what a model changes that executes their commands on
-	 * the state of all before them.
+	 * Check that applying the entries produced the same state as a model that executes
+	 * their commands in sequence.
 	 */
 	private void checkState(Progress own, ReplicaReport report, @Nullable Restored state) {
 		if (state != null && state.opNumber() > own.stateChecked) {

@@ -25,7 +25,7 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 
 /**
- * A replica of a group of three that is as the test of a checker says.
+ * A stub replica in a group of three, whose state is set by the test of a checker.
  */
 final class FabricatedReplica implements Inside {
 
@@ -61,10 +61,10 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * The replica appends entries.
-	 * @param view the view that made them
-	 * @param lastOpNumber the last of them
-	 * @return this
+	 * Append entries to the log.
+	 * @param view the view in which they were created
+	 * @param lastOpNumber the op-number of the last entry
+	 * @return this replica
 	 */
 	FabricatedReplica append(long view, long lastOpNumber) {
 		for (long op = this.log.size() + 1; op <= lastOpNumber; op++) {
@@ -79,9 +79,9 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * The replica is in another epoch from now on.
-	 * @param members its members
-	 * @return this
+	 * Move the replica to another epoch.
+	 * @param members the members of that epoch
+	 * @return this replica
 	 */
 	FabricatedReplica enter(Configuration members) {
 		this.configuration = members;
@@ -89,7 +89,7 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * The replica says how far the latest change is.
+	 * Set the phase that the replica reports for the latest reconfiguration.
 	 */
 	FabricatedReplica withPhase(GroupChange.Phase newPhase) {
 		this.phase = newPhase;
@@ -97,10 +97,10 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * The replica appends an entry that makes these the members.
-	 * @param view the view that made it
+	 * Append a reconfiguration entry.
+	 * @param view the view in which it was created
 	 * @param members the members of the next epoch
-	 * @return this
+	 * @return this replica
 	 */
 	FabricatedReplica reconfigure(long view, Configuration members) {
 		List<Long> incarnations = members.members().stream().map((member) -> 1L).toList();
@@ -117,9 +117,9 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * Entries are no longer in the log.
-	 * @param lastOpNumber the last of them
-	 * @return this
+	 * Drop a prefix of the log.
+	 * @param lastOpNumber the op-number of the last entry to drop
+	 * @return this replica
 	 */
 	FabricatedReplica dropUpTo(long lastOpNumber) {
 		this.base = lastOpNumber;
@@ -137,10 +137,10 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * The replica is normal in a view.
+	 * Put the replica in normal status in the given view.
 	 * @param view the view
-	 * @param commitNumber what it knows to be committed
-	 * @return its report
+	 * @param commitNumber the commit-number
+	 * @return the replica's report
 	 */
 	ReplicaReport normal(long view, long commitNumber) {
 		this.lastNormalView = view;
@@ -153,7 +153,7 @@ final class FabricatedReplica implements Inside {
 	}
 
 	/**
-	 * The replica is out and has nothing to do any more.
+	 * Return the report of a retired replica.
 	 */
 	ReplicaReport retired(long commitNumber) {
 		return report(Status.RETIRED, Role.NONE, 0, commitNumber);

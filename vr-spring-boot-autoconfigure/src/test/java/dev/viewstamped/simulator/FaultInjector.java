@@ -9,9 +9,10 @@ import java.util.TreeMap;
 import dev.viewstamped.simulator.Partition.Shape;
 
 /**
- * Faults at random times: crashes and pauses of members and clients, cut and clogged
- * links, broken connections and clocks that are set. Never more members are without their
- * memory at once than the group has to survive.
+ * Injects faults at random times: crashes and pauses of members and clients, network
+ * partitions, clogged network paths, broken connections and clock jumps. The number of
+ * members that are without state at the same time never exceeds the number that the group
+ * must tolerate.
  */
 final class FaultInjector {
 
@@ -38,7 +39,7 @@ final class FaultInjector {
 	}
 
 	/**
-	 * Begin.
+	 * Start injecting faults.
 	 */
 	void start() {
 		SimulatorOptions options = this.cluster.options();
@@ -62,7 +63,8 @@ final class FaultInjector {
 	}
 
 	/**
-	 * End: repair the network and a quorum at least, restart and continue its members.
+	 * Stop injecting faults. Heal the network for at least a quorum, and restart or
+	 * resume the members of that quorum.
 	 */
 	void stop() {
 		boolean wasActive = this.active;
@@ -99,7 +101,7 @@ final class FaultInjector {
 	}
 
 	/**
-	 * The process of a member dies, and its machine does not.
+	 * Kill the process of a member without stopping its machine.
 	 */
 	void kill(SimulatedReplica replica) {
 		count(Kind.KILL);
@@ -108,10 +110,12 @@ final class FaultInjector {
 	}
 
 	/**
-	 * A replica starts again, if it is not doing so yet. If its disk does not say that it
-	 * is a member it has to find the group, if that has changed. Founders that have all
-	 * lost their state are not started as founders where members may not reach them in
-	 * time to keep them from forming another group, which is up to operators.
+	 * Restart a replica unless it is already starting. If the group was reconfigured and
+	 * the replica's disk does not record it as a member, the replica has to locate the
+	 * group and join. If all initial members have lost their state, they are not
+	 * restarted as initial members unless the current members can reach them in time to
+	 * stop them from bootstrapping a second group. In production, this is the operator's
+	 * responsibility.
 	 */
 	void restart(SimulatedReplica replica) {
 		if (replica.isGone() || this.cluster.at(replica.address()) != null
@@ -190,14 +194,14 @@ final class FaultInjector {
 	}
 
 	/**
-	 * Whether the group survives the loss of what a member has in memory only.
+	 * Return whether the group tolerates the loss of a member's in-memory state.
 	 */
 	boolean mayCrash(SimulatedReplica victim) {
 		return victim.memory().isOnDisk() || (!victim.memory().isDown() && this.cluster.groups().mayLose(victim));
 	}
 
 	/**
-	 * A member that is not up starts again after some time.
+	 * Restart a member after a random delay if it is still down.
 	 */
 	void restartLater(SimulatedReplica victim) {
 		after(() -> {
@@ -241,7 +245,7 @@ final class FaultInjector {
 		count(Kind.of(partition));
 		this.cluster.log().note("partition of " + ids + ": " + partition);
 		this.cluster.packets().cut(partition, ids);
-		// A client has the links of the member that it is near to
+		// A client has the same connectivity as the member that it is near
 		for (SimulatedClient client : this.workload.clients()) {
 			int near = this.random.nextInt(members);
 			for (int member = 0; member < members; member++) {
@@ -349,7 +353,7 @@ final class FaultInjector {
 
 	private void repeat(long intervalNanos, Runnable fault) {
 		if (intervalNanos > 0) {
-			// The strict logarithm is the same on every JDK and processor
+			// StrictMath gives the same result on every JDK and processor
 			long delay = (long) (-StrictMath.log(1 - this.random.nextDouble()) * intervalNanos);
 			this.cluster.events().after(delay, () -> {
 				if (this.active) {
@@ -361,8 +365,9 @@ final class FaultInjector {
 	}
 
 	/**
-	 * Kinds of faults, and of what clients do because of them. The last ones are what
-	 * members outside the quorum that is healed suffer from until the end of the run.
+	 * The kinds of faults, and the client behavior that faults cause. The {@code LEFT_}
+	 * constants are faults that persist until the end of the run on members outside the
+	 * healed quorum.
 	 */
 	enum Kind {
 

@@ -11,9 +11,9 @@ import dev.viewstamped.simulator.PacketSimulator.Verdict;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * The sentences of a {@link Story} about what happens to members and their messages.
+ * The steps of a {@link Story} that inject faults into members and their messages.
  *
- * @param <S> the story
+ * @param <S> the story type
  */
 abstract class FaultStory<S extends FaultStory<S>> {
 
@@ -40,21 +40,21 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * The processes of members die, and their machines do not.
+	 * Kill the processes of the given members without stopping their machines.
 	 */
 	public S kill(int... members) {
 		return each(members, this.simulator.faults()::kill);
 	}
 
 	/**
-	 * All clients issue commands and queries all the time from now on.
+	 * Make all clients issue commands and queries continuously.
 	 */
 	public S busy() {
 		return tell(this.simulator.workload()::goOn);
 	}
 
 	/**
-	 * Clients issue nothing more by themselves.
+	 * Stop the clients from issuing further calls on their own.
 	 */
 	public S idle() {
 		return tell(this.simulator.workload()::stop);
@@ -65,7 +65,7 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * The machines of members are suspended: their monotonic clocks stand still.
+	 * Suspend the machines of the given members, which also stops their monotonic clocks.
 	 */
 	public S suspend(int... members) {
 		return each(members, SimulatedReplica::suspend);
@@ -76,23 +76,23 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * An operator asks a primary to give its role away.
+	 * Ask a primary to transfer leadership, as an operator would.
 	 */
 	public S handOver(int member) {
 		return tell(() -> replica(member).handOver());
 	}
 
 	/**
-	 * The machine of a member tells another one that nobody listens there any more.
-	 * @param member the member that was there
-	 * @param hearer who is told
+	 * Notify a replica that no process is listening at a member's address any more.
+	 * @param member the member that is gone
+	 * @param hearer the replica to notify
 	 */
 	public S gone(int member, int hearer) {
 		return tell(() -> replica(hearer).onPeerGone(member));
 	}
 
 	/**
-	 * Cut a member from all others. Clients still reach it.
+	 * Isolate a member from all other members. Clients can still reach it.
 	 * @param member the member
 	 */
 	public S isolate(int member) {
@@ -100,7 +100,8 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * A member is heard by the others and does not hear them.
+	 * Block all messages from other members to a member. Its own messages still reach
+	 * them.
 	 * @param member the member
 	 */
 	public S deafen(int member) {
@@ -108,9 +109,9 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * Lose all that is sent between a member and others, either way.
+	 * Drop all messages between a member and the given other members, in both directions.
 	 * @param member the member
-	 * @param others the others
+	 * @param others the other members
 	 */
 	public S separate(int member, int... others) {
 		for (int other : others) {
@@ -120,10 +121,10 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * Cut the links between a member and others until all links are healed. Unlike when
-	 * they are separated, neither end can dial the other one.
+	 * Partition a member from the given other members until the network is healed. Unlike
+	 * {@link #separate}, this also prevents either side from connecting to the other.
 	 * @param member the member
-	 * @param others the others
+	 * @param others the other members
 	 */
 	public S disconnect(int member, int... others) {
 		return tell(() -> {
@@ -135,9 +136,9 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * Somebody sets the wall clock of a member's machine.
+	 * Make the wall clock of a member's machine jump.
 	 * @param member the member
-	 * @param viewChangeTimeouts how far it jumps; back if negative
+	 * @param viewChangeTimeouts the size of the jump, negative for a jump backwards
 	 */
 	public S clockJumps(int member, double viewChangeTimeouts) {
 		return tell(
@@ -145,16 +146,16 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * Something else happens to the members.
-	 * @param what what happens
+	 * Run a custom action on the cluster.
+	 * @param what the action
 	 */
 	public S happens(Consumer<Cluster> what) {
 		return tell(() -> what.accept(this.simulator.cluster()));
 	}
 
 	/**
-	 * From now on every message takes so long.
-	 * @param heartbeats how long, in heartbeat intervals
+	 * Set the latency of all subsequent messages.
+	 * @param heartbeats the latency, in heartbeat intervals
 	 */
 	public S slow(double heartbeats) {
 		long nanos = (long) (heartbeats * this.simulator.timeouts(1) / 10);
@@ -168,42 +169,43 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
-	 * Hold back what is sent from a member to another one.
+	 * Hold back messages from one member to another.
 	 */
 	public S hold(int from, int to, Class<?>... kinds) {
 		return tell(() -> this.script.add(Place.of(from, to, kinds), Verdict.HOLD));
 	}
 
 	/**
-	 * Let pass what is sent from a member to another one, and hold a copy.
+	 * Deliver messages from one member to another, and also hold back a duplicate of
+	 * each.
 	 */
 	public S copy(int from, int to, Class<?>... kinds) {
 		return tell(() -> this.script.add(Place.of(from, to, kinds), Verdict.COPY));
 	}
 
 	/**
-	 * Lose what is sent from a member to another one.
+	 * Drop messages from one member to another.
 	 */
 	public S drop(int from, int to, Class<?>... kinds) {
 		return tell(() -> this.script.add(Place.of(from, to, kinds), Verdict.DROP));
 	}
 
 	/**
-	 * Hold or lose nothing more. What is held stays held.
+	 * Stop holding and dropping messages. Messages that are already held stay held.
 	 */
 	public S pass() {
 		return tell(this.script::clear);
 	}
 
 	/**
-	 * What was held goes its way now.
+	 * Release the held messages.
 	 */
 	public S release(Class<?>... kinds) {
 		return release(-1, -1, kinds);
 	}
 
 	/**
-	 * What was held from a member to another one goes its way now.
+	 * Release the held messages from one member to another.
 	 */
 	public S release(int from, int to, Class<?>... kinds) {
 		return tell(() -> {

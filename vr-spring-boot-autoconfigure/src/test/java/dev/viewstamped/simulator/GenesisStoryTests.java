@@ -18,12 +18,13 @@ import dev.viewstamped.simulator.Invocation.Outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Stories of first boots, and of boots that look like one.
+ * Scenarios for bootstrap, and for restarts that look like a bootstrap.
  */
 class GenesisStoryTests {
 
 	/**
-	 * An answer takes longer than it takes the coordinator to repeat its question.
+	 * A response takes longer to arrive than the coordinator waits before it repeats the
+	 * request.
 	 */
 	@Test
 	void groupIsFormedOnASlowNetwork() {
@@ -35,8 +36,8 @@ class GenesisStoryTests {
 	}
 
 	/**
-	 * Member 2 has fetched a part of the log when the others crash, and all form a new
-	 * group. There the same viewstamps stand for other entries.
+	 * Member 2 has fetched part of the log when the others crash, and all three bootstrap
+	 * a new group. In the new group, the same viewstamps identify different entries.
 	 */
 	@Test
 	void entriesOfAnEarlierGroupDoNotGetIntoANewOne() {
@@ -72,8 +73,8 @@ class GenesisStoryTests {
 	}
 
 	/**
-	 * A proposal that was withdrawn reaches member 2 when it has consented to the next
-	 * one, and that group exists.
+	 * A withdrawn proposal reaches member 2 after it has consented to the next proposal
+	 * and that group has been bootstrapped.
 	 */
 	@Test
 	void proposalThatWasWithdrawnIsNotConsentedTo() {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * The epochs of a group, as what it has committed says: which members each has, and with
- * which op the one before ended.
+ * The epochs of a group, derived from its committed entries: the members of each epoch,
+ * and the op-number at which the previous epoch ended.
  */
 final class GroupEpochs {
 
@@ -42,8 +42,9 @@ final class GroupEpochs {
 	private int known;
 
 	/**
-	 * The first configuration of a group is known from its members.
-	 * @param configuration what a member says
+	 * Record the initial configuration of the group, which is known only from the reports
+	 * of its members.
+	 * @param configuration the configuration that a member reports
 	 */
 	void begunWith(Configuration configuration) {
 		if (configuration.epoch() == 0 && this.configurations.putIfAbsent(0L, configuration) == null) {
@@ -52,25 +53,25 @@ final class GroupEpochs {
 	}
 
 	/**
-	 * The members of an epoch.
+	 * Return the members of an epoch.
 	 * @param epoch the epoch
-	 * @return the members, {@code null} if it has not begun
+	 * @return the members, or {@code null} if the epoch has not started
 	 */
 	@Nullable Configuration configuration(long epoch) {
 		return this.configurations.get(epoch);
 	}
 
 	/**
-	 * The reconfiguration that an epoch begins with.
+	 * Return the op-number of the reconfiguration that starts an epoch.
 	 * @param epoch the epoch
-	 * @return its op-number, {@code null} if the epoch has not begun
+	 * @return the op-number, or {@code null} if the epoch has not started
 	 */
 	@Nullable Long start(long epoch) {
 		return this.starts.get(epoch);
 	}
 
 	/**
-	 * The latest epoch that has begun.
+	 * Return the latest epoch that has started.
 	 */
 	long latest() {
 		return this.configurations.isEmpty() ? 0 : this.configurations.lastKey();
@@ -81,10 +82,10 @@ final class GroupEpochs {
 	}
 
 	/**
-	 * The life of a member that an epoch begins with.
+	 * Return the incarnation of a member with which an epoch starts.
 	 * @param epoch the epoch
 	 * @param memberId the member
-	 * @return its incarnation, {@code null} if it is not known
+	 * @return the incarnation, or {@code null} if unknown
 	 */
 	@Nullable Long listedIncarnation(long epoch, int memberId) {
 		List<Long> listed = this.incarnations.get(epoch);
@@ -98,8 +99,8 @@ final class GroupEpochs {
 	}
 
 	/**
-	 * More may be committed.
-	 * @param canon all that is
+	 * Process any newly committed entries.
+	 * @param canon all committed entries
 	 */
 	void extend(List<Committed> canon) {
 		while (this.known < canon.size()) {
@@ -131,7 +132,7 @@ final class GroupEpochs {
 	}
 
 	/**
-	 * An entry is sent.
+	 * Check an entry that a replica sent.
 	 * @param entry the entry
 	 */
 	void checkEntry(Entry entry) {
@@ -141,7 +142,7 @@ final class GroupEpochs {
 	}
 
 	/**
-	 * The begin of an epoch is announced.
+	 * Check a message that announces the start of an epoch.
 	 * @param start the message
 	 */
 	void checkStart(StartEpoch start) {
@@ -158,7 +159,7 @@ final class GroupEpochs {
 	}
 
 	/**
-	 * A replica says that there is a standby.
+	 * Check a standby that a replica reports.
 	 * @param standby the standby
 	 */
 	void checkStandby(Standby standby) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who has to return to order when the faults end, where some replicas are left in a bad
- * state for good.
+ * Tracks which replicas must converge once the faults stop, given that some replicas may
+ * be left permanently faulty.
  */
 final class Healed {
 
@@ -18,23 +18,24 @@ final class Healed {
 	}
 
 	/**
-	 * These are left in a bad state when the faults end.
+	 * Set the replicas that remain faulty after the faults stop.
 	 */
 	void leave(List<SimulatedReplica> bad) {
 		this.left = List.copyOf(bad);
 	}
 
 	/**
-	 * Replicas that must return to order when the faults end.
-	 * @return the replicas, all unless some are left in a bad state
+	 * Return the replicas that must converge once the faults stop.
+	 * @return all replicas except those left faulty
 	 */
 	List<SimulatedReplica> core() {
 		return this.cluster.present().stream().filter((replica) -> !this.left.contains(replica)).toList();
 	}
 
 	/**
-	 * The core; but if a member outside it goes on as primary because it reaches a
-	 * quorum, a member that it does not reach may legally stay behind.
+	 * Return the members of the core. If a member outside the core remains primary
+	 * because it reaches a quorum, include it and exclude the members that it cannot
+	 * reach, which may legitimately lag.
 	 */
 	List<SimulatedReplica> boundToConverge() {
 		List<SimulatedReplica> members = this.cluster.members();
@@ -50,8 +51,8 @@ final class Healed {
 	}
 
 	/**
-	 * Whether a replica that is healed exchanges messages with the primary, which may not
-	 * be.
+	 * Return whether a healed replica can exchange messages with the primary, which may
+	 * itself be faulty.
 	 */
 	boolean isReachedByPrimary(SimulatedReplica replica) {
 		SimulatedReplica primary = this.cluster.primary();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What must hold in the history that the clients see. The canonical log is the witness:
- * it must respect real time, and a replay of it must give each answer.
+ * Checks the history that the clients observe. The canonical log serves as the witness:
+ * it must respect real-time order, and replaying it must produce every response.
  */
 final class HistoryChecker implements StateChecker.Listener {
 
@@ -42,7 +42,8 @@ final class HistoryChecker implements StateChecker.Listener {
 	/**
 	 * Create a checker.
 	 * @param canons the canonical log of each group
-	 * @param sample collects calls to be searched without the log, or {@code null}
+	 * @param sample collects calls for a linearizability search that does not use the
+	 * log, or {@code null}
 	 */
 	HistoryChecker(Function<UUID, CanonicalLog> canons, @Nullable HistorySample sample) {
 		this.canons = canons;
@@ -50,10 +51,10 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	/**
-	 * A client calls.
-	 * @param client number of the client
-	 * @param text the command or query; each command is another one
-	 * @param consistency kind of read, {@code null} for a command
+	 * Record that a client made a call.
+	 * @param client the client number
+	 * @param text the command or query; commands must be unique
+	 * @param consistency the read consistency, or {@code null} for a command
 	 * @param afterOpNumber for a causal read, the op-number that must be visible
 	 * @return the call
 	 */
@@ -89,11 +90,11 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	/**
-	 * A command was acknowledged.
+	 * Record that a command was acknowledged.
 	 * @param invocation the call
 	 * @param groupId the group
-	 * @param viewstamp identity of its log entry
-	 * @param result its result
+	 * @param viewstamp the viewstamp of the command's log entry
+	 * @param result the result
 	 */
 	void acknowledged(Invocation invocation, UUID groupId, Viewstamp viewstamp, String result) {
 		end(invocation, Outcome.OK);
@@ -112,12 +113,12 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	/**
-	 * A query was answered.
+	 * Record the result of a query.
 	 * @param invocation the call
-	 * @param source the process that the client asked
+	 * @param source the process that served the query
 	 * @param groupId the group
-	 * @param opNumber op-number of the state that answered
-	 * @param result the answer
+	 * @param opNumber the op-number of the state that was read
+	 * @param result the result
 	 */
 	void answered(Invocation invocation, Source source, UUID groupId, long opNumber, String result) {
 		end(invocation, Outcome.OK);
@@ -152,8 +153,9 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	/**
-	 * A causal read sees what its token stands for; and a client that always gives its
-	 * latest token sees its own writes, and all that it has read.
+	 * Check that a causal read sees the state that its token identifies. A client that
+	 * always passes its latest token must also see its own writes and everything that it
+	 * read before.
 	 */
 	private static void checkCausal(Invocation invocation, UUID groupId, long opNumber) {
 		int client = invocation.client();
@@ -178,7 +180,7 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	/**
-	 * A client was told that its command or query was not executed.
+	 * Record that a client was notified that its command or query was not executed.
 	 * @param invocation the call
 	 */
 	void didNotHappen(Invocation invocation) {
@@ -188,7 +190,7 @@ final class HistoryChecker implements StateChecker.Listener {
 	}
 
 	/**
-	 * A client was told that the outcome of its command is unknown.
+	 * Record that a client was notified that the outcome of its command is unknown.
 	 * @param invocation the call
 	 */
 	void unknown(Invocation invocation) {

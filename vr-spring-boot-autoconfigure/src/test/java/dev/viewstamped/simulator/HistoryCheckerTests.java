@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link HistoryChecker}: each fabricated bad history is found.
+ * Tests for {@link HistoryChecker}, which must detect each fabricated invalid history.
  */
 class HistoryCheckerTests {
 

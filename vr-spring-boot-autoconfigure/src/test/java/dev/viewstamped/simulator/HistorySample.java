@@ -14,8 +14,8 @@ import dev.viewstamped.simulator.LinearizabilitySearch.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first calls of each key, as their clients saw them, to be searched for an order
- * without the help of the log.
+ * The first calls on each key, as observed by the clients. They are searched for a
+ * linearization without using the log.
  */
 final class HistorySample {
 
@@ -34,7 +34,7 @@ final class HistorySample {
 	private long now;
 
 	/**
-	 * A client calls.
+	 * Record that a client made a call.
 	 * @param invocation the call
 	 */
 	void invoked(Invocation invocation) {
@@ -51,20 +51,20 @@ final class HistorySample {
 	}
 
 	/**
-	 * A call was answered. What is answered after the sample of its key has ended counts
-	 * as unknown, for it may depend on calls that are not in the sample.
+	 * Record the result of a call. Once the sample for a key is full, further results
+	 * count as unknown, because they may depend on calls outside the sample.
 	 * @param invocation the call
-	 * @param answeredBy the group
-	 * @param result the answer
+	 * @param answeredBy the group that responded
+	 * @param result the result
 	 */
 	void answered(Invocation invocation, UUID answeredBy, String result) {
-		// A group that lost its state is followed by one that begins with none
+		// A group that lost its state is succeeded by one that starts empty
 		this.abandoned |= this.groupId != null && !this.groupId.equals(answeredBy);
 		this.groupId = answeredBy;
 		Times known = this.times.get(invocation);
 		List<Invocation> calls = this.invocations.get(KeyModel.keyOf(invocation.text()));
 		if (SimulatedHandler.isUnchanged(result)) {
-			// It was executed, and nothing came of it
+			// The command was executed but changed nothing
 			this.times.remove(invocation);
 		}
 		else if (known != null && calls != null && calls.size() < CALLS_OF_A_KEY) {
@@ -74,8 +74,8 @@ final class HistorySample {
 	}
 
 	/**
-	 * Search all keys.
-	 * @return keys whose search was given up
+	 * Search the calls of every key for a linearization.
+	 * @return the number of keys for which the search was aborted
 	 */
 	int check() {
 		int undecided = 0;

@@ -14,12 +14,12 @@ import dev.viewstamped.simulator.ViewLog.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member: what its process has, what the process before had when it died, and in
- * durable mode what its disk has.
+ * Tracks the entries that a member holds: in its current process, in its previous process
+ * at the time of the crash, and on its disk in durable mode.
  */
 final class Holder {
 
-	/** Op-number up to which commits were looked at. */
+	/** The op-number up to which commits have been checked. */
 	long committed;
 
 	private final @Nullable DiskModel disk;
@@ -28,12 +28,12 @@ final class Holder {
 
 	private @Nullable Inside inside;
 
-	/** Op-number up to which the log has what is committed. */
+	/** The op-number up to which the log matches the committed entries. */
 	private long agreed;
 
 	private @Nullable Lost lost;
 
-	/** The view whose log the process had after the step before. */
+	/** The view whose log the process held after the previous step. */
 	private @Nullable View logView;
 
 	Holder(@Nullable DiskModel disk) {
@@ -53,8 +53,9 @@ final class Holder {
 	}
 
 	/**
-	 * The view whose log the process had when it learned that an entry is committed. What
-	 * ends an epoch is executed in the step in which the next one begins.
+	 * Return the view whose log the process held when it learned that an entry was
+	 * committed. An entry that ends an epoch is applied in the same step that starts the
+	 * next epoch.
 	 */
 	View logViewAt(Entry entry, Inside log) {
 		View now = View.ofLog(log);
@@ -71,7 +72,7 @@ final class Holder {
 	}
 
 	/**
-	 * The process died, and with it what was in memory only.
+	 * Record that the process crashed and lost its in-memory state.
 	 */
 	void end() {
 		if (this.life != null && this.inside != null && this.disk == null
@@ -83,8 +84,8 @@ final class Holder {
 	}
 
 	/**
-	 * The disk was lost.
-	 * @param had what was on it
+	 * Record that the disk was lost.
+	 * @param had the contents of the disk
 	 */
 	void diskLost(Kept had) {
 		PersistentState promises = had.promises();
@@ -119,8 +120,9 @@ final class Holder {
 	}
 
 	/**
-	 * The first step with state of a process ends the loss of the one before. What was
-	 * committed in later views than its own is not asked of it.
+	 * Check that a process holds the committed entries that its predecessor lost, at its
+	 * first step with state. It need not hold entries that were committed in a view later
+	 * than its own.
 	 */
 	void recovers(ReplicaReport report, List<Committed> canon) {
 		Lost before = this.lost;
@@ -128,7 +130,7 @@ final class Holder {
 		if (before == null || this.inside == null || !hasLog) {
 			return;
 		}
-		// In durable mode memory alone promises nothing
+		// In durable mode, state that is only in memory guarantees nothing
 		if (this.disk == null || this.disk.isUsed()) {
 			this.lost = null;
 		}
@@ -149,7 +151,8 @@ final class Holder {
 	}
 
 	/**
-	 * How much of what is committed the member has; in durable mode, on its disk.
+	 * Return the op-number up to which the member holds the committed entries. In durable
+	 * mode, only entries on disk count.
 	 */
 	long heldNumber(UUID groupId, List<Committed> canon) {
 		long held = 0;

@@ -3,7 +3,7 @@ package dev.viewstamped.simulator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a checker throws: a property of the protocol does not hold.
+ * Thrown by a checker when a property of the protocol does not hold.
  */
 @SuppressWarnings("serial")
 public final class InvariantViolation extends AssertionError {
@@ -16,7 +16,7 @@ public final class InvariantViolation extends AssertionError {
 	}
 
 	/**
-	 * Name of the property.
+	 * Return the name of the violated property.
 	 * @return the name, in upper case
 	 */
 	String invariant() {

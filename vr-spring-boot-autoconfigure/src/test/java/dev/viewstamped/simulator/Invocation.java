@@ -5,7 +5,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a client, and what became of it.
+ * A client call and its outcome.
  */
 public final class Invocation {
 
@@ -25,11 +25,11 @@ public final class Invocation {
 
 	/**
 	 * Create a call.
-	 * @param client number of the client
+	 * @param client the client number
 	 * @param text the command or query
-	 * @param consistency kind of read, {@code null} for a command
+	 * @param consistency the read consistency, or {@code null} for a command
 	 * @param afterOpNumber for a causal read, the op-number that must be visible
-	 * @param before what had been seen when the call was made
+	 * @param before the op-numbers that had been observed when the call was made
 	 */
 	Invocation(int client, String text, @Nullable Consistency consistency, long afterOpNumber, Seen before) {
 		this.client = client;
@@ -56,8 +56,8 @@ public final class Invocation {
 	}
 
 	/**
-	 * What had been seen when the call was made.
-	 * @return a copy
+	 * Return the op-numbers that had been observed when the call was made.
+	 * @return a snapshot taken at that time
 	 */
 	Seen before() {
 		return this.before;
@@ -72,8 +72,8 @@ public final class Invocation {
 	}
 
 	/**
-	 * Op-number at which the command was executed.
-	 * @return the op-number, 0 while it was not
+	 * Return the op-number at which the command was committed.
+	 * @return the op-number, or 0 if it has not been committed
 	 */
 	public long committedAt() {
 		return this.committedAt;
@@ -90,7 +90,7 @@ public final class Invocation {
 	}
 
 	/**
-	 * What a client knows of its call.
+	 * The outcome of a call, as known to its client.
 	 */
 	public enum Outcome {
 

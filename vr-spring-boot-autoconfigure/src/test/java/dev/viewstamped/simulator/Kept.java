@@ -18,14 +18,17 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What a disk keeps after a number of calls of its storage: promises and a log, of which
- * the viewstamps are enough.
+ * The contents of a disk after a sequence of storage calls: the persistent state and the
+ * log. Only the viewstamps of the log entries are recorded.
  */
 final class Kept {
 
 	private final int memberId;
 
-	/** From op-number 1 on; {@code null} where a checkpoint stands for the entry. */
+	/**
+	 * The viewstamps from op-number 1, with {@code null} for entries that a checkpoint
+	 * covers.
+	 */
 	private final List<@Nullable Viewstamp> log = new ArrayList<>();
 
 	private @Nullable PersistentState promises;
@@ -47,25 +50,25 @@ final class Kept {
 	}
 
 	/**
-	 * The op-number up to which there is nothing but a checkpoint.
+	 * Return the op-number up to which a checkpoint replaces the log.
 	 */
 	long baseOpNumber() {
 		return this.baseOpNumber;
 	}
 
 	/**
-	 * An entry of the log.
-	 * @param opNumber its op-number
-	 * @return its identity, {@code null} if it is not there or known only as part of a
-	 * checkpoint
+	 * Return the viewstamp of a log entry.
+	 * @param opNumber the op-number of the entry
+	 * @return the viewstamp, or {@code null} if the entry is absent or known only as part
+	 * of a checkpoint
 	 */
 	@Nullable Viewstamp viewstamp(long opNumber) {
 		return (opNumber >= 1 && opNumber <= this.log.size()) ? this.log.get((int) opNumber - 1) : null;
 	}
 
 	/**
-	 * How far the log has what is committed.
-	 * @param canon what is committed
+	 * Return the op-number up to which the log matches the committed entries.
+	 * @param canon the committed entries
 	 * @return the op-number
 	 */
 	long agreed(List<Committed> canon) {

@@ -1,9 +1,9 @@
 package dev.viewstamped.simulator;
 
 /**
- * One key of {@link RecordingStateMachine} as a function of its state, written a second
- * time: what a search of histories believes must not come from what it is to check. The
- * state is the answer to {@code get key}.
+ * A functional model of one key of {@link RecordingStateMachine}. It is implemented
+ * independently, so that the linearizability search does not rely on the code that it
+ * checks. The state is the result of {@code get key}.
  */
 final class KeyModel {
 
@@ -15,10 +15,10 @@ final class KeyModel {
 	}
 
 	/**
-	 * Do one operation.
-	 * @param state the state before
-	 * @param operation a command or query of the key
-	 * @return the state after it, and the result
+	 * Apply one operation.
+	 * @param state the current state
+	 * @param operation a command or query on the key
+	 * @return the new state and the result
 	 */
 	static Step apply(String state, String operation) {
 		String[] words = operation.split(" ");
@@ -29,13 +29,14 @@ final class KeyModel {
 			case "append" -> written(state, state.equals(INITIAL) ? argument : end(text(state) + "+" + argument));
 			case "change" -> (version(state) == Long.parseLong(words[2])) ? written(state, argument)
 					: new Step(state, state + " -> unchanged");
-			// The service refuses it
+			// The service rejects any other command
 			default -> new Step(state, "refused");
 		};
 	}
 
 	/**
-	 * The state that a result was made from: each result begins with it.
+	 * Return the state from which a result was computed. Every result starts with that
+	 * state.
 	 * @param result the result of an operation
 	 * @return the state before the operation
 	 */
@@ -45,8 +46,8 @@ final class KeyModel {
 	}
 
 	/**
-	 * How often the key was written. Grows with each write, and nothing else changes the
-	 * state.
+	 * Return how many times the key has been written. Every write increments the version,
+	 * and only writes change the state.
 	 * @param state the state
 	 * @return the number of writes
 	 */
@@ -55,7 +56,7 @@ final class KeyModel {
 	}
 
 	/**
-	 * The key that an operation is about.
+	 * Return the key that an operation accesses.
 	 * @param operation a command or query
 	 * @return the key
 	 */
@@ -77,10 +78,10 @@ final class KeyModel {
 	}
 
 	/**
-	 * What an operation does.
+	 * The effect of an operation.
 	 *
-	 * @param state the state after it
-	 * @param result what it returns
+	 * @param state the state after the operation
+	 * @param result the result of the operation
 	 */
 	record Step(String state, String result) {
 

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What a process knew of the lives of all members after its last step. As long as it is
- * in one group it forgets none of that.
+ * The incarnations of all members that a process knew after its last step. They must
+ * never decrease while the process stays in the same group.
  */
 final class KnownLives {
 
@@ -22,8 +22,8 @@ final class KnownLives {
 	private final Map<Integer, Long> incarnations = new HashMap<>();
 
 	/**
-	 * Look at the process after another step.
-	 * @param inside what it has
+	 * Check the process after a step.
+	 * @param inside its internal state
 	 * @param report its report
 	 */
 	void observe(Inside inside, ReplicaReport report) {

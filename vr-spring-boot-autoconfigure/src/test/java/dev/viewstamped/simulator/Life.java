@@ -10,7 +10,7 @@ import dev.viewstamped.simulator.ViewLog.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a member, as the checkers remember it.
+ * One process of a member, as tracked by the checkers.
  */
 final class Life {
 
@@ -29,10 +29,11 @@ final class Life {
 	private final KnownLives knownLives = new KnownLives();
 
 	/**
-	 * Begin to remember.
+	 * Start tracking a process.
 	 * @param memberId the member
-	 * @param number 1 for its first process, and so on
-	 * @param inside what the process has, {@code null} if only its reports are looked at
+	 * @param number the sequence number of the process, starting at 1
+	 * @param inside the internal state of the process, or {@code null} if only its
+	 * reports are checked
 	 */
 	Life(int memberId, int number, @Nullable Inside inside) {
 		this.memberId = memberId;
@@ -53,25 +54,25 @@ final class Life {
 	}
 
 	/**
-	 * The report after the step before.
-	 * @return the report, {@code null} at the first step
+	 * Return the report after the previous step.
+	 * @return the report, or {@code null} at the first step
 	 */
 	@Nullable ReplicaReport last() {
 		return this.last;
 	}
 
 	/**
-	 * What the process knew of the lives of members after the step before.
-	 * @return what it knew
+	 * Return the member incarnations that the process knew after the previous step.
+	 * @return the known incarnations
 	 */
 	KnownLives knownLives() {
 		return this.knownLives;
 	}
 
 	/**
-	 * The log of a view is settled here.
+	 * Record that the log of a view is final in this process.
 	 * @param view the view
-	 * @return whether it was already
+	 * @return whether this was already recorded
 	 */
 	boolean settlesIn(View view) {
 		boolean settled = view.equals(this.settledView);
@@ -80,42 +81,43 @@ final class Life {
 	}
 
 	/**
-	 * The process was looked at.
-	 * @param report its report
+	 * Record the latest report that was checked.
+	 * @param report the report
 	 */
 	void setLast(ReplicaReport report) {
 		this.last = report;
 	}
 
 	/**
-	 * The process was looked at, and compared with all else.
-	 * @param changes how often anything else had changed that it is compared with
+	 * Record that the process was checked against all other state.
+	 * @param changes the change count of that state at the time
 	 */
 	void setComparedAt(long changes) {
 		this.comparedAt = changes;
 	}
 
 	/**
-	 * Whether nothing has changed that the process was compared with.
-	 * @param changes how often anything has changed until now
+	 * Return whether the state that the process was checked against is unchanged.
+	 * @param changes the current change count of that state
 	 */
 	boolean isComparedAt(long changes) {
 		return this.comparedAt == changes;
 	}
 
 	/**
-	 * Whether the process has the state of a group.
+	 * Return whether the process has the state of a group.
 	 * @param groupId the group
-	 * @return {@code true} if others may learn from it
+	 * @return {@code true} if other replicas may fetch the state from it
 	 */
 	boolean hasStateOf(UUID groupId) {
 		return hasState(this.last) && this.last != null && this.last.groupId().equals(groupId);
 	}
 
 	/**
-	 * Whether the process has the state of a group, or had it when it stopped for good.
+	 * Return whether the process has the state of a group, or had it when it stopped
+	 * permanently.
 	 * @param groupId the group
-	 * @return {@code true} if it has not lost it by a crash
+	 * @return {@code true} if it has not lost the state in a crash
 	 */
 	boolean hadStateOf(UUID groupId) {
 		ReplicaReport report = this.last;
@@ -124,9 +126,10 @@ final class Life {
 	}
 
 	/**
-	 * Whether a replica has the state of its group, or what it was in an earlier epoch.
-	 * @param report its report
-	 * @return {@code true} if others may learn from it
+	 * Return whether a replica has the state of its group, possibly as of an earlier
+	 * epoch.
+	 * @param report the replica's report
+	 * @return {@code true} if other replicas may fetch the state from it
 	 */
 	static boolean hasState(@Nullable ReplicaReport report) {
 		return report != null && switch (report.status()) {

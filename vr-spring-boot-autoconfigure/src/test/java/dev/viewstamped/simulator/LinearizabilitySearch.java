@@ -11,11 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an order of the calls of one key that respects real time and gives each
- * result (Wing and Gong, with the memory of Lowe: a set of calls that led to a state is
- * not tried twice). It knows nothing of logs, so it finds what a checker that takes the
- * log as its witness would believe. A call of unknown outcome may take effect at any time
- * after it was made, or never.
+ * Searches for an order of the calls on one key that respects real time and produces
+ * every result. This is the algorithm of Wing and Gong with Lowe's memoization, so the
+ * same set of calls and resulting state is never explored twice. The search does not use
+ * the log, so it finds errors that a checker with the log as its witness would miss. A
+ * call with an unknown outcome may take effect at any time after its invocation, or
+ * never.
  */
 final class LinearizabilitySearch {
 
@@ -23,21 +24,21 @@ final class LinearizabilitySearch {
 
 	/**
 	 * Create a search.
-	 * @param maxStates how many states to visit before giving up
+	 * @param maxStates the number of states to visit before aborting
 	 */
 	LinearizabilitySearch(int maxStates) {
 		this.maxStates = maxStates;
 	}
 
 	/**
-	 * Search.
-	 * @param calls calls of one key
-	 * @return whether there is such an order
+	 * Search for a linearization.
+	 * @param calls the calls on one key
+	 * @return whether a linearization exists
 	 */
 	Verdict search(List<Call> calls) {
 		Stream<Call> effective = calls.stream()
 			.filter((call) -> call.isKnown() || !call.operation().startsWith("get "));
-		// Calls of unknown outcome come last: most of them are not needed
+		// Try calls with an unknown outcome last, since most of them are not needed
 		List<Call> sorted = effective
 			.sorted(Comparator.comparing((Call call) -> !call.isKnown()).thenComparing(Call::returned))
 			.toList();
@@ -57,9 +58,10 @@ final class LinearizabilitySearch {
 	 * A call.
 	 *
 	 * @param operation the command or query
-	 * @param result what was returned, {@code null} if the outcome is unknown
-	 * @param invoked when it was made
-	 * @param returned when its result was there, {@link Long#MAX_VALUE} if never
+	 * @param result the result, or {@code null} if the outcome is unknown
+	 * @param invoked the time of the invocation
+	 * @param returned the time of the response, or {@link Long#MAX_VALUE} if there was
+	 * none
 	 */
 	record Call(String operation, @Nullable String result, long invoked, long returned) {
 
@@ -85,7 +87,7 @@ final class LinearizabilitySearch {
 
 		private final Set<Visited> visited = new HashSet<>();
 
-		/** For each call of known result, the state that it was made in. */
+		/** The state in which each call with a known result took effect. */
 		private final List<String> before = new ArrayList<>();
 
 		private final List<Long> versions = new ArrayList<>();
@@ -143,8 +145,9 @@ final class LinearizabilitySearch {
 		}
 
 		/**
-		 * Versions only grow: a call that was made in this one and another state, or in
-		 * an earlier one, has no place any more.
+		 * Return whether a remaining call can no longer be ordered. Versions only
+		 * increase, so this is the case if the call took effect in an earlier version, or
+		 * in a different state with the same version.
 		 */
 		private boolean isTooLate(String state) {
 			long version = KeyModel.version(state);
@@ -157,7 +160,10 @@ final class LinearizabilitySearch {
 			return false;
 		}
 
-		/** Sorted by return: what is not done and returns first is the first one. */
+		/**
+		 * Return the earliest response time of the remaining calls, which are sorted by
+		 * that time.
+		 */
 		private long firstReturn() {
 			return this.calls.get(this.done.nextClearBit(0)).returned();
 		}

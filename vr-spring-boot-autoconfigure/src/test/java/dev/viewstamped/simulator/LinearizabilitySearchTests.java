@@ -14,7 +14,7 @@ import dev.viewstamped.simulator.LinearizabilitySearch.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LinearizabilitySearch}, with histories made by hand, and of
+ * Tests for {@link LinearizabilitySearch}, using handwritten histories, and for
  * {@link KeyModel}.
  */
 class LinearizabilitySearchTests {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * No two processes rely on having the same lock, and each grant has a greater fencing
- * number than the one before.
+ * Checks that no two processes believe that they hold the same lock, and that each grant
+ * has a higher fencing token than the previous one.
  */
 final class LockChecker {
 
@@ -22,14 +22,14 @@ final class LockChecker {
 	private final List<Holder> holders = new ArrayList<>();
 
 	/**
-	 * A process begins to use locks.
+	 * Register a process that uses locks.
 	 */
 	void add(Holder holder) {
 		this.holders.add(holder);
 	}
 
 	/**
-	 * Whether no process that runs has or wants a lock.
+	 * Return whether no running process holds or requests a lock.
 	 */
 	boolean areFree() {
 		this.holders.removeIf((holder) -> !holder.isAlive());
@@ -37,7 +37,7 @@ final class LockChecker {
 	}
 
 	/**
-	 * A process has found out that it has a lock.
+	 * Record that a process learned that it holds a lock.
 	 */
 	void granted(UUID groupId, String lock, long fencingNumber, Holder holder) {
 		@Nullable Grant before = this.latest.put(groupId + lock, new Grant(fencingNumber, holder));

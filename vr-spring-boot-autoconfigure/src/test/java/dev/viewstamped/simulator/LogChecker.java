@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What must hold between the logs of all replicas, and between a log and what its replica
- * says of it. A view has one log, known from what replicas send of it and have.
+ * Checks the invariants between the logs of all replicas, and between a replica's log and
+ * its messages about that log. Each view has a single log, which the checker reconstructs
+ * from the entries that replicas send and hold.
  */
 final class LogChecker {
 
@@ -49,8 +50,8 @@ final class LogChecker {
 
 	/**
 	 * Create a checker.
-	 * @param commits knows what is committed
-	 * @param disks what disks must have
+	 * @param commits the checker that knows the committed entries
+	 * @param disks the checker that knows the expected disk contents
 	 */
 	LogChecker(CommitChecker commits, DurabilityChecker disks) {
 		this.commits = commits;
@@ -58,8 +59,8 @@ final class LogChecker {
 	}
 
 	/**
-	 * A replica sent a message.
-	 * @param life the sender, {@code null} if nothing is known of it
+	 * Check a message that a replica sent.
+	 * @param life the sender, or {@code null} if unknown
 	 * @param message the message
 	 */
 	void sent(@Nullable Life life, PeerMessage message) {
@@ -96,9 +97,9 @@ final class LogChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step.
-	 * @param life the replica, with its report of the step before
-	 * @param report its report
+	 * Check a replica after a step.
+	 * @param life the process, which still has the report of the previous step
+	 * @param report the new report
 	 */
 	void observe(Life life, ReplicaReport report) {
 		ReplicaReport last = life.last();
@@ -131,9 +132,9 @@ final class LogChecker {
 	}
 
 	/**
-	 * Whether the replica will not have another log in its view. A primary whose disk
-	 * does not know yet that the view has begun tells nobody of its log, and may begin
-	 * the view with another one after a crash.
+	 * Return whether the replica's log for its view is final. A primary does not announce
+	 * its log until the start of the view is on disk. If it crashes before then, it may
+	 * start the view again with a different log.
 	 */
 	private boolean isSettled(ReplicaReport report) {
 		DiskModel disk = this.disks.disk(report.memberId());
@@ -157,8 +158,9 @@ final class LogChecker {
 	}
 
 	/**
-	 * A process that goes on from a disk may know less of what is committed, and more of
-	 * the lives of others, than the one before it.
+	 * Return whether two DoViewChange messages are equivalent. A process that resumes
+	 * from disk may have a lower commit-number and a newer crash vector than its
+	 * predecessor.
 	 */
 	private boolean same(DoViewChange before, DoViewChange promise) {
 		return before.equals(promise) || (this.disks.disk(promise.header().from()) != null
@@ -171,7 +173,8 @@ final class LogChecker {
 		check(promise == null || !view.isBefore(View.of(promise.header())), "S5-NO-ACK-AFTER-PROMISE",
 				"member %d sent PrepareOk in %s after %s", header.from(), view, promise);
 		Inside inside = (life != null) ? life.inside() : null;
-		// What waits for the disk may be overtaken by a later view's log
+		// A later view's log may replace the log while the acknowledgement waits for the
+		// disk
 		boolean overtaken = inside != null && this.disks.disk(header.from()) != null
 				&& view.isBefore(View.ofLog(inside));
 		if (inside == null || ok.opNumber() == 0 || overtaken) {
@@ -205,8 +208,9 @@ final class LogChecker {
 	}
 
 	/**
-	 * The log of a view has all that was committed in it and in the views before. A
-	 * message that waited for the disk knows only what was committed before.
+	 * Check that the log of a view contains every entry committed in that view or
+	 * earlier. A message that waited for the disk need only contain the entries committed
+	 * in earlier views.
 	 */
 	private void checkComplete(Header header, History history) {
 		View view = View.of(header);

@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link LogChecker}: each fabricated disagreement of logs is found.
+ * Tests for {@link LogChecker}, which must detect each fabricated inconsistency between
+ * logs.
  */
 class LogCheckerTests {
 
@@ -103,7 +104,10 @@ class LogCheckerTests {
 		assertFails("S11-LOG-KEPT", () -> observe(this.one, this.one.viewChange(1, 0)));
 	}
 
-	/** Its end was not committed, and a later view of the old epoch has dropped it. */
+	/**
+	 * The tail of the log was uncommitted, and a later view of the old epoch discarded
+	 * it.
+	 */
 	@Test
 	void logOfALaterEpochMayBeShorter() {
 		Configuration next = new Configuration(1, FabricatedReplica.MEMBERS.members());

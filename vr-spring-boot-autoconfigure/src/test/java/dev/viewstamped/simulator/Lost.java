@@ -9,7 +9,7 @@ import dev.viewstamped.simulator.CommitChecker.Committed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log that was lost, with a process or with a disk.
+ * A log that was lost in a process crash or with a disk.
  */
 final class Lost {
 
@@ -22,10 +22,10 @@ final class Lost {
 	private long agreed;
 
 	/**
-	 * The log of a process that died.
-	 * @param groupId its group
+	 * Create an instance for the log of a crashed process.
+	 * @param groupId the group
 	 * @param history the log
-	 * @param agreed op-number up to which it had what was committed
+	 * @param agreed the op-number up to which the log matched the committed entries
 	 */
 	Lost(UUID groupId, History history, long agreed) {
 		this.groupId = groupId;
@@ -35,9 +35,9 @@ final class Lost {
 	}
 
 	/**
-	 * The log of a disk that is gone.
-	 * @param groupId its group
-	 * @param kept the log
+	 * Create an instance for the log of a lost disk.
+	 * @param groupId the group
+	 * @param kept the contents of the disk
 	 */
 	Lost(UUID groupId, Kept kept) {
 		this.groupId = groupId;
@@ -50,14 +50,14 @@ final class Lost {
 	}
 
 	/**
-	 * Op-number up to which it had what is committed, as far as known.
+	 * Return the op-number up to which the log is known to match the committed entries.
 	 */
 	long agreed() {
 		return this.agreed;
 	}
 
 	/**
-	 * More may be committed now.
+	 * Compare the log with any newly committed entries.
 	 */
 	void extend(List<Committed> canon) {
 		if (this.kept != null) {

@@ -7,8 +7,8 @@ import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the group can count on of a member: whether its process, or its disk, has the
- * state that it has promised to have.
+ * Tracks whether the group can rely on a member, that is, whether its process or its disk
+ * still has the state that the member acknowledged.
  */
 final class Memory {
 
@@ -20,12 +20,12 @@ final class Memory {
 
 	private boolean normalOnce;
 
-	/** The latest epoch in which this life was normal. */
+	/** The latest epoch in which this incarnation was in normal status. */
 	private long normalEpoch;
 
 	private boolean needsRecovery;
 
-	/** Whether the members were to change when this life had recovered. */
+	/** Whether a reconfiguration was pending when this incarnation recovered. */
 	private boolean recoveredInChange;
 
 	Memory(SimulatedReplica replica, Cluster cluster, @Nullable SimulatedMachine machine) {
@@ -35,7 +35,7 @@ final class Memory {
 	}
 
 	/**
-	 * A life begins.
+	 * Record that a new incarnation started.
 	 */
 	void begin() {
 		this.normalOnce = false;
@@ -43,16 +43,16 @@ final class Memory {
 	}
 
 	/**
-	 * Whether the life that begins has to have again what the member had before.
+	 * Set whether the new incarnation has to recover the member's previous state.
 	 */
 	void setNeedsRecovery(boolean needsRecovery) {
 		this.needsRecovery = needsRecovery;
 	}
 
 	/**
-	 * The replica is normal.
-	 * @param epoch in which epoch
-	 * @return whether it is so for the first time in its life
+	 * Record that the replica is in normal status.
+	 * @param epoch the epoch
+	 * @return whether this is the first time for this incarnation
 	 */
 	boolean becomesNormal(long epoch) {
 		boolean first = !this.normalOnce;
@@ -65,8 +65,7 @@ final class Memory {
 	}
 
 	/**
-	 * Whether the group has to do without what this member had: it has lost it, and not
-	 * recovered.
+	 * Return whether this member has lost its state and not yet recovered it.
 	 */
 	boolean isDown() {
 		boolean up = this.replica.isUp();
@@ -76,12 +75,18 @@ final class Memory {
 		return !up || (this.needsRecovery && !this.normalOnce) || isUnlisted() || isTooOld();
 	}
 
-	/** Whether another process must take its place, without what it remembers. */
+	/**
+	 * Return whether the process runs an outdated release and must be replaced, which
+	 * loses its in-memory state.
+	 */
 	private boolean isTooOld() {
 		return !this.cluster.releases().isFit(this.replica.memberId());
 	}
 
-	/** Whether the latest epoch began with another life of it, so that it begins anew. */
+	/**
+	 * Return whether the latest epoch started with a different incarnation of this
+	 * member, so that this one has to start over.
+	 */
 	private boolean isUnlisted() {
 		int memberId = this.replica.memberId();
 		GroupEpochs epochs = this.cluster.epochs();
@@ -91,15 +96,15 @@ final class Memory {
 	}
 
 	/**
-	 * Whether a crash takes nothing from the member but time.
-	 * @return {@code true} if its disk has its state
+	 * Return whether the member's state survives a crash.
+	 * @return {@code true} if the state is on disk
 	 */
 	boolean isOnDisk() {
 		return this.machine != null && this.machine.hasState();
 	}
 
 	/**
-	 * Whether its disk says that it is a member of the group.
+	 * Return whether the disk records the replica as a member of the group.
 	 */
 	boolean isMemberOnDisk() {
 		PersistentState promises = promises();
@@ -107,8 +112,8 @@ final class Memory {
 	}
 
 	/**
-	 * Whether its disk has the life that a group counts on.
-	 * @param found where the group is
+	 * Return whether the disk holds the incarnation that the group expects.
+	 * @param found the location of the group
 	 */
 	boolean isOfIncarnationIn(GroupLocation found) {
 		PersistentState promises = promises();
@@ -120,16 +125,16 @@ final class Memory {
 	}
 
 	/**
-	 * Whether the disk of this process has been made to fail, which it may not have
-	 * noticed yet.
+	 * Return whether a disk failure was injected into this process, which may not have
+	 * noticed it yet.
 	 */
 	boolean isDiskFailing() {
 		return this.machine != null && this.machine.isFailing();
 	}
 
 	/**
-	 * Whether the group can count on what this process remembers.
-	 * @return {@code true} if it has been normal
+	 * Return whether the group can rely on the state of this process.
+	 * @return {@code true} if it has been in normal status
 	 */
 	boolean isOfUse() {
 		boolean maybeNotListedNext = this.recoveredInChange && this.cluster.groups().isRequested();

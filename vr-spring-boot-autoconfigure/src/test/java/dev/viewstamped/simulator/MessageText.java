@@ -47,7 +47,7 @@ import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Membership;
 
 /**
- * Messages as a reader of an event log wants them: short.
+ * Formats messages compactly for the event log.
  */
 final class MessageText {
 
@@ -66,9 +66,9 @@ final class MessageText {
 	}
 
 	/**
-	 * A number that differs where messages differ in what matters.
-	 * @param message a message
-	 * @return the number, the same in each run
+	 * Compute a fingerprint of the significant fields of a message.
+	 * @param message the message
+	 * @return the fingerprint, which is stable across runs
 	 */
 	static long fingerprint(Message message) {
 		if (message instanceof PeerMessage peer) {

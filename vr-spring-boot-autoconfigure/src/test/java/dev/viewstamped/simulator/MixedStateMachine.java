@@ -15,8 +15,9 @@ import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recording service and that of production side by side, on the same log. To the
- * checkers of the former the entries of the latter are like those without a command.
+ * Runs the recording service and the production service on the same log. The checkers of
+ * the recording service treat the production service's entries as entries without a
+ * command.
  */
 final class MixedStateMachine implements StateMachine {
 
@@ -29,7 +30,7 @@ final class MixedStateMachine implements StateMachine {
 
 	private final StateMachine service;
 
-	/** Whose command runs beside the loop. */
+	/** The service whose command is running off the event loop. */
 	private @Nullable StateMachine running;
 
 	private MixedStateMachine(RecordingStateMachine recorder, ServiceProcess process) {
@@ -39,8 +40,8 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	/**
-	 * The service of a process.
-	 * @param recorder its recording service, which stands alone in most runs
+	 * Create the state machine of a process.
+	 * @param recorder the recording service, which is the only service in most runs
 	 */
 	static StateMachine of(SimulatedReplica process, RecordingStateMachine recorder, Cluster cluster) {
 		return cluster.options().runsService() ? new MixedStateMachine(recorder, new ServiceProcess(process, cluster))
@@ -48,7 +49,8 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Commands and queries of production begin with the length of their names.
+	 * Select the service for a message. Production commands and queries start with the
+	 * length of their name.
 	 */
 	private StateMachine of(byte[] message) {
 		return (message[0] == 0) ? this.service : this.recorder;
@@ -63,7 +65,7 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	/**
-	 * The entries that the recording service knows.
+	 * Return the entries that belong to the recording service.
 	 */
 	static List<Entry> recorded(List<Entry> entries) {
 		return entries.stream().filter((entry) -> isRecorded(entry.payload())).toList();

@@ -18,9 +18,9 @@ import dev.viewstamped.simulator.ClientLinks.LinkEnd;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that was told addresses of a group and is no replica of it yet: it finds the
- * group and its place there, or asks for one. Plays what the runtime does around
- * {@link Joiner}.
+ * A process that is configured with addresses of a group but is not yet one of its
+ * replicas. It locates the group and either finds its member ID or requests one. This
+ * class simulates the part of the runtime that drives {@link Joiner}.
  */
 final class Newcomer implements LinkEnd, ClientNetwork {
 
@@ -52,7 +52,8 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 	}
 
 	/**
-	 * Start a process. It is told where members are, and where some others are or were.
+	 * Start a process, configured with the addresses of the members and of a few other
+	 * current or former replicas.
 	 */
 	void start() {
 		this.life++;
@@ -71,7 +72,7 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 	}
 
 	/**
-	 * The process dies.
+	 * Crash the process.
 	 */
 	void crash() {
 		this.cluster.log().note("the joining process at " + this.address + " crashes");

@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a member's replica after each of its steps, and has checked what is seen.
+ * Observes a replica after each of its steps and passes the result to the checkers.
  */
 final class Observation {
 
@@ -22,7 +22,7 @@ final class Observation {
 
 	private @Nullable Glance glance;
 
-	/** Whether time has passed since the last report. */
+	/** Whether time has passed since the last report was taken. */
 	private boolean outdated;
 
 	private long changes;
@@ -36,7 +36,7 @@ final class Observation {
 	}
 
 	/**
-	 * A life begins.
+	 * Reset the state for a new incarnation.
 	 */
 	void begin() {
 		this.lastReport = null;
@@ -47,8 +47,8 @@ final class Observation {
 	}
 
 	/**
-	 * What was seen last; of what changes with time alone, as it was when something else
-	 * changed.
+	 * Return the cached report. Values that change only with time are as of the last
+	 * other change.
 	 */
 	ReplicaReport known() {
 		ReplicaReport report = this.lastReport;
@@ -59,7 +59,7 @@ final class Observation {
 	}
 
 	/**
-	 * What was seen last.
+	 * Return the latest report, refreshing it if time has passed.
 	 */
 	ReplicaReport report() {
 		ReplicaReport report = known();
@@ -73,7 +73,7 @@ final class Observation {
 	}
 
 	/**
-	 * The replica has made a step.
+	 * Observe the replica after a step.
 	 */
 	void stepped() {
 		Glance current = (this.glance != null) ? this.glance : new Glance(this.process.replica());

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * Somebody who changes the group: starts machines that join, asks for other members,
- * takes the role from primaries, and switches off what has retired.
+ * A simulated operator who starts new machines, requests reconfigurations and leadership
+ * transfers, and shuts down retired replicas.
  */
 final class Operator implements LinkEnd {
 
@@ -61,8 +61,8 @@ final class Operator implements LinkEnd {
 	}
 
 	/**
-	 * Begin to change the group.
-	 * @param intervalNanos mean time between two actions
+	 * Start performing random operations on the group.
+	 * @param intervalNanos the mean interval between operations
 	 */
 	void start(long intervalNanos) {
 		this.active = true;
@@ -70,7 +70,7 @@ final class Operator implements LinkEnd {
 	}
 
 	/**
-	 * Ask for nothing more. What was asked may come yet.
+	 * Stop sending requests. Requests that were already sent may still take effect.
 	 */
 	void stop() {
 		this.active = false;
@@ -78,7 +78,7 @@ final class Operator implements LinkEnd {
 	}
 
 	private void repeat(long intervalNanos) {
-		// The strict logarithm is the same on every JDK and processor
+		// StrictMath gives the same result on every JDK and processor
 		long delay = (long) (-StrictMath.log(1 - this.random.nextDouble()) * intervalNanos);
 		this.cluster.events().after(delay, () -> {
 			if (this.active) {
@@ -108,8 +108,7 @@ final class Operator implements LinkEnd {
 	}
 
 	/**
-	 * The address of a machine that nobody uses: a new one, or one of a replica that is
-	 * switched off.
+	 * Return an unused address: either a new one or that of a replica that was shut down.
 	 */
 	String newAddress() {
 		List<String> free = new ArrayList<>();
@@ -127,7 +126,7 @@ final class Operator implements LinkEnd {
 		return "machine" + ++this.machines + ":8080";
 	}
 
-	/** Whether some member says that it is one. */
+	/** Return whether any member reports the replica as a standby. */
 	boolean isStandby(SimulatedReplica replica) {
 		return replica.isUp() && this.cluster.members()
 			.stream()
@@ -183,17 +182,18 @@ final class Operator implements LinkEnd {
 	}
 
 	/**
-	 * Ask for other members, until there is an answer.
-	 * @param addresses where they are
+	 * Request a reconfiguration, retrying until there is a reply.
+	 * @param addresses the addresses of the new members
 	 */
 	void ask(List<String> addresses) {
 		ask(addresses, null);
 	}
 
 	/**
-	 * Ask one replica for other members, and then any, until there is an answer.
-	 * @param addresses where they are
-	 * @param first whom to ask first, {@code null} for any
+	 * Request a reconfiguration from the given replica, retrying with random replicas
+	 * until there is a reply.
+	 * @param addresses the addresses of the new members
+	 * @param first the replica to try first, or {@code null} for any
 	 */
 	void ask(List<String> addresses, @Nullable SimulatedReplica first) {
 		long epoch = this.cluster.epochs().latest();
@@ -286,15 +286,15 @@ final class Operator implements LinkEnd {
 	}
 
 	/**
-	 * The answer to what was asked last.
-	 * @return the answer, {@code null} if there is none yet
+	 * Return the reply to the latest request.
+	 * @return the reply, or {@code null} if none has arrived yet
 	 */
 	@Nullable OperatorReply lastReply() {
 		return this.lastReply;
 	}
 
 	/**
-	 * How often another group was accepted.
+	 * Return the number of reconfigurations that were accepted.
 	 */
 	long accepted() {
 		return this.accepted;

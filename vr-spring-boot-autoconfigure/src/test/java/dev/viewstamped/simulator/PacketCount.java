@@ -1,16 +1,16 @@
 package dev.viewstamped.simulator;
 
 /**
- * What the network did to packets of one type.
+ * Network statistics for one type of packet.
  *
- * @param sent packets put on a link
- * @param lost packets lost at random, or by a script
- * @param cut packets lost on a link that was cut
- * @param overflown packets dropped because their link was full
- * @param delayed packets that took much longer than others
- * @param duplicated packets that arrived twice
- * @param clogged packets that waited on a link that was clogged
- * @param reordered packets that arrived after one that was sent later on the same link
+ * @param sent the number of packets sent
+ * @param lost the number dropped at random or by a script
+ * @param cut the number dropped because the link was cut
+ * @param overflown the number dropped because the link was full
+ * @param delayed the number delayed much longer than usual
+ * @param duplicated the number delivered twice
+ * @param clogged the number that waited on a clogged link
+ * @param reordered the number that arrived after a packet sent later on the same link
  */
 record PacketCount(long sent, long lost, long cut, long overflown, long delayed, long duplicated, long clogged,
 		long reordered) {
@@ -24,8 +24,8 @@ record PacketCount(long sent, long lost, long cut, long overflown, long delayed,
 	}
 
 	/**
-	 * Packets that never arrived, for whatever reason.
-	 * @return their number
+	 * Return the number of packets that never arrived, for any reason.
+	 * @return the number of packets
 	 */
 	long vanished() {
 		return this.lost + this.cut + this.overflown;

@@ -13,16 +13,16 @@ import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 
 /**
- * Counts what the network does to packets, for each type of message.
+ * Collects network statistics by message type.
  */
 final class PacketCounts {
 
-	/** By type of the message, and by number of the fate. */
+	/** The counts by message type, indexed by the ordinal of the {@link Fate}. */
 	private final Map<Class<?>, long[]> counts = new HashMap<>();
 
 	/**
 	 * Count a packet.
-	 * @param fate what happened to it
+	 * @param fate what happened to the packet
 	 * @param packet the packet
 	 */
 	void count(Fate fate, Packet packet) {
@@ -31,8 +31,8 @@ final class PacketCounts {
 	}
 
 	/**
-	 * The counts by name of the type.
-	 * @return a copy
+	 * Return the counts by message type name.
+	 * @return a copy of the counts
 	 */
 	SortedMap<String, PacketCount> byType() {
 		SortedMap<String, PacketCount> result = new TreeMap<>();
@@ -45,8 +45,8 @@ final class PacketCounts {
 	}
 
 	/**
-	 * All types of messages of the protocol.
-	 * @return their simple names, those between replicas first
+	 * Return all message types of the protocol.
+	 * @return their simple names, peer messages first
 	 */
 	static List<String> types() {
 		return Stream.of(PeerMessage.class, ClientMessage.class)
@@ -56,10 +56,10 @@ final class PacketCounts {
 	}
 
 	/**
-	 * Whether the network may deliver a message twice. Clients, and replicas that forward
-	 * for clients, send on a connection, which delivers at most once.
-	 * @param type simple name of the message's type
-	 * @return {@code true} if it may arrive twice
+	 * Return whether the network may deliver a message twice. Clients, and replicas that
+	 * forward client requests, use connections with at-most-once delivery.
+	 * @param type the simple name of the message type
+	 * @return {@code true} if the message may arrive twice
 	 */
 	static boolean isRepeatable(String type) {
 		return !type.equals(Forward.class.getSimpleName()) && Stream.of(ClientMessage.class.getPermittedSubclasses())
@@ -67,12 +67,12 @@ final class PacketCounts {
 	}
 
 	/**
-	 * Whether the network may deliver a message twice.
+	 * Return whether the network may deliver a message twice.
 	 * @param message the message
-	 * @return {@code true} if it may arrive twice
+	 * @return {@code true} if the message may arrive twice
 	 */
 	static boolean isRepeatable(Message message) {
-		// A forwarded request is sent once on a connection, like that of a client
+		// Like a client's own request, a forwarded request is sent once on a connection
 		return message instanceof PeerMessage && !(message instanceof Forward);
 	}
 
@@ -87,7 +87,7 @@ final class PacketCounts {
 	}
 
 	/**
-	 * What happens to packets.
+	 * What can happen to a packet.
 	 */
 	enum Fate {
 

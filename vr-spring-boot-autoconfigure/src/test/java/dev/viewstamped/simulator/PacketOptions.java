@@ -1,23 +1,25 @@
 package dev.viewstamped.simulator;
 
 /**
- * How bad the network is.
+ * The latency and fault settings of the simulated network.
  *
- * @param minDelayNanos least time that a packet travels
- * @param meanDelayNanos mean of the exponential part of the delay; since each packet has
- * its own, they overtake each other
- * @param spikeProbability how many packets are delayed much longer
- * @param maxSpikeNanos the longest such delay
- * @param lossProbability how many packets are lost
- * @param duplicateProbability how many packets arrive twice
- * @param parkProbability how many packets on a link that is cut arrive long after
- * @param linkCapacity packets on a directed link, beyond which more are dropped
+ * @param minDelayNanos the minimum delay of a packet
+ * @param meanDelayNanos the mean of the exponential part of the delay, which is drawn per
+ * packet and so reorders packets
+ * @param spikeProbability the probability that a packet is delayed much longer
+ * @param maxSpikeNanos the maximum of that extra delay
+ * @param lossProbability the probability that a packet is lost
+ * @param duplicateProbability the probability that a packet arrives twice
+ * @param parkProbability the probability that a packet on a cut link arrives much later
+ * instead of being lost
+ * @param linkCapacity the maximum number of packets in flight on a directed link, beyond
+ * which packets are dropped
  */
 record PacketOptions(long minDelayNanos, long meanDelayNanos, double spikeProbability, long maxSpikeNanos,
 		double lossProbability, double duplicateProbability, double parkProbability, int linkCapacity) {
 
 	/**
-	 * A network without faults.
+	 * Return options for a network without faults.
 	 * @return the options
 	 */
 	static PacketOptions reliable() {

@@ -8,7 +8,8 @@ import java.util.function.IntSupplier;
 import dev.viewstamped.simulator.PacketSimulator.Verdict;
 
 /**
- * What a story has said of messages: the first rule that fits a packet decides about it.
+ * The packet rules of a {@link Story}. The first rule that matches a packet determines
+ * what happens to it.
  */
 final class PacketScript implements PacketSimulator.Filter {
 
@@ -23,7 +24,7 @@ final class PacketScript implements PacketSimulator.Filter {
 	/**
 	 * Create a script without rules.
 	 * @param packets the network
-	 * @param clientNode where client 0 is now
+	 * @param clientNode supplies the current node of client 0
 	 */
 	PacketScript(PacketSimulator packets, IntSupplier clientNode) {
 		this.packets = packets;
@@ -67,11 +68,11 @@ final class PacketScript implements PacketSimulator.Filter {
 	}
 
 	/**
-	 * Messages between two ends.
+	 * Selects messages between two nodes.
 	 *
-	 * @param from the sender, -1 for any
-	 * @param to the receiver, -1 for any
-	 * @param kinds kinds of messages, none for all
+	 * @param from the sender, or -1 for any
+	 * @param to the receiver, or -1 for any
+	 * @param kinds the message types, or an empty list for all
 	 */
 	record Place(int from, int to, List<Class<?>> kinds) {
 

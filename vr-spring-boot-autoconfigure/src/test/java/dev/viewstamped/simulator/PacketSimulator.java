@@ -13,9 +13,9 @@ import dev.viewstamped.simulator.PacketCounts.Fate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network of directed links that lose, delay, repeat and reorder packets, hold a
- * bounded number of them, and may be clogged, or cut one way or both ways. Nodes are
- * numbers.
+ * A simulated network of numbered nodes and directed links. A link has a bounded capacity
+ * and can lose, delay, duplicate and reorder packets. It can also be clogged, or cut in
+ * one or both directions.
  */
 public final class PacketSimulator {
 
@@ -51,7 +51,7 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * Put a packet on its link.
+	 * Send a packet on its link.
 	 * @param packet the packet
 	 */
 	void send(Packet packet) {
@@ -80,9 +80,9 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * Cut a directed link. What is on it is lost, or arrives long after.
-	 * @param from its beginning
-	 * @param to its end
+	 * Cut a directed link. Packets in flight on it are lost or arrive much later.
+	 * @param from the source node
+	 * @param to the destination node
 	 */
 	void block(int from, int to) {
 		link(from, to).blocked = true;
@@ -93,10 +93,11 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * A directed link delivers nothing for a while, then all at once.
-	 * @param from its beginning
-	 * @param to its end
-	 * @param nanos how long
+	 * Clog a directed link, so that it delivers nothing for a while and then delivers its
+	 * backlog in a burst.
+	 * @param from the source node
+	 * @param to the destination node
+	 * @param nanos the duration
 	 */
 	void clog(int from, int to, long nanos) {
 		Link link = link(from, to);
@@ -104,10 +105,10 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * Cut two sets of nodes from each other.
-	 * @param some nodes
-	 * @param others other nodes
-	 * @param direction which direction is cut
+	 * Partition two sets of nodes from each other.
+	 * @param some the first set
+	 * @param others the second set
+	 * @param direction the direction to cut
 	 */
 	void partition(Collection<Integer> some, Collection<Integer> others, Direction direction) {
 		for (int one : some) {
@@ -125,7 +126,7 @@ public final class PacketSimulator {
 	/**
 	 * Cut the links of a partition.
 	 * @param partition the partition
-	 * @param members the members that it parts
+	 * @param members the members to partition
 	 */
 	void cut(Partition partition, List<Integer> members) {
 		for (int from = 0; from < members.size(); from++) {
@@ -138,38 +139,38 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * Join the links that were cut. Packets held by the filter stay held.
+	 * Restore all cut links. Packets that the filter holds stay held.
 	 */
 	void heal() {
 		this.links.values().forEach((link) -> link.blocked = false);
 	}
 
 	/**
-	 * Let the clogged links deliver what they hold.
+	 * Unclog all links, so that they deliver their backlog.
 	 */
 	void unclog() {
 		this.links.values().forEach((link) -> link.cloggedUntilNanos = 0);
 	}
 
 	/**
-	 * Let a script decide about each packet that is sent from now on.
-	 * @param filter the script's decision, or {@code null} for none
+	 * Set the filter that applies to all packets sent from now on.
+	 * @param filter the filter, or {@code null} for none
 	 */
 	void setFilter(@Nullable Filter filter) {
 		this.filter = filter;
 	}
 
 	/**
-	 * Packets that the filter holds, oldest first.
-	 * @return a copy
+	 * Return the packets that the filter holds, oldest first.
+	 * @return a copy of the list
 	 */
 	List<Packet> held() {
 		return List.copyOf(this.held);
 	}
 
 	/**
-	 * Send packets that were held on their way.
-	 * @param which which of them
+	 * Release held packets.
+	 * @param which selects the packets to release
 	 */
 	void release(Predicate<Packet> which) {
 		List<Packet> packets = this.held.stream().filter(which).toList();
@@ -233,7 +234,7 @@ public final class PacketSimulator {
 	}
 
 	private long delayNanos(Packet packet) {
-		// The strict logarithm is the same on every JDK and processor
+		// StrictMath gives the same result on every JDK and processor
 		double exponential = -StrictMath.log(1 - this.random.nextDouble()) * this.options.meanDelayNanos();
 		long delay = this.options.minDelayNanos() + (long) exponential;
 		if (this.random.nextDouble() < this.options.spikeProbability()) {
@@ -278,8 +279,8 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * What a script does with a packet. A copy arrives now, and again when it is
-	 * released.
+	 * What a filter does with a packet. {@code COPY} delivers the packet now and again
+	 * when it is released.
 	 */
 	public enum Verdict {
 
@@ -288,7 +289,7 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * Which direction of a partition is cut, seen from the first set of nodes.
+	 * The direction in which a partition is cut, relative to the first set of nodes.
 	 */
 	public enum Direction {
 
@@ -297,7 +298,7 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * A script's decision about packets.
+	 * Decides what happens to each packet.
 	 */
 	interface Filter {
 

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.simulator.PacketSimulator.Direction;
 
 /**
- * Which directed links between members are cut.
+ * A network partition, described by the directed links between members that it cuts.
  */
 final class Partition {
 
@@ -25,9 +25,9 @@ final class Partition {
 	}
 
 	/**
-	 * A partition of any shape that a group of this size can have.
-	 * @param members size of the group, at least 2
-	 * @param random decides shape, direction and who is where
+	 * Create a random partition, of any shape that is possible for the group size.
+	 * @param members the group size, at least 2
+	 * @param random chooses the shape, the direction and the positions of the members
 	 * @return the partition
 	 */
 	static Partition random(int members, RandomGenerator random) {
@@ -35,23 +35,23 @@ final class Partition {
 			.filter((shape) -> shape.leastMembers <= members)
 			.toArray(Shape[]::new);
 		Shape shape = possible[random.nextInt(possible.length)];
-		// Three members in a ring would all hear each other
+		// Three members in a two-way ring would be fully connected
 		boolean oneWay = random.nextBoolean() || (shape == Shape.RING && members == 3);
 		Direction direction = random.nextBoolean() ? Direction.FROM_SOME : Direction.TO_SOME;
 		return of(shape, oneWay ? direction : Direction.BOTH, members, random);
 	}
 
 	/**
-	 * A partition.
-	 * @param shape its shape
-	 * @param direction which direction of the links is cut
-	 * @param members size of the group
-	 * @param random decides who is where
+	 * Create a partition of the given shape.
+	 * @param shape the shape
+	 * @param direction the direction in which links are cut
+	 * @param members the group size
+	 * @param random chooses the positions of the members
 	 * @return the partition
 	 */
 	static Partition of(Shape shape, Direction direction, int members, RandomGenerator random) {
 		int[] places = shuffled(members, random);
-		// Members with the same number of a side are together
+		// Members with the same side number stay connected
 		int[] sides = new int[members];
 		for (int member = 0; member < members; member++) {
 			sides[member] = switch (shape) {
@@ -77,10 +77,10 @@ final class Partition {
 	}
 
 	/**
-	 * Whether a directed link is cut.
-	 * @param from its beginning
-	 * @param to its end
-	 * @return {@code true} if it is cut
+	 * Return whether a directed link is cut.
+	 * @param from the source
+	 * @param to the destination
+	 * @return {@code true} if the link is cut
 	 */
 	boolean cuts(int from, int to) {
 		return this.cut[from][to];
@@ -142,22 +142,25 @@ final class Partition {
 	 */
 	enum Shape {
 
-		/** Two members do not hear each other; a third one hears both. */
+		/** Two members cannot reach each other, but the other members reach both. */
 		LINK(2),
 
-		/** One member is alone. */
+		/** One member is isolated. */
 		ISOLATION(2),
 
 		/** Two sides of about the same size. */
 		HALVES(4),
 
-		/** Each member is on one of two sides. */
+		/** Each member is assigned to one of two sides at random. */
 		RANDOM(3),
 
 		/** Two sides that have one member in common. */
 		BRIDGE(4),
 
-		/** Each member has two neighbours, or hears one and is heard by another. */
+		/**
+		 * Each member is connected only to its two neighbors. In a one-way ring, it
+		 * receives from one and sends to the other.
+		 */
 		RING(3);
 
 		private final int leastMembers;

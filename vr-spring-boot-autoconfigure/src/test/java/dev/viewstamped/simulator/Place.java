@@ -10,8 +10,9 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a member is, and where its processes are told that the group is. Plays what the
- * runtime does where the group has gone on and a life has no place in it.
+ * The address of a member, and the group location that its processes are configured with.
+ * Also simulates how the runtime reacts when the group has moved to an epoch that
+ * excludes the current incarnation.
  */
 final class Place {
 
@@ -32,9 +33,10 @@ final class Place {
 	}
 
 	/**
-	 * Settings of a process that starts with the first configuration, or where the group
-	 * was when an earlier one began. Only the very first one cannot have missed a group.
-	 * @param boot identity of the process
+	 * Return the options for a process that starts with the initial configuration, or
+	 * with the group location that an earlier process started with. Only the member's
+	 * very first process can be sure that it has not missed a bootstrap.
+	 * @param boot the process ID
 	 */
 	ReplicaOptions options(UUID boot) {
 		int memberId = this.replica.memberId();
@@ -48,9 +50,9 @@ final class Place {
 	}
 
 	/**
-	 * Settings of a life in a group that was located.
-	 * @param found where the group is
-	 * @param boot identity of the process
+	 * Return the options for an incarnation that has located the group.
+	 * @param found the location of the group
+	 * @param boot the process ID
 	 */
 	ReplicaOptions options(GroupLocation found, UUID boot) {
 		this.location = found;
@@ -72,9 +74,9 @@ final class Place {
 	}
 
 	/**
-	 * The group has gone where the life has no place: end it, and begin another one if
-	 * the group knows the address.
-	 * @param found where the group is
+	 * Stop an incarnation that cannot take part in the group's latest epoch. Start a new
+	 * one if its address is still in the group.
+	 * @param found the location of the group
 	 */
 	void follow(GroupLocation found) {
 		this.cluster.log()

@@ -1,11 +1,11 @@
 package dev.viewstamped.simulator;
 
 /**
- * Told of processes of replicas that begin and end by themselves.
+ * Listener for replica processes that start or stop on their own.
  */
 interface ProcessListener {
 
-	/** Nobody. */
+	/** A listener that does nothing. */
 	ProcessListener NONE = new ProcessListener() {
 
 		@Override
@@ -19,13 +19,13 @@ interface ProcessListener {
 	};
 
 	/**
-	 * A life of a replica has begun.
+	 * Called when an incarnation of a replica has started.
 	 * @param replica the replica
 	 */
 	void started(SimulatedReplica replica);
 
 	/**
-	 * A life of a replica has ended.
+	 * Called when an incarnation of a replica has stopped.
 	 * @param replica the replica
 	 */
 	void crashed(SimulatedReplica replica);

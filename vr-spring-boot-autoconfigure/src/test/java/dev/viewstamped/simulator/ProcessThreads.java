@@ -9,8 +9,8 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process does beside its loop. What comes of it is put on the loop, and is gone
- * when the process has died.
+ * Simulates the background threads of a process. Their results are posted to the event
+ * loop, or discarded if the process has died.
  */
 final class ProcessThreads {
 
@@ -25,10 +25,10 @@ final class ProcessThreads {
 	private final int life;
 
 	/**
-	 * The threads of the process that a member runs now.
+	 * Create the threads for the current process of a member.
 	 * @param process the member
-	 * @param cluster the group
-	 * @param random decides how long things take
+	 * @param cluster the cluster
+	 * @param random determines how long tasks take
 	 */
 	ProcessThreads(SimulatedReplica process, Cluster cluster, RandomGenerator random) {
 		this.process = process;
@@ -43,10 +43,10 @@ final class ProcessThreads {
 	}
 
 	/**
-	 * The storage of the process.
-	 * @param machine where the process runs, {@code null} in memory mode
-	 * @param stored told of what is durable, on the loop
-	 * @param failed told that the disk has failed, on the loop
+	 * Open the storage of the process.
+	 * @param machine the machine that runs the process, or {@code null} in memory mode
+	 * @param stored called on the event loop when a flush is durable
+	 * @param failed called on the event loop when the disk fails
 	 */
 	Storage storage(@Nullable SimulatedMachine machine, Consumer<Long> stored, Consumer<String> failed) {
 		if (machine == null) {

@@ -11,18 +11,18 @@ import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what members did so that the group can live long: checkpoints, logs that were
- * cut, transfers of state, and restarts from a disk.
+ * Counts the housekeeping that a long-running group needs: checkpoints, log truncations,
+ * state transfers and restarts from disk.
  */
 final class Progress {
 
 	private final SortedMap<Kind, Long> counts = new TreeMap<>();
 
 	/**
-	 * A process has made a step.
-	 * @param before its report of the step before, {@code null} at its first step
-	 * @param now its report
-	 * @param restored states that it was given in the step
+	 * Record a step of a process.
+	 * @param before the report after the previous step, or {@code null} at the first step
+	 * @param now the current report
+	 * @param restored the number of times that the state was restored during the step
 	 */
 	void stepped(@Nullable ReplicaReport before, ReplicaReport now, int restored) {
 		if (before == null) {
@@ -56,7 +56,7 @@ final class Progress {
 	}
 
 	/**
-	 * What is counted.
+	 * The events that are counted.
 	 */
 	enum Kind {
 

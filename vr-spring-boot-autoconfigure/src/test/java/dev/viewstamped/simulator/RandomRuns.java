@@ -3,7 +3,7 @@ package dev.viewstamped.simulator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random runs one after the other, until one fails.
+ * Performs random runs in sequence until one fails.
  */
 public final class RandomRuns {
 
@@ -11,9 +11,9 @@ public final class RandomRuns {
 	}
 
 	/**
-	 * Make runs.
-	 * @param firstSeed the first one
-	 * @param seeds how many at most
+	 * Run the simulator with consecutive seeds.
+	 * @param firstSeed the first seed
+	 * @param seeds the maximum number of runs
 	 * @return the first failure, or {@code null} if there is none
 	 */
 	public static @Nullable Throwable firstFailure(long firstSeed, long seeds) {

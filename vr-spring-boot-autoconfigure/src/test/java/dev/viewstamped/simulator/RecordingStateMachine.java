@@ -31,13 +31,13 @@ import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small service on replicated maps that remembers all that was done to it. Commands are
- * {@code put key value}, {@code append key value} and
- * {@code change key expectedVersion value}, the query is {@code get key}. Results tell
- * the state before and after, so that a command executed in the wrong state shows.
+ * A small service built on replicated maps that records everything applied to it. The
+ * commands are {@code put key value}, {@code append key value} and {@code change key
+ * expectedVersion value}, and the query is {@code get key}. Each result contains the
+ * state before and after, which reveals a command that was executed on the wrong state.
  * <p>
- * As in an application, a command is executed at the primary and its entry carries what
- * it changed. Some commands run beside the loop.
+ * As in a real application, the primary executes a command and the log entry carries its
+ * changes. Some commands run off the event loop.
  */
 public final class RecordingStateMachine implements StateMachine {
 
@@ -83,15 +83,15 @@ public final class RecordingStateMachine implements StateMachine {
 	private long changes;
 
 	/**
-	 * Create a service that writes only what it is asked for, and does all on the loop.
+	 * Create a service that writes no ballast and does all its work on the event loop.
 	 */
 	RecordingStateMachine() {
 		this(Ballast.NONE);
 	}
 
 	/**
-	 * Create a service that does all on the loop.
-	 * @param writes what each command writes besides
+	 * Create a service that does all its work on the event loop.
+	 * @param writes the additional data that each command writes
 	 */
 	RecordingStateMachine(Ballast writes) {
 		this(writes, false, false, new SplittableRandom(0));
@@ -99,10 +99,10 @@ public final class RecordingStateMachine implements StateMachine {
 
 	/**
 	 * Create a service.
-	 * @param writes what each command writes besides
-	 * @param detachesQueries whether every other query is worked out beside the loop
-	 * @param detachesCommands whether some commands run beside the loop
-	 * @param tokens gives each execution a token
+	 * @param writes the additional data that each command writes
+	 * @param detachesQueries whether every second query is evaluated off the event loop
+	 * @param detachesCommands whether some commands run off the event loop
+	 * @param tokens generates a token for each execution
 	 */
 	RecordingStateMachine(Ballast writes, boolean detachesQueries, boolean detachesCommands, RandomGenerator tokens) {
 		this.writes = writes;
@@ -112,15 +112,16 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Say what is in the log and not applied, to check the head of the log with.
-	 * @param entries gives the entries
+	 * Set the source of the unapplied log entries, which are used to verify the
+	 * speculative state.
+	 * @param entries supplies the entries
 	 */
 	void checkHeadWith(Supplier<List<Entry>> entries) {
 		this.unapplied = entries;
 	}
 
 	/**
-	 * Say who checks which level of the application commands see.
+	 * Register a callback that checks the application level that each command sees.
 	 */
 	void checkLevelWith(IntConsumer levels) {
 		this.levels = levels;
@@ -139,7 +140,7 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Say who counts what becomes of commands.
+	 * Register a callback that counts what happens to commands.
 	 */
 	void countWith(Consumer<Progress.Kind> counter) {
 		this.counter = counter;
@@ -186,10 +187,10 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Whether a command may get a place in the log: the state machine knows it, and it is
-	 * not too large.
+	 * Return whether a command may be appended to the log: the state machine knows it,
+	 * and it is not too large.
 	 * @param command the command
-	 * @return {@code true} if it may
+	 * @return {@code true} if it is acceptable
 	 */
 	static boolean isAcceptable(String command) {
 		return isKnown(command) && bytes(command).length <= SimulatorOptions.MAX_COMMAND_BYTES;
@@ -200,7 +201,7 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Throw at each committed entry from now on.
+	 * Make every subsequent attempt to apply an entry throw an exception.
 	 */
 	void breakDown() {
 		this.broken = true;
@@ -241,7 +242,8 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * The head is the applied state with the rest of the log, put together from nothing.
+	 * Check that the speculative state equals the applied state plus the unapplied
+	 * entries, by rebuilding it from scratch.
 	 */
 	private void checkHead() {
 		StateMaps expected = new StateMaps();
@@ -339,7 +341,7 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Execute a command and apply its entry, as a group of one does.
+	 * Execute a command and apply its entry, as a single-member group would.
 	 * @return the result, without the token
 	 */
 	String call(long opNumber, String command) {
@@ -360,8 +362,8 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * All that was executed.
-	 * @return a view
+	 * Return everything that was applied, and the resulting state.
+	 * @return a view of the history
 	 */
 	Executed executed() {
 		long opNumber = this.applied.isEmpty() ? this.restored.opNumber()
@@ -371,22 +373,22 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * How often something was applied, or the state was restored.
+	 * Return how many times an entry was applied or the state was restored.
 	 */
 	long changes() {
 		return this.changes;
 	}
 
 	/**
-	 * All that was applied since the state was last restored, in order.
-	 * @return a view
+	 * Return the commands applied since the state was last restored, in order.
+	 * @return an unmodifiable view
 	 */
 	List<Applied> applied() {
 		return Collections.unmodifiableList(this.applied);
 	}
 
 	/**
-	 * Digest of the state and of the whole history.
+	 * Return a digest of the state and of the entire history.
 	 * @return the digest
 	 */
 	long digest() {
@@ -402,7 +404,7 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * A command that runs beside the loop.
+	 * A command that is running off the event loop.
 	 */
 	private record Running(SimulatedHandler handler, String command) {
 

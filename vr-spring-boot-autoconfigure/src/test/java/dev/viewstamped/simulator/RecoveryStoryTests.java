@@ -8,12 +8,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Stories of replicas that recover: what they take, and what they do not hear.
+ * Scenarios for recovering replicas, covering which messages they accept and which they
+ * ignore.
  */
 class RecoveryStoryTests {
 
 	/**
-	 * The members that answer change their view while member 2 fetches the log.
+	 * The responding members change their view while member 2 is fetching the log.
 	 */
 	@Test
 	void memberRecoversThoughThePrimaryCrashesMeanwhile() {

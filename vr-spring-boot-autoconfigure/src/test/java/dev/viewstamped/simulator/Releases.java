@@ -18,14 +18,15 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which release each member runs, and what comes of that on a link: plays what the links
- * of production do, with their codec. A message is written in the version that both ends
- * know, without what is newer; what cannot be said in it is not sent. Once one end has
- * executed that the group has gone on, it refuses a process that cannot follow.
+ * Tracks the release that each member runs, and simulates version negotiation on
+ * connections with the production codec. A message is encoded in the newest version that
+ * both ends support, without any newer fields. A message that this version cannot express
+ * is not sent. Once a replica has applied an upgrade, it rejects processes that do not
+ * support the new version.
  */
 public final class Releases {
 
-	/** From the oldest to the newest. */
+	/** All releases, from oldest to newest. */
 	static final List<Versions> ALL = List.of(Versions.FIRST, new Versions(Versions.NEWEST_PROTOCOL, 0),
 			new Versions(Versions.NEWEST_PROTOCOL, 1));
 
@@ -57,17 +58,17 @@ public final class Releases {
 	}
 
 	/**
-	 * Say how long the group waits before it goes on to newer versions.
-	 * @param nanos nanoseconds, or {@link UpgradeOptions#NEVER}
+	 * Set how long the group waits before it upgrades to newer versions.
+	 * @param nanos the delay in nanoseconds, or {@link UpgradeOptions#NEVER}
 	 */
 	public void setSoak(long nanos) {
 		this.soakNanos = nanos;
 	}
 
 	/**
-	 * Processes of a member that start from now on are of a release.
+	 * Set the release for the processes of a member that start from now on.
 	 * @param memberId the member
-	 * @param release what they can do
+	 * @param release the versions that the release supports
 	 */
 	public void set(int memberId, Versions release) {
 		this.mixed = true;
@@ -75,9 +76,9 @@ public final class Releases {
 	}
 
 	/**
-	 * What the processes of a member can do.
+	 * Return the versions that the processes of a member support.
 	 * @param memberId the member
-	 * @return the newest versions
+	 * @return the newest supported versions
 	 */
 	public Versions of(int memberId) {
 		if (!this.mixed) {
@@ -90,8 +91,9 @@ public final class Releases {
 	}
 
 	/**
-	 * A process of a member starts. A directory that a newer release has written refuses
-	 * an older one, and an operator starts the newest.
+	 * Return the options for a starting process. An older release cannot open a directory
+	 * that a newer one wrote, so in that case the newest release is started instead, as
+	 * an operator would do.
 	 */
 	ReplicaOptions start(ReplicaOptions options, @Nullable SimulatedMachine machine) {
 		int memberId = options.memberId();
@@ -105,7 +107,7 @@ public final class Releases {
 	}
 
 	/**
-	 * The newest versions that a primary has ever had in its log.
+	 * Return the newest versions that any primary has had in its log.
 	 * @return the versions
 	 */
 	public Versions raised() {
@@ -113,16 +115,16 @@ public final class Releases {
 	}
 
 	/**
-	 * Whether a member runs a release that can go on with the group, also if what the
-	 * primary has in its log is committed.
+	 * Return whether a member's release can stay in the group, even if an upgrade in the
+	 * primary's log commits.
 	 */
 	boolean isFit(int memberId) {
 		return !this.mixed || of(memberId).cover(this.checker.raised());
 	}
 
 	/**
-	 * Whether a replica has stopped because its release is too old, as it has to. Nothing
-	 * may ever reach a process of the oldest build that would make it do so.
+	 * Return whether a replica stopped, as required, because its release is too old. A
+	 * process of the oldest build must never receive a message that would make it stop.
 	 */
 	boolean isOutdated(ReplicaReport report) {
 		Condition condition = report.condition();
@@ -131,14 +133,14 @@ public final class Releases {
 	}
 
 	/**
-	 * What checks how a group goes on.
+	 * Return the checker for upgrades.
 	 */
 	UpgradeChecker checker() {
 		return this.checker;
 	}
 
 	/**
-	 * A replica has made a step.
+	 * Check a replica after a step.
 	 */
 	void stepped(SimulatedReplica replica) {
 		if (this.mixed) {
@@ -147,12 +149,12 @@ public final class Releases {
 	}
 
 	/**
-	 * A message as its receiver reads it.
-	 * @param sender what its sender was able to do, and had agreed on
-	 * @param receiver the member that it arrives at
-	 * @param message what was sent
-	 * @return {@code null} if it cannot be said in the version of the link, or there is
-	 * no link
+	 * Return a message as its receiver decodes it.
+	 * @param sender the versions that the sender supported and required
+	 * @param receiver the receiving member
+	 * @param message the message that was sent
+	 * @return the decoded message, or {@code null} if the connection's version cannot
+	 * express it or the two ends cannot connect
 	 */
 	@Nullable PeerMessage read(LinkEnd sender, SimulatedReplica receiver, PeerMessage message) {
 		if (!this.mixed || !receiver.isUp()) {
@@ -167,7 +169,7 @@ public final class Releases {
 	}
 
 	/**
-	 * A replica gets to a message that has arrived.
+	 * Deliver a received message to a replica.
 	 */
 	void deliver(SimulatedReplica receiver, PeerMessage message) {
 		if (this.mixed && message instanceof Ping ping) {
@@ -177,7 +179,7 @@ public final class Releases {
 	}
 
 	/**
-	 * The end of the links of a replica that is up.
+	 * Return the connection endpoint of a running replica.
 	 */
 	LinkEnd endOf(int memberId) {
 		return (!this.mixed) ? LinkEnd.FIRST
@@ -185,17 +187,17 @@ public final class Releases {
 	}
 
 	/**
-	 * A process refuses links that have an older version of the protocol from now on.
+	 * Make a process reject connections with an older protocol version from now on.
 	 */
 	void require(int memberId, int protocol) {
 		this.required.put(memberId, protocol);
 	}
 
 	/**
-	 * One end of a link.
+	 * One end of a connection.
 	 *
-	 * @param able the newest version of the protocol that its process speaks
-	 * @param required the oldest one that it accepts
+	 * @param able the newest protocol version that the process supports
+	 * @param required the oldest protocol version that it accepts
 	 */
 	record LinkEnd(int able, int required) {
 

@@ -7,9 +7,10 @@ import java.util.SplittableRandom;
 import dev.viewstamped.simulator.FaultInjector.Kind;
 
 /**
- * Decides which members are healed when the faults end: a quorum that can go on, or more.
- * Each of the others stays crashed, paused, isolated, deaf, mute, or linked to one member
- * only until the end of the run, and the rest has to do without it.
+ * Chooses the members that are healed when the faults stop, which include at least a
+ * quorum that can make progress. Each of the others stays crashed, paused, isolated,
+ * unable to receive, unable to send, or connected to only one member until the end of the
+ * run. The healed members must manage without them.
  */
 final class Remainder {
 
@@ -32,8 +33,8 @@ final class Remainder {
 	}
 
 	/**
-	 * Choose the core, and leave the others in a bad state. All are healed if the group
-	 * could otherwise not return to order, and the log says why.
+	 * Choose the core and leave the other members faulty. A member is also healed if the
+	 * group could not converge without it, and the event log records why.
 	 */
 	void choose() {
 		List<SimulatedReplica> core = new ArrayList<>(this.cluster.present());
@@ -48,8 +49,8 @@ final class Remainder {
 				left.add(one);
 			}
 			else {
-				// To recover, a member needs a quorum that remembers; a group that is not
-				// yet formed needs all
+				// Recovery needs a quorum that has the state, and bootstrap needs all
+				// members
 				this.cluster.log().note("member " + one.memberId() + " is healed too: too few others have the state");
 				core.add(one);
 			}

@@ -1,12 +1,13 @@
 package dev.viewstamped.simulator;
 
 /**
- * The state that a service was given, from which it went on.
+ * The state from which a service was restored.
  *
- * @param count how often it was given one
- * @param opNumber the last command whose effects are in it
- * @param history the commands that led to it, as in {@link StateDigest}
- * @param contents what is in it, as in {@link StateDigest}
+ * @param count the number of times that the service has been restored
+ * @param opNumber the op-number of the last command that the state reflects
+ * @param history the digest of the commands that produced the state, as in
+ * {@link StateDigest}
+ * @param contents the digest of the contents, as in {@link StateDigest}
  */
 record Restored(int count, long opNumber, long history, long contents) {
 

@@ -6,9 +6,9 @@ import java.util.SplittableRandom;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * An operator who replaces processes of members by those of another release, one after
- * the other: forward, and back again. Where the group has gone on and a process cannot
- * follow, the newest release takes its place sooner or later.
+ * A simulated operator who performs rolling upgrades and rollbacks, replacing one process
+ * at a time. A process whose release is too old for the group is eventually replaced with
+ * the newest release.
  */
 final class Rollout {
 
@@ -29,7 +29,7 @@ final class Rollout {
 	}
 
 	/**
-	 * Begin, if members run several releases in this run.
+	 * Start the rollout if this run mixes releases.
 	 */
 	void start() {
 		if (this.cluster.options().mixesReleases()) {
@@ -41,7 +41,7 @@ final class Rollout {
 	}
 
 	/**
-	 * From now on only what cannot go on is replaced.
+	 * Stop the rollout. From now on, only outdated processes are replaced.
 	 */
 	void stop() {
 		this.rolling = false;

@@ -6,8 +6,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * How far along the canonical order something was seen, by whom: the greatest op-number
- * in each group.
+ * The highest op-number that each observer has seen, per group.
  */
 final class Seen {
 
@@ -22,9 +21,9 @@ final class Seen {
 	}
 
 	/**
-	 * What some observers have seen until now.
-	 * @param observers the observers
-	 * @return a copy
+	 * Return what the given observers have seen so far.
+	 * @param observers selects the observers
+	 * @return a snapshot
 	 */
 	Seen only(Predicate<Observer> observers) {
 		Seen copy = new Seen();
@@ -37,42 +36,42 @@ final class Seen {
 	}
 
 	/**
-	 * Who saw something.
+	 * An observer of op-numbers.
 	 */
 	sealed interface Observer {
 
 	}
 
 	/**
-	 * Any client, in an answer that promises to be the latest.
+	 * Any client, through a linearizable response.
 	 */
 	record Anybody() implements Observer {
 
 	}
 
 	/**
-	 * A client, in the result of its own command.
+	 * A client, through the result of its own command.
 	 *
-	 * @param client its number
+	 * @param client the client number
 	 */
 	record Writer(int client) implements Observer {
 
 	}
 
 	/**
-	 * A client, in the answer to its own query.
+	 * A client, through the result of its own query.
 	 *
-	 * @param client its number
+	 * @param client the client number
 	 */
 	record Reader(int client) implements Observer {
 
 	}
 
 	/**
-	 * Any client, in a stale answer of a process.
+	 * Any client, through a stale read that a particular process served.
 	 *
 	 * @param memberId the member
-	 * @param life which of its processes
+	 * @param life the incarnation of the member
 	 */
 	record Source(int memberId, int life) implements Observer {
 

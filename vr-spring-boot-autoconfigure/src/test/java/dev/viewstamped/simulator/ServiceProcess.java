@@ -34,8 +34,9 @@ import dev.viewstamped.simulator.Alarms.SetAlarm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process has of production above its replica: the service with its handlers, and
- * what sends commands and listens to changes beside the loop.
+ * The production components that a process runs on top of its replica: the service with
+ * its handlers, and the components that submit commands and listen for changes off the
+ * event loop.
  */
 final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 
@@ -65,7 +66,10 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 
 	private @Nullable LockTable locks;
 
-	/** The last command that this process has heard of, 0 if it may have missed some. */
+	/**
+	 * The op-number of the last command that this process observed, or 0 if it may have
+	 * missed some.
+	 */
 	private long heard;
 
 	ServiceProcess(SimulatedReplica process, Cluster cluster) {
@@ -119,7 +123,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	private void granted(String lock, long fencingNumber) {
 		this.cluster.progress().count(Progress.Kind.LOCK_TAKEN, 1);
 		UUID groupId = groupId();
-		// A future would keep what a check throws to itself
+		// Run the check as a separate event, because a future would swallow its exception
 		this.cluster.events()
 			.after(0, () -> this.cluster.checker().locks().granted(groupId, lock, fencingNumber, this.holder));
 	}
@@ -151,7 +155,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	}
 
 	/**
-	 * An entry was applied.
+	 * Record that an entry was applied.
 	 */
 	void applied(long opNumber, WriteSet call) {
 		if (call.command().equals(GoOff.class.getSimpleName()) && call.reply()[0] != 0) {

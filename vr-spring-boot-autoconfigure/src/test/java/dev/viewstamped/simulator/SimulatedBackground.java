@@ -7,8 +7,9 @@ import java.util.random.RandomGenerator;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 
 /**
- * The background of one process. Work takes a random time, one piece after the other, and
- * is done when its result is due. Work and results are gone with the process.
+ * The simulated background executor of one process. Tasks run one at a time and take a
+ * random time. The work of a task is performed at the moment when its result is due.
+ * Pending tasks and results are lost when the process dies.
  */
 final class SimulatedBackground implements BackgroundExecutor {
 
@@ -27,11 +28,12 @@ final class SimulatedBackground implements BackgroundExecutor {
 	private long doneCount;
 
 	/**
-	 * Create a background.
-	 * @param events runs the work
-	 * @param random decides how long it takes
-	 * @param meanNanos mean of that
-	 * @param loop takes results to the loop of the process, unless it has died
+	 * Create an executor.
+	 * @param events the queue that runs the tasks
+	 * @param random determines how long each task takes
+	 * @param meanNanos the mean duration of a task
+	 * @param loop posts a result to the event loop of the process, unless the process has
+	 * died
 	 */
 	SimulatedBackground(EventQueue events, RandomGenerator random, long meanNanos, Consumer<Runnable> loop) {
 		this(events, random, meanNanos, loop, true);
@@ -48,7 +50,7 @@ final class SimulatedBackground implements BackgroundExecutor {
 
 	@Override
 	public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-		// The strict logarithm is the same on every JDK and processor
+		// StrictMath gives the same result on every JDK and processor
 		long nanos = (long) (-StrictMath.log(1 - this.random.nextDouble()) * this.meanNanos);
 		long now = this.events.nowNanos();
 		this.busyUntilNanos = (this.ordered ? Math.max(this.busyUntilNanos, now) : now) + nanos;
@@ -72,8 +74,8 @@ final class SimulatedBackground implements BackgroundExecutor {
 	}
 
 	/**
-	 * How much work was done.
-	 * @return the number of results
+	 * Return the number of completed tasks.
+	 * @return the number of tasks
 	 */
 	long doneCount() {
 		return this.doneCount;

@@ -27,8 +27,8 @@ import dev.viewstamped.simulator.Seen.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client: in a process of its own, connected to each replica; or in the process of a
- * replica, with which it lives, pauses and dies.
+ * A simulated client. It either runs in its own process and connects to every replica, or
+ * runs in a replica's process and starts, pauses and dies with it.
  */
 final class SimulatedClient implements ClientNetwork, LinkEnd {
 
@@ -62,11 +62,11 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 
 	/**
 	 * Create a client.
-	 * @param node its number in the network
-	 * @param home the replica whose process it is in, or {@code null}
-	 * @param cluster the replicas
-	 * @param history told of all calls
-	 * @param time its clocks
+	 * @param node the client's node number in the network
+	 * @param home the replica whose process hosts the client, or {@code null}
+	 * @param cluster the cluster
+	 * @param history the checker that records all calls
+	 * @param time the client's clocks
 	 */
 	SimulatedClient(int node, @Nullable SimulatedReplica home, Cluster cluster, HistoryChecker history, Time time) {
 		this.node = node;
@@ -134,7 +134,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * Connect to the replicas that are up.
+	 * Connect to all running replicas.
 	 */
 	void connect() {
 		this.targets.connect();
@@ -148,7 +148,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * Lose the connection to a replica.
+	 * Drop the connection to a replica.
 	 * @param target the replica
 	 */
 	void disconnect(int target) {
@@ -156,14 +156,14 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * Lose the connections to all replicas.
+	 * Drop the connections to all replicas.
 	 */
 	void disconnect() {
 		this.targets.disconnect();
 	}
 
 	/**
-	 * The process dies; nobody learns what became of its calls.
+	 * Kill the client's process. The outcome of its pending calls becomes unknown.
 	 */
 	void die() {
 		this.dead = true;
@@ -187,15 +187,15 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * The session, for calls that the history does not know.
+	 * Return the client session, for calls that are not recorded in the history.
 	 */
 	ClientSession session() {
 		return this.session;
 	}
 
 	/**
-	 * Another client tells this one what it has seen: a causal read of this one must see
-	 * it too.
+	 * Take over the read token of another client, so that this client's causal reads must
+	 * see everything that the other has seen.
 	 * @param other the other client
 	 */
 	void learnFrom(SimulatedClient other) {
@@ -203,10 +203,11 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * Whether a new command of this client has been executed since this was first asked.
-	 * If it ended in another way, the client makes another one.
-	 * @param commands gives new commands
-	 * @return {@code true} if one has been executed
+	 * Return whether a command that this client submitted since the first call of this
+	 * method has succeeded. Submit a new command if there is none yet or the previous one
+	 * failed.
+	 * @param commands supplies new commands
+	 * @return {@code true} if a command has succeeded
 	 */
 	boolean isServed(Supplier<String> commands) {
 		Invocation last = this.proof;
@@ -223,16 +224,16 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * How often it was told that its session is evicted.
-	 * @return the number
+	 * Return how many times the client was notified that its session was evicted.
+	 * @return the number of evictions
 	 */
 	long evictions() {
 		return this.evictions;
 	}
 
 	/**
-	 * How many requests it sent again.
-	 * @return the number
+	 * Return the number of requests that the client retransmitted.
+	 * @return the number of retransmissions
 	 */
 	long repeatedRequests() {
 		return this.repeatedRequests;
@@ -243,8 +244,8 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	/**
-	 * Whether the client's process is alive and not paused.
-	 * @return {@code true} if it can act
+	 * Return whether the client's process is alive and not paused.
+	 * @return {@code true} if the client can act
 	 */
 	boolean isRunning() {
 		return !this.dead && (this.home == null

@@ -7,7 +7,7 @@ import java.util.List;
 import dev.viewstamped.internal.io.storage.StorageDirectory;
 
 /**
- * A process's use of a disk. It ends with the process, in the midst of anything.
+ * A process's view of a disk. The process can die between any two operations.
  */
 final class SimulatedDirectory implements StorageDirectory {
 
@@ -23,9 +23,8 @@ final class SimulatedDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * The process dies after some more operations: the one after them is the first that
-	 * is not done.
-	 * @param operations how many
+	 * Make the process die after the given number of further operations.
+	 * @param operations the number of operations that still succeed
 	 */
 	void dieAfter(int operations) {
 		this.operationsLeft = operations;
@@ -104,7 +103,7 @@ final class SimulatedDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * Ends what a process was about to do.
+	 * Thrown to abort the work of a process that has died.
 	 */
 	@SuppressWarnings("serial")
 	static final class ProcessDied extends Error {

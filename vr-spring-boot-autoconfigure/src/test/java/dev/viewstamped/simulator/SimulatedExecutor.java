@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An executor without threads: what it is given runs when its time has come in the run,
- * if the process is alive then, and not before the end of a pause.
+ * An executor without threads. A task runs when it is due in simulated time, provided
+ * that the process is still alive. If the process is paused, the task waits until it
+ * resumes.
  */
 final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
 

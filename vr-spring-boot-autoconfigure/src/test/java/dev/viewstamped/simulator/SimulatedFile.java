@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The content of a file: what is on the disk, and what a running process reads, which has
- * writes that a crash may lose. A sector is written whole or not at all.
+ * The content of a simulated file, both on disk and as a running process reads it. The
+ * latter includes unsynced writes, which a crash may lose. Sector writes are atomic.
  */
 final class SimulatedFile {
 
@@ -42,25 +42,25 @@ final class SimulatedFile {
 	}
 
 	/**
-	 * Bring all writes to the disk.
+	 * Persist all pending writes.
 	 */
 	void synchronize() {
 		settle((write) -> true);
 	}
 
 	/**
-	 * Bring some writes to the disk, and never the others: later synchronizations do not
-	 * know of them any more, though reads still see them.
-	 * @param random decides which
+	 * Persist some pending writes and discard the others. Later syncs do not retry the
+	 * discarded writes, although reads still see them.
+	 * @param random chooses the writes that persist
 	 */
 	void failToSynchronize(RandomGenerator random) {
 		settle((write) -> random.nextBoolean());
 	}
 
 	/**
-	 * The machine stops. Of the writes that were not synchronized none, some in order
-	 * from the first one on, or any sectors survive.
-	 * @param random decides which
+	 * Simulate a machine crash. The unsynced writes that survive are either none, a
+	 * prefix, or an arbitrary set of sectors.
+	 * @param random chooses the writes that survive
 	 */
 	void crash(RandomGenerator random) {
 		int kind = random.nextInt(3);
@@ -71,9 +71,9 @@ final class SimulatedFile {
 	}
 
 	/**
-	 * Damage a sector that is on the disk.
-	 * @param sector which one
-	 * @param random decides how
+	 * Corrupt a sector on disk.
+	 * @param sector the index of the sector
+	 * @param random determines the corruption
 	 */
 	void corrupt(int sector, RandomGenerator random) {
 		int from = sector * SECTOR_BYTES;
@@ -100,7 +100,7 @@ final class SimulatedFile {
 	}
 
 	/**
-	 * Bytes that grow; what was never written is 0.
+	 * A growable byte array. Bytes that were never written are 0.
 	 */
 	private static final class Content {
 

@@ -15,14 +15,14 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handler of the simulated service: executes a command on a state that it does not
- * change. What it writes depends on all that was there before: each command goes on with
- * a digest of the whole history. Each execution has a token of its own, in the state and
- * in the reply, so that an execution that does not count shows if it leaves a trace.
+ * The handler of the simulated service. It executes a command against a snapshot without
+ * modifying it. Every command extends a digest of the entire history, so its writes
+ * depend on all earlier commands. Every execution also writes a unique token to the state
+ * and the reply, which exposes any trace that a discarded execution leaves.
  *
- * @param state the state
+ * @param state the snapshot
  * @param invocation the call
- * @param writes what each command writes besides
+ * @param writes the additional data that each command writes
  * @param token the token of this execution
  * @param used the size of the state
  */
@@ -38,10 +38,10 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 
 	static final byte[] OP_NUMBER = bytes("op");
 
-	/** Stands for the result of a command that took too long. */
+	/** The result of a command that timed out. */
 	static final String GIVEN_UP = "given up";
 
-	/** Stands for the result of a command that the quota refused. */
+	/** The result of a command that was rejected because of the quota. */
 	static final String STATE_FULL = "state full";
 
 	private static final String TOKEN = " #";
@@ -49,7 +49,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	/**
 	 * Execute a command.
 	 * @param command the command
-	 * @return what its log entry carries
+	 * @return the payload of its log entry
 	 */
 	byte[] execute(String command) {
 		byte[] key = bytes(command.split(" ")[1]);
@@ -73,9 +73,9 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	}
 
 	/**
-	 * Execute nothing in the place of a command that takes too long.
+	 * Abort a command that timed out, without changing any value.
 	 * @param command the command
-	 * @return what its log entry carries
+	 * @return the payload of its log entry
 	 */
 	byte[] giveUp(String command) {
 		return unchanged(command, GIVEN_UP);
@@ -87,7 +87,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	}
 
 	/**
-	 * Whether a result says that its command changed no value.
+	 * Return whether a result indicates that the command changed no value.
 	 */
 	static boolean isUnchanged(String result) {
 		return result.equals(GIVEN_UP) || result.equals(STATE_FULL);
@@ -109,8 +109,8 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	}
 
 	/**
-	 * The result in a reply, which the model knows too.
-	 * @param reply a reply
+	 * Extract the result from a reply, for comparison with the model.
+	 * @param reply the reply
 	 * @return the reply without the token
 	 */
 	static String withoutToken(String reply) {

@@ -13,8 +13,9 @@ import dev.viewstamped.internal.io.storage.StorageLanes;
 import dev.viewstamped.simulator.SimulatedDirectory.ProcessDied;
 
 /**
- * The threads of one process's storage. A task is done at one instant, when it would have
- * ended, except that a task of the background lets others be done whenever it pauses.
+ * The simulated storage threads of one process. A task runs atomically at the time when
+ * it would have finished. The exception is a background task, which lets other tasks run
+ * whenever it pauses.
  */
 final class SimulatedLanes implements StorageLanes {
 
@@ -34,7 +35,7 @@ final class SimulatedLanes implements StorageLanes {
 
 	private final Map<Lane, Long> busyUntilNanos = new EnumMap<>(Lane.class);
 
-	/** Tasks whose time has come while the disk hung. */
+	/** The tasks that became due while the disk was hanging. */
 	private final Deque<Lane> overdue = new ArrayDeque<>();
 
 	private boolean hanging;
@@ -43,11 +44,11 @@ final class SimulatedLanes implements StorageLanes {
 
 	/**
 	 * Create the threads.
-	 * @param events runs the tasks
-	 * @param random decides how long they take
-	 * @param meanNanos mean of that
-	 * @param process runs what is due, unless the process has died, and later if it is
-	 * paused
+	 * @param events the queue that runs the tasks
+	 * @param random determines how long each task takes
+	 * @param meanNanos the mean duration of a task
+	 * @param process runs a due task, deferring it while the process is paused and
+	 * dropping it if the process has died
 	 */
 	SimulatedLanes(EventQueue events, RandomGenerator random, long meanNanos, Consumer<Runnable> process) {
 		this.events = events;
@@ -66,7 +67,7 @@ final class SimulatedLanes implements StorageLanes {
 			return;
 		}
 		tasks(lane).addLast(task);
-		// The strict logarithm is the same on every JDK and processor
+		// StrictMath gives the same result on every JDK and processor
 		long nanos = (long) (-StrictMath.log(1 - this.random.nextDouble()) * this.meanNanos);
 		long begin = Math.max(this.events.nowNanos(), Objects.requireNonNull(this.busyUntilNanos.get(lane)));
 		this.busyUntilNanos.put(lane, begin + nanos);
@@ -97,14 +98,14 @@ final class SimulatedLanes implements StorageLanes {
 	}
 
 	/**
-	 * Begin no more tasks.
+	 * Stop running tasks.
 	 */
 	void hang() {
 		this.hanging = true;
 	}
 
 	/**
-	 * Begin those that are overdue, and all others in time.
+	 * Run the overdue tasks and resume the normal schedule.
 	 */
 	void goOn() {
 		this.hanging = false;
@@ -114,8 +115,8 @@ final class SimulatedLanes implements StorageLanes {
 	}
 
 	/**
-	 * The process dies in the midst of what it was doing.
-	 * @param directory what its tasks use
+	 * Kill the process partway through its pending tasks.
+	 * @param directory the directory that the tasks use
 	 */
 	void die(SimulatedDirectory directory) {
 		directory.dieAfter(this.random.nextInt(MAX_LAST_OPERATIONS));

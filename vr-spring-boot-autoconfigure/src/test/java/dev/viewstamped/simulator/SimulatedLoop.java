@@ -3,9 +3,9 @@ package dev.viewstamped.simulator;
 import java.util.random.RandomGenerator;
 
 /**
- * Plays the event loops of a member's processes: one input after the other, a flush soon
- * after it, and a tick every few milliseconds; and what becomes of them while the process
- * is paused.
+ * Simulates the event loop of each process of a member. The loop handles inputs one at a
+ * time, flushes shortly after each input, and ticks every few milliseconds. This class
+ * also simulates what happens to inputs while the process is paused.
  */
 final class SimulatedLoop {
 
@@ -34,7 +34,9 @@ final class SimulatedLoop {
 	private boolean flushScheduled;
 
 	/**
-	 * @param afterStep runs after each step of the replica
+	 * Create a loop.
+	 *
+	 * @param afterStep called after each step of the replica
 	 */
 	SimulatedLoop(SimulatedReplica process, Cluster cluster, RandomGenerator random, SimulatedTime.Clock clock,
 			Runnable afterStep) {
@@ -46,7 +48,7 @@ final class SimulatedLoop {
 	}
 
 	/**
-	 * A process begins.
+	 * Reset the loop for a new process.
 	 */
 	void begin() {
 		this.paused = false;
@@ -55,7 +57,7 @@ final class SimulatedLoop {
 	}
 
 	/**
-	 * The replica of the process starts.
+	 * Start the replica of the process.
 	 */
 	void run(Runnable start) {
 		step(start);
@@ -63,7 +65,7 @@ final class SimulatedLoop {
 	}
 
 	/**
-	 * The process ends.
+	 * Stop the loop because the process has ended.
 	 */
 	void end() {
 		this.paused = false;
@@ -108,7 +110,7 @@ final class SimulatedLoop {
 	}
 
 	/**
-	 * Something came from outside the process.
+	 * Handle an input from outside the process.
 	 */
 	void input(Runnable action) {
 		if (!this.process.isUp()) {
@@ -123,14 +125,14 @@ final class SimulatedLoop {
 	}
 
 	/**
-	 * What the process has had done comes back. Unlike a message it is never dropped.
+	 * Handle the result of background work. Unlike a message, a result is never dropped.
 	 */
 	void result(Runnable action) {
 		later(() -> step(action));
 	}
 
 	/**
-	 * Threads of the process do something when it is not paused.
+	 * Run an action of a background thread as soon as the process is not paused.
 	 */
 	void later(Runnable action) {
 		if (isPaused()) {

@@ -15,8 +15,8 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine that a member's processes run on in durable mode: its disk, and what the
- * process that runs has of it.
+ * The machine that runs the processes of a member in durable mode. It holds the disk and
+ * the current process's access to it.
  */
 final class SimulatedMachine {
 
@@ -46,10 +46,10 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * Open the storage of a process.
-	 * @param process runs what is due, unless the process has died
-	 * @param stored told of what is durable
-	 * @param failed told that the disk has failed
+	 * Open the storage for a process.
+	 * @param process runs a due task unless the process has died
+	 * @param stored called when a flush is durable
+	 * @param failed called when the disk fails
 	 * @return the storage
 	 */
 	Storage open(Consumer<Runnable> process, LongConsumer stored, Consumer<String> failed) {
@@ -90,8 +90,8 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The process dies, in the midst of what it writes. The machine does not: all that
-	 * was written can be read.
+	 * Kill the process partway through its writes. The machine keeps running, so all
+	 * completed writes remain readable.
 	 */
 	void processDies() {
 		SimulatedLanes threads = this.lanes;
@@ -106,7 +106,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The machine stops, and with it the process. What was not synchronized may be lost.
+	 * Crash the machine and its process. Unsynced writes may be lost.
 	 */
 	void stops() {
 		processDies();
@@ -114,7 +114,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The disk is replaced by an empty one. Only between processes.
+	 * Replace the disk with an empty one. No process may be running.
 	 */
 	void loseDisk() {
 		note("gets a new, empty disk");
@@ -123,7 +123,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The storage is emptied for another life. Only between processes.
+	 * Clear the storage for a new incarnation. No process may be running.
 	 */
 	void startOver() {
 		this.disk.replace();
@@ -134,7 +134,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * A sector of the disk goes bad. Only between processes.
+	 * Corrupt a random sector of the disk. No process may be running.
 	 */
 	void corrupt() {
 		String where = this.disk.corruptAny();
@@ -145,8 +145,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The last sector that something was written to goes bad, of the files whose names
-	 * begin so.
+	 * Corrupt the last written sector of the files whose names have the given prefix.
 	 */
 	void corruptEnd(String prefix) {
 		note("has lost " + this.disk.corruptEnd(prefix));
@@ -154,7 +153,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * All sectors of a file go bad. Only between processes.
+	 * Corrupt all sectors of a file. No process may be running.
 	 */
 	void corrupt(String file) {
 		note("has lost " + file);
@@ -163,7 +162,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The next synchronization fails.
+	 * Make the next sync fail.
 	 */
 	void failNextSync() {
 		this.failing = true;
@@ -171,7 +170,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * Something fills the disk.
+	 * Fill the disk, leaving little or no free space.
 	 */
 	void fill() {
 		this.failing = true;
@@ -179,7 +178,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The disk does nothing any more, and does not say so.
+	 * Make the disk hang without reporting an error.
 	 */
 	void hang() {
 		this.failing = true;
@@ -187,7 +186,7 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * The disk goes on.
+	 * Resume a hanging disk.
 	 */
 	void goOn() {
 		this.failing = false;
@@ -199,28 +198,28 @@ final class SimulatedMachine {
 	}
 
 	/**
-	 * Whether the storage may fail.
+	 * Return whether a fault was injected that may make the storage fail.
 	 */
 	boolean isFailing() {
 		return this.failing;
 	}
 
 	/**
-	 * Whether something is on the disk that a process can go on from.
+	 * Return whether the disk holds state from which a process can resume.
 	 */
 	boolean hasState() {
 		return this.model.isUsed() && !this.model.isDamaged();
 	}
 
 	/**
-	 * What a process has to be able to do to read the disk.
+	 * Return the versions that a process must support to read the disk.
 	 */
 	Versions versions() {
 		return this.model.versions();
 	}
 
 	/**
-	 * What is on the disk for certain.
+	 * Return the contents that are guaranteed to be on disk.
 	 */
 	Kept kept() {
 		return this.model.kept();

@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
- * The network as one life of a replica sees it.
+ * The network as seen by one incarnation of a replica.
  */
 final class SimulatedNetwork implements Network {
 
@@ -18,7 +18,10 @@ final class SimulatedNetwork implements Network {
 
 	private final Cluster cluster;
 
-	/** Those whose messages arrive: it is the receiver that dials. */
+	/**
+	 * The members whose messages are delivered. It is the receiver that opens the
+	 * connection.
+	 */
 	private final Set<Integer> others = new TreeSet<>();
 
 	SimulatedNetwork(int memberId, Cluster cluster) {
@@ -66,7 +69,7 @@ final class SimulatedNetwork implements Network {
 	}
 
 	/**
-	 * Whether messages of another replica arrive.
+	 * Return whether messages from the given replica are delivered.
 	 */
 	boolean exchanges(int other) {
 		return this.others.contains(other);

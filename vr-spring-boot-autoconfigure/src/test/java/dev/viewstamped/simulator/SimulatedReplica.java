@@ -19,8 +19,8 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the group: one process after the other, each with a replica that starts
- * without state.
+ * A simulated member of the group. It runs a sequence of processes, each with a new
+ * replica that starts without in-memory state.
  */
 public final class SimulatedReplica {
 
@@ -74,8 +74,8 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * Start a process: with the first configuration, or where the group was when an
-	 * earlier one began.
+	 * Start a process with the initial configuration, or with the group location that an
+	 * earlier process started with.
 	 */
 	public void start() {
 		begin(this.place.options(newBoot()));
@@ -83,25 +83,25 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * Start a process, or another life in the same process, as a member or standby of a
-	 * group that was located. It goes on from its disk only if that has the life that the
-	 * group counts on.
-	 * @param found where the group is
-	 * @param boot identity of the process
+	 * Start a process, or a new incarnation in the same process, as a member or standby
+	 * of a located group. It resumes from its disk only if the disk holds the incarnation
+	 * that the group expects.
+	 * @param found the location of the group
+	 * @param boot the process ID
 	 */
 	void startIn(GroupLocation found, UUID boot) {
 		boolean goesOn = this.memory.isOfIncarnationIn(found);
 		if (this.machine != null && !goesOn) {
 			this.machine.startOver();
 		}
-		// A standby that has lost its place may get the same id again
+		// A standby that was removed may be assigned the same ID again
 		this.gone = false;
 		begin(this.place.options(found, boot));
 		this.memory.setNeedsRecovery(!goesOn && found.membership().configuration().contains(this.memberId));
 	}
 
 	/**
-	 * This life ends by itself, and the process, too.
+	 * Stop this incarnation and its process, as the replica does on its own initiative.
 	 */
 	void leave() {
 		end("ends its incarnation");
@@ -143,7 +143,7 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * The replica is switched off for good: nobody starts it again.
+	 * Shut down the replica permanently.
 	 */
 	void goAway() {
 		if (isUp()) {
@@ -154,7 +154,7 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * Nobody starts it again.
+	 * Mark the replica as never to be restarted.
 	 */
 	void setGone() {
 		this.gone = true;
@@ -165,7 +165,7 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * Whether it was a member of the first configuration.
+	 * Return whether this replica was a member of the initial configuration.
 	 */
 	boolean isFounder() {
 		return this.place.isFounder();
@@ -176,38 +176,38 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * Whether it exchanges messages with another replica.
-	 * @param other the other one
+	 * Return whether this replica exchanges messages with another replica.
+	 * @param other the ID of the other replica
 	 */
 	boolean exchangesWith(int other) {
 		return this.network.exchanges(other);
 	}
 
 	/**
-	 * Another replica has made a link that this one did not expect.
-	 * @param other the other one
+	 * Handle an unexpected connection from another replica.
+	 * @param other the other replica
 	 */
 	void onStranger(SimulatedReplica other) {
 		this.loop.input(() -> replica().onStranger(new Member(other.memberId(), other.address())));
 	}
 
 	/**
-	 * The primary is to give away its role.
+	 * Ask the primary to transfer leadership.
 	 */
 	void handOver() {
 		this.loop.input(() -> replica().handOver());
 	}
 
 	/**
-	 * Processes of this member that start from now on do not form a group.
+	 * Prevent future processes of this member from bootstrapping a group.
 	 */
 	public void forbidForming() {
 		this.place.forbidForming();
 	}
 
 	/**
-	 * The machine stops, and with it the process and all that it knew. The disk keeps
-	 * what was synchronized; the next process finds it, unless the disk is lost.
+	 * Crash the machine, which loses the process and its in-memory state. Synced data
+	 * stays on the disk for the next process, unless the disk is lost.
 	 */
 	public void crash() {
 		end("crashes");
@@ -217,7 +217,7 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * The process dies, and its machine does not: what was written stays.
+	 * Kill the process but not its machine, so all written data survives.
 	 */
 	public void kill() {
 		end("is killed");
@@ -235,29 +235,30 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * The process stops without noticing. Its clocks go on.
+	 * Pause the process without its knowledge. Its clocks keep running.
 	 */
 	public void pause() {
 		this.loop.pause();
 	}
 
 	/**
-	 * The machine stops, and goes on later without having noticed: its monotonic clock
-	 * stands still.
+	 * Suspend the machine. Its monotonic clock stops, so the process does not notice the
+	 * gap when it resumes.
 	 */
 	public void suspend() {
 		this.loop.suspend();
 	}
 
 	/**
-	 * The process goes on. After a long pause it drops what waited for it.
+	 * Resume the process. After a long pause, it drops the messages that were queued for
+	 * it.
 	 */
 	public void resume() {
 		this.loop.resume();
 	}
 
 	/**
-	 * The service of this process throws at each command from now on.
+	 * Make the service of this process throw an exception for every subsequent command.
 	 */
 	public void breakService() {
 		this.broken = true;
@@ -284,8 +285,8 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * An answer for the client in this process.
-	 * @param message the answer
+	 * Deliver a reply to the client in this process.
+	 * @param message the reply
 	 */
 	public void onReply(ClientMessage message) {
 		int current = this.life;
@@ -301,8 +302,8 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * Which process this is.
-	 * @return 1 for the first one
+	 * Return the sequence number of the current process.
+	 * @return the number, starting at 1
 	 */
 	public int life() {
 		return this.life;
@@ -321,14 +322,15 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * What it remembers for the group.
+	 * Return the tracker of the state that this member holds for the group.
 	 */
 	Memory memory() {
 		return this.memory;
 	}
 
 	/**
-	 * Whether the service of this process throws, so that its replica has to stop.
+	 * Return whether the service or disk of this process was made to fail, so that its
+	 * replica is expected to stop.
 	 */
 	public boolean isBroken() {
 		return this.broken || (this.machine != null && this.machine.isFailing());
@@ -351,8 +353,8 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * The same without an age or anything else that only time changes: what was last
-	 * reported of these.
+	 * Return the cached report, in which ages and other values that change only with time
+	 * may be out of date.
 	 */
 	ReplicaReport known() {
 		return this.observation.known();
@@ -367,7 +369,7 @@ public final class SimulatedReplica {
 	}
 
 	/**
-	 * The machine, in durable mode.
+	 * Return the machine of a member in durable mode.
 	 * @return the machine
 	 */
 	SimulatedMachine machine() {

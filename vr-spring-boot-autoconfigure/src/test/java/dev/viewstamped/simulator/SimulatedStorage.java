@@ -15,10 +15,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of a machine: a directory of files. A write is read at once, survives a crash
- * for certain only when the file has been synchronized after it, and the name of a file
- * only when the directory has been. Processes use it through a
- * {@link SimulatedDirectory}.
+ * The disk of a machine, modeled as a directory of files. A write is visible to reads
+ * immediately, but is guaranteed to survive a crash only after the file is synced.
+ * Likewise, a file name is guaranteed to survive only after the directory is synced.
+ * Processes access the disk through a {@link SimulatedDirectory}.
  */
 final class SimulatedStorage {
 
@@ -38,8 +38,8 @@ final class SimulatedStorage {
 
 	/**
 	 * Create an empty disk.
-	 * @param options how bad it is
-	 * @param random decides what goes wrong
+	 * @param options the fault settings
+	 * @param random determines which faults occur
 	 */
 	SimulatedStorage(StorageOptions options, RandomGenerator random) {
 		this.options = options;
@@ -48,17 +48,17 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * The names of all files.
-	 * @return a copy, in order
+	 * Return the names of all files.
+	 * @return a sorted copy
 	 */
 	SortedSet<String> list() {
 		return new TreeSet<>(this.files.keySet());
 	}
 
 	/**
-	 * Size of a file.
-	 * @param name its name
-	 * @return bytes, -1 if there is no such file
+	 * Return the size of a file.
+	 * @param name the file name
+	 * @return the size in bytes, or -1 if the file does not exist
 	 */
 	int size(String name) {
 		SimulatedFile file = this.files.get(name);
@@ -66,23 +66,23 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Read from a file; fewer bytes where it ends.
-	 * @param name its name
-	 * @param position where to begin
-	 * @param length how many bytes
+	 * Read from a file, returning fewer bytes if the end of the file is reached.
+	 * @param name the file name
+	 * @param position the start position
+	 * @param length the number of bytes to read
 	 * @return the bytes
-	 * @throws IOException if there is no such file
+	 * @throws IOException if the file does not exist
 	 */
 	byte[] read(String name, int position, int length) throws IOException {
 		return file(name).read(position, length);
 	}
 
 	/**
-	 * Write into a file, which is created if there is none. On a full disk only some of
-	 * the bytes are written.
-	 * @param name its name
-	 * @param position where to begin
-	 * @param bytes what to write
+	 * Write to a file, creating it if necessary. If the disk is full, only some of the
+	 * bytes are written.
+	 * @param name the file name
+	 * @param position the start position
+	 * @param bytes the bytes to write
 	 * @throws IOException if the disk is full
 	 */
 	void write(String name, int position, byte[] bytes) throws IOException {
@@ -96,9 +96,9 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Write at the end of a file, which is created if there is none.
-	 * @param name its name
-	 * @param bytes what to write
+	 * Append to a file, creating it if necessary.
+	 * @param name the file name
+	 * @param bytes the bytes to append
 	 * @throws IOException if the disk is full
 	 */
 	void append(String name, byte[] bytes) throws IOException {
@@ -106,10 +106,10 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Bring to the disk what has been written to a file. After a failure part of it is
-	 * lost for good, and synchronizing again does not tell.
-	 * @param name its name
-	 * @throws IOException if that fails
+	 * Persist the pending writes of a file. If this fails, some of the writes are lost
+	 * permanently, and a later sync does not report the loss.
+	 * @param name the file name
+	 * @throws IOException if the sync fails
 	 */
 	void sync(String name) throws IOException {
 		SimulatedFile file = file(name);
@@ -122,9 +122,9 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Give a file another name, in place of the file that had it.
-	 * @param from the name it has
-	 * @param to the name it gets
+	 * Rename a file, replacing any existing file with the new name.
+	 * @param from the current name
+	 * @param to the new name
 	 */
 	void rename(String from, String to) {
 		changeDirectory((names) -> {
@@ -136,15 +136,15 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Remove a file.
-	 * @param name its name
+	 * Delete a file.
+	 * @param name the file name
 	 */
 	void delete(String name) {
 		changeDirectory((names) -> names.remove(name));
 	}
 
 	/**
-	 * Bring to the disk which files there are now, and their names.
+	 * Persist the pending changes to the directory.
 	 */
 	void syncDirectory() {
 		this.directoryChanges.forEach(Runnable::run);
@@ -152,8 +152,8 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * The machine stops. Unsynchronized writes are lost or torn, changes of the directory
-	 * are lost from some point on, and sectors may be corrupt afterwards.
+	 * Simulate a machine crash. Unsynced writes may be lost or torn, only a prefix of the
+	 * pending directory changes survives, and sectors may be corrupted.
 	 */
 	void crash() {
 		int survivors = this.random.nextInt(this.directoryChanges.size() + 1);
@@ -171,7 +171,7 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * The disk is replaced by an empty one.
+	 * Replace the disk with an empty one.
 	 */
 	void replace() {
 		this.directoryChanges.clear();
@@ -181,9 +181,9 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Damage a sector of a file that is on the disk.
-	 * @param name the file
-	 * @param sector which one
+	 * Corrupt a persisted sector of a file.
+	 * @param name the file name
+	 * @param sector the index of the sector
 	 */
 	void corrupt(String name, int sector) {
 		SimulatedFile file = this.files.get(name);
@@ -194,8 +194,8 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Damage all sectors of a file that are on the disk.
-	 * @param name the file
+	 * Corrupt all persisted sectors of a file.
+	 * @param name the file name
 	 */
 	void corruptAll(String name) {
 		for (int sector = 0; sector < durableSectors(name); sector++) {
@@ -204,8 +204,8 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Damage any sector that is on the disk.
-	 * @return where, {@code null} if there is none
+	 * Corrupt a random persisted sector.
+	 * @return a description of the sector, or {@code null} if there is none
 	 */
 	@Nullable String corruptAny() {
 		List<String> names = this.files.keySet().stream().filter((name) -> durableSectors(name) > 0).toList();
@@ -219,9 +219,9 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Damage the last sector of some files that has anything but zeros.
-	 * @param prefix how the names of the files begin; the last of them counts
-	 * @return where
+	 * Corrupt the last non-blank sector of the last file whose name has the given prefix.
+	 * @param prefix the prefix of the file name
+	 * @return a description of the sector
 	 */
 	String corruptEnd(String prefix) {
 		String name = this.files.keySet()
@@ -248,22 +248,22 @@ final class SimulatedStorage {
 	}
 
 	/**
-	 * Let the next synchronization of a file fail.
+	 * Make the next file sync fail.
 	 */
 	void failNextSync() {
 		this.failsNextSync = true;
 	}
 
 	/**
-	 * Something else takes the space that is free.
-	 * @param freeBytes bytes that are left for new data
+	 * Use up the free space, as another program might.
+	 * @param freeBytes the number of bytes to leave free
 	 */
 	void fill(long freeBytes) {
 		this.capacityBytes = usedBytes() + freeBytes;
 	}
 
 	/**
-	 * There is space again, and no synchronization will fail.
+	 * Restore the full capacity and cancel any pending sync failure.
 	 */
 	void mend() {
 		this.capacityBytes = this.options.capacityBytes();
@@ -298,7 +298,7 @@ final class SimulatedStorage {
 		return this.files.values().stream().mapToLong(SimulatedFile::size).sum();
 	}
 
-	/** A change of the names of files. */
+	/** A change to the directory. */
 	private interface Change {
 
 		void apply(SortedMap<String, SimulatedFile> names);

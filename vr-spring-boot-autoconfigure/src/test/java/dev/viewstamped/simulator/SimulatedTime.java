@@ -3,7 +3,8 @@ package dev.viewstamped.simulator;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
- * The true time of a run, which no replica sees, and the clocks that they do see.
+ * The true time of a run, which no replica can observe, and the clocks that replicas do
+ * observe.
  */
 final class SimulatedTime {
 
@@ -14,8 +15,8 @@ final class SimulatedTime {
 	private long nowNanos;
 
 	/**
-	 * True time since the start of the run.
-	 * @return nanoseconds
+	 * Return the true time since the start of the run.
+	 * @return the time in nanoseconds
 	 */
 	long nowNanos() {
 		return this.nowNanos;
@@ -29,16 +30,17 @@ final class SimulatedTime {
 	}
 
 	/**
-	 * What a wall clock should show.
-	 * @return nanoseconds of the Unix epoch
+	 * Return the time that an accurate wall clock would show.
+	 * @return nanoseconds since the Unix epoch
 	 */
 	long wallClockNanos() {
 		return WALL_CLOCK_START_NANOS + this.nowNanos;
 	}
 
 	/**
-	 * A machine's clocks.
-	 * @param monotonicOriginNanos what the monotonic clock shows at the start of the run
+	 * Create the clocks of a machine.
+	 * @param monotonicOriginNanos the value of the monotonic clock at the start of the
+	 * run
 	 * @param wallSkewNanos how far the wall clock is ahead at the start of the run
 	 * @param driftPartsPerMillion how much faster than true time both clocks run
 	 * @return the clocks
@@ -48,8 +50,8 @@ final class SimulatedTime {
 	}
 
 	/**
-	 * The clocks of one machine. They go on while its processes are paused or dead; while
-	 * the machine is suspended, only the wall clock does.
+	 * The clocks of one machine. Both keep running while its processes are paused or
+	 * dead. While the machine is suspended, only the wall clock runs.
 	 */
 	final class Clock implements Time {
 
@@ -59,7 +61,7 @@ final class SimulatedTime {
 
 		private long wallSkewNanos;
 
-		/** For how long the monotonic clock stood still. */
+		/** The total time for which the monotonic clock was stopped. */
 		private long stoodStillNanos;
 
 		private long suspendedAtNanos = NEVER;
@@ -82,15 +84,15 @@ final class SimulatedTime {
 		}
 
 		/**
-		 * Set the wall clock, as an operator or a time service does.
-		 * @param byNanos how far it jumps; back if negative
+		 * Adjust the wall clock, as an operator or a time service would.
+		 * @param byNanos the size of the jump, negative for a jump backwards
 		 */
 		void jumpWallClock(long byNanos) {
 			this.wallSkewNanos += byNanos;
 		}
 
 		/**
-		 * The machine is suspended.
+		 * Suspend the machine.
 		 */
 		void suspend() {
 			if (this.suspendedAtNanos == NEVER) {
@@ -99,7 +101,7 @@ final class SimulatedTime {
 		}
 
 		/**
-		 * The machine goes on, if it was suspended.
+		 * Resume the machine if it is suspended.
 		 */
 		void resume() {
 			if (this.suspendedAtNanos != NEVER) {

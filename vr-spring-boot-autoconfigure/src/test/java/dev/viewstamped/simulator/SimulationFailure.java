@@ -1,7 +1,8 @@
 package dev.viewstamped.simulator;
 
 /**
- * A run that failed: what, where, how to see it again, and what happened before.
+ * The failure of a run. The message describes what failed and when, how to reproduce it,
+ * and the preceding events.
  */
 @SuppressWarnings("serial")
 public final class SimulationFailure extends AssertionError {

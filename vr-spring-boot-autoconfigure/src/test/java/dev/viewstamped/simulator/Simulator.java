@@ -17,8 +17,8 @@ import dev.viewstamped.simulator.Invocation.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a group, its clients and their faults, from a seed. After each step of any
- * replica everything is checked.
+ * One simulation of a group, its clients and their faults, determined by a seed. All
+ * invariants are checked after every step of every replica.
  */
 final class Simulator {
 
@@ -28,7 +28,10 @@ final class Simulator {
 
 	private static final long CONVERGENCE_TIMEOUTS = 60;
 
-	/** An answer with pages is work in the background of the member that gives it. */
+	/**
+	 * The number of page responses in a transfer. Each one is a background task on the
+	 * member that serves it.
+	 */
 	private static final int ANSWERS_PER_TRANSFER = 250;
 
 	private static final int SEEDS_PER_SEARCH = 10;
@@ -67,8 +70,8 @@ final class Simulator {
 
 	/**
 	 * Create a run.
-	 * @param options the run
-	 * @param printing whether to print each event
+	 * @param options the options of the run
+	 * @param printing whether to print every event
 	 */
 	Simulator(SimulatorOptions options, boolean printing) {
 		SplittableRandom random = new SplittableRandom(options.seed() ^ 0x5EED);
@@ -86,8 +89,8 @@ final class Simulator {
 	}
 
 	/**
-	 * Make the whole run: genesis, faults, and the return to order.
-	 * @return what happened
+	 * Perform the entire run: bootstrap, faults and convergence.
+	 * @return the report of the run
 	 */
 	SimulatorReport run() {
 		checked(() -> {
@@ -138,7 +141,7 @@ final class Simulator {
 	}
 
 	/**
-	 * End all faults; the group must find back to order in bounded time.
+	 * Stop all faults and check that the group converges in bounded time.
 	 */
 	void converge() {
 		this.faults.stop();
@@ -147,8 +150,8 @@ final class Simulator {
 	}
 
 	/**
-	 * Why the group was allowed not to return to order.
-	 * @return the reason, {@code null} if it returned
+	 * Return the reason why the group was not required to converge.
+	 * @return the reason, or {@code null} if it converged
 	 */
 	@Nullable Excuse excuse() {
 		return this.excuse;
@@ -165,8 +168,8 @@ final class Simulator {
 	}
 
 	/**
-	 * Clients are served, also while members outside the healed quorum are deaf, mute, or
-	 * linked in part.
+	 * Check that clients are served, even while members outside the healed quorum cannot
+	 * receive, cannot send, or are only partly connected.
 	 */
 	void serve() {
 		until("L8-LIVENESS-PROGRESS", "each client completes a command", this.workload::allAreServed,
@@ -174,7 +177,8 @@ final class Simulator {
 	}
 
 	/**
-	 * While clients go on, no log keeps what it has now.
+	 * Check that every log is eventually truncated past its current end while clients
+	 * keep writing.
 	 */
 	void cutLogs() {
 		if (this.options.takesCheckpoints()) {
@@ -191,15 +195,17 @@ final class Simulator {
 	}
 
 	/**
-	 * A machine joins, and becomes a member of a group of healed ones when the change
-	 * before is complete; that succeeds.
+	 * Check that a reconfiguration succeeds without faults. A new machine joins and, once
+	 * any previous reconfiguration is complete, becomes a member along with the healed
+	 * members.
 	 */
 	void changeInPeace() {
 		List<String> newcomers = new ArrayList<>(List.of(joined()));
 		while (healedMembers().size() + newcomers.size() < 4) {
 			newcomers.add(joined());
 		}
-		// What an operator asked for before may have come meanwhile; it completes first
+		// An earlier request of the operator may have taken effect by now, and must
+		// complete first
 		long last = this.cluster.epochs().latest();
 		if (last > 0) {
 			completes(last);
@@ -266,10 +272,10 @@ final class Simulator {
 	}
 
 	/**
-	 * Run until something is so.
-	 * @param goal what is to be reached
-	 * @param condition whether it is
-	 * @param limitNanos how long it may take
+	 * Run until a condition holds.
+	 * @param goal a description of the condition
+	 * @param condition the condition
+	 * @param limitNanos the time limit
 	 */
 	void until(String goal, BooleanSupplier condition, long limitNanos) {
 		until("LIVENESS", goal, condition, limitNanos);
@@ -286,7 +292,8 @@ final class Simulator {
 	}
 
 	/**
-	 * How long those without state may take to get it, if only one member can give it.
+	 * Return how long the recovering replicas may take to fetch the state if only one
+	 * member can serve it.
 	 */
 	private long transferNanos() {
 		long fetching = this.cluster
@@ -295,8 +302,9 @@ final class Simulator {
 	}
 
 	/**
-	 * Do something; if it fails, say in which run, where, and what happened before.
-	 * @param action what to do
+	 * Run an action. If it fails, add the run, the step and the preceding events to the
+	 * failure.
+	 * @param action the action
 	 */
 	void checked(Runnable action) {
 		try {

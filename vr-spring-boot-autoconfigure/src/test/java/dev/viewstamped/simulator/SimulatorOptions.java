@@ -18,39 +18,43 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: everything that its seed decides. Intervals are means; 0 means never.
+ * The options of one run, all derived from its seed. Intervals are means, and 0 disables
+ * the event.
  *
  * @param seed the seed
- * @param replicas size of the group
- * @param clients clients in processes of their own
- * @param localClients whether each replica's process has a client too
- * @param packets the network while there are faults
- * @param faultNanos how long there are faults
- * @param faultsInGenesis whether faults begin before the group is formed
- * @param crashIntervalNanos time between crashes
- * @param partitionIntervalNanos time between partitions
- * @param pauseIntervalNanos time between pauses
- * @param clogIntervalNanos time between links that are clogged
- * @param clientCrashIntervalNanos time between crashes of clients
- * @param viewChangeTimeoutNanos silence after which a primary is suspected
- * @param maxBatch entries in one Prepare
- * @param maxBatchBytes bytes of the entries in one message, unless it is one entry
- * @param clientWindow requests in flight per session
- * @param maxRequestsInFlight uncommitted requests that a primary takes
- * @param maxSessions sessions in the client table
- * @param maxReplyBytes bytes of results that the client table keeps
- * @param minSessionIdleNanos idle time after which a session may be evicted
- * @param requestProbability how likely a client makes a call at each of its ticks
- * @param maxClockSkewNanos how far wall clocks differ
- * @param maxDriftPartsPerMillion how much faster or slower clocks run
- * @param checkpoints settings of checkpoints
- * @param ballast what each command writes besides
- * @param backgroundNanos mean of the time that work takes that is not done on the loop
- * @param disk disks in durable mode, {@code null} in memory mode
- * @param operatorNanos time between two actions of an operator who changes the group
- * @param leases whether primaries read on leases, machines are suspended, and some
- * queries are worked out beside the loop
- * @param ownBounds whether every second member allows fewer sessions, and less in each
+ * @param replicas the group size
+ * @param clients the number of clients that run in their own processes
+ * @param localClients whether each replica's process also hosts a client
+ * @param packets the network settings during the fault phase
+ * @param faultNanos the duration of the fault phase
+ * @param faultsInGenesis whether faults start before the group is bootstrapped
+ * @param crashIntervalNanos the interval between crashes
+ * @param partitionIntervalNanos the interval between partitions
+ * @param pauseIntervalNanos the interval between pauses
+ * @param clogIntervalNanos the interval between clogged links
+ * @param clientCrashIntervalNanos the interval between client crashes
+ * @param viewChangeTimeoutNanos how long a primary may be silent before it is suspected
+ * @param maxBatch the maximum number of entries in one Prepare
+ * @param maxBatchBytes the maximum size of the entries in one message, unless it has only
+ * one entry
+ * @param clientWindow the maximum number of requests in flight per session
+ * @param maxRequestsInFlight the maximum number of uncommitted requests that a primary
+ * accepts
+ * @param maxSessions the maximum number of sessions in the client table
+ * @param maxReplyBytes the maximum size of the results that the client table caches
+ * @param minSessionIdleNanos the idle time after which a session may be evicted
+ * @param requestProbability the probability that a client makes a call on each tick
+ * @param maxClockSkewNanos the maximum skew between wall clocks
+ * @param maxDriftPartsPerMillion the maximum clock drift, in either direction
+ * @param checkpoints the checkpoint settings
+ * @param ballast the additional data that each command writes
+ * @param backgroundNanos the mean duration of a background task
+ * @param disk the disk settings in durable mode, or {@code null} in memory mode
+ * @param operatorNanos the interval between actions of the simulated operator
+ * @param leases whether primaries serve reads under leases, machines can be suspended,
+ * and some queries are evaluated off the event loop
+ * @param ownBounds whether every second member allows fewer sessions and a smaller window
+ * per session
  */
 record SimulatorOptions(long seed, int replicas, int clients, boolean localClients, PacketOptions packets,
 		long faultNanos, boolean faultsInGenesis, long crashIntervalNanos, long partitionIntervalNanos,
@@ -62,7 +66,10 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	static final int MAX_COMMAND_BYTES = 200;
 
-	/** How many times the mean: some commands beside the loop take too long. */
+	/**
+	 * The command timeout, as a multiple of the mean task duration. It is low enough that
+	 * some commands off the event loop time out.
+	 */
 	private static final int LONGEST_COMMAND = 3;
 
 	private static final long MAX_REPLY_BYTES = 1 << 20;
@@ -83,13 +90,16 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	private static final int FIRST_SERVICE_SEED = 6;
 
-	/** Each member's process has one, and they would evict each other for ever. */
+	/**
+	 * The minimum session limit. Every member's process has a session, and with a lower
+	 * limit the sessions would evict each other forever.
+	 */
 	private static final int SERVICE_SESSIONS = 16;
 
 	private static final int[] SIZES = { 3, 3, 3, 5, 5, 4, 1, 3, 7, 2 };
 
 	/**
-	 * A run with faults at rates that the seed decides.
+	 * Return the options for a run whose fault rates are derived from the seed.
 	 * @param seed the seed
 	 * @return the options
 	 */
@@ -98,13 +108,14 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		int replicas = SIZES[random.nextInt(SIZES.length)];
 		long timeout = random.nextLong(200, 501) * MILLI;
 		boolean faultsInGenesis = random.nextInt(4) == 0;
-		// Genesis is short and its messages are few: only a bad network tries all of it
+		// Bootstrap is brief and sends few messages, so only a bad network exercises all
+		// of it
 		double more = faultsInGenesis ? 0.15 : 0;
 		PacketOptions packets = new PacketOptions(random.nextLong(50_000, MILLI), random.nextLong(100_000, 5 * MILLI),
 				random.nextBoolean() ? random.nextDouble(0.02) : 0, 2 * timeout,
 				more + (random.nextBoolean() ? random.nextDouble(0.2) : 0),
 				more + (random.nextBoolean() ? random.nextDouble(0.3) : 0), 0.5, random.nextInt(20, 1000));
-		// Small ones make logs travel in many pieces
+		// Small batches force logs to be transferred in many chunks
 		SplittableRandom batchRandom = random.split();
 		int maxBatchBytes = (batchRandom.nextInt(4) == 0) ? batchRandom.nextInt(50, 500) : MAX_BATCH_BYTES;
 		return new SimulatorOptions(seed, replicas, random.nextInt(1, 4), random.nextBoolean() || runsService(seed),
@@ -123,9 +134,9 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * A run without faults, for scripts.
+	 * Return the options for a scripted run without random faults.
 	 * @param seed the seed
-	 * @param replicas size of the group
+	 * @param replicas the group size
 	 * @return the options
 	 */
 	static SimulatorOptions quiet(long seed, int replicas) {
@@ -133,10 +144,11 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * A run without faults, for scripts, in which a log is sent in small pieces.
+	 * Return the options for a scripted run without random faults, in which logs are sent
+	 * in small chunks.
 	 * @param seed the seed
-	 * @param replicas size of the group
-	 * @param maxBatchBytes bytes of the entries in one message
+	 * @param replicas the group size
+	 * @param maxBatchBytes the maximum size of the entries in one message
 	 * @return the options
 	 */
 	static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
@@ -146,30 +158,30 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * This run with checkpoints.
-	 * @param options when they are taken
+	 * Return a copy of these options with checkpoints.
+	 * @param options the checkpoint settings
 	 */
 	SimulatorOptions with(CheckpointOptions options) {
 		return with(options, this.disk, this.leases, this.ownBounds);
 	}
 
 	/**
-	 * This run in durable mode.
-	 * @param options the disks
+	 * Return a copy of these options in durable mode.
+	 * @param options the disk settings
 	 */
 	SimulatorOptions with(DiskOptions options) {
 		return with(this.checkpoints, options, this.leases, this.ownBounds);
 	}
 
 	/**
-	 * This run with leases.
+	 * Return a copy of these options with leases.
 	 */
 	SimulatorOptions withLeases() {
 		return with(this.checkpoints, this.disk, true, this.ownBounds);
 	}
 
 	/**
-	 * This run with members that differ in the bounds of sessions.
+	 * Return a copy of these options in which members have different session limits.
 	 */
 	SimulatorOptions withOwnBounds() {
 		return with(this.checkpoints, this.disk, this.leases, true);
@@ -187,26 +199,27 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * Whether checkpoints are taken, and logs are cut.
+	 * Return whether checkpoints are taken and logs are truncated.
 	 */
 	boolean takesCheckpoints() {
 		return this.checkpoints.intervalOps() != Integer.MAX_VALUE;
 	}
 
 	/**
-	 * Whether a member keeps its promises on a disk.
+	 * Return whether a member stores its persistent state on disk.
 	 */
 	boolean isDurable(int memberId) {
 		return this.disk != null && (this.disk.everywhere() || memberId % 2 == 1);
 	}
 
-	// What came later has random sources of its own, so that seeds mean what they meant
+	// Return a separate random source for one purpose, so that adding an option does not
+	// change the runs of existing seeds.
 	private static SplittableRandom random(long seed, int purpose) {
 		return new SplittableRandom(seed * 31 + purpose);
 	}
 
 	/**
-	 * Whether checkpoints are taken in the run of a seed.
+	 * Return whether the run with the given seed takes checkpoints.
 	 */
 	static boolean takesCheckpoints(long seed) {
 		return random(seed, 1).nextInt(3) != 0;
@@ -221,8 +234,8 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		long intervalNanos = random.nextBoolean() ? 0 : random.nextLong(timeoutNanos / 4);
 		long stateBytes = 2000 + ballast(seed).bytes();
 		long keptBytes = random.nextBoolean() ? random.nextLong(5000) : Long.MAX_VALUE;
-		// A transfer takes a hundred messages or so, as one member may give pages to all
-		// others at a time
+		// Limit a transfer to about 100 messages, since one member may serve pages to all
+		// others concurrently
 		int pageBytes = (int) (stateBytes / 100)
 				+ ((random.nextInt(3) == 0) ? random.nextInt(50, 500) : random.nextInt(500, 20_000));
 		return new CheckpointOptions(random.nextInt(3, 61), intervalBytes, intervalNanos, random.nextInt(0, 51),
@@ -244,43 +257,43 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * Whether the run of a seed is in durable mode.
+	 * Return whether the run with the given seed uses durable mode.
 	 */
 	static boolean isDurable(long seed) {
 		return random(seed, 5).nextBoolean();
 	}
 
 	/**
-	 * Whether in the run of a seed the group changes.
+	 * Return whether the run with the given seed reconfigures the group.
 	 */
 	static boolean isChanging(long seed) {
 		return seed % 3 != 0;
 	}
 
 	/**
-	 * Whether some commands run beside the loop.
+	 * Return whether some commands run off the event loop.
 	 */
 	boolean commandsBesideTheLoop() {
 		return this.faultNanos > 0 && random(this.seed, 12).nextBoolean();
 	}
 
 	/**
-	 * Whether members run several releases, which are replaced by each other.
+	 * Return whether members run different releases and are upgraded and rolled back.
 	 */
 	boolean mixesReleases() {
 		return this.faultNanos > 0 && random(this.seed, 13).nextInt(3) == 0;
 	}
 
 	/**
-	 * Whether there are leases in the run of a seed.
+	 * Return whether the run with the given seed uses leases.
 	 */
 	static boolean leases(long seed) {
 		return random(seed, 8).nextBoolean();
 	}
 
 	/**
-	 * Whether members run the service of production beside the recording one, with alarms
-	 * and locks.
+	 * Return whether members run the production service, with alarms and locks, alongside
+	 * the recording service.
 	 */
 	boolean runsService() {
 		return this.faultNanos > 0 && runsService(this.seed);
@@ -325,8 +338,8 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * The state quota of a member. In some runs the members have different quotas, all
-	 * smaller than what the workload writes.
+	 * Return the state quota of a member. In some runs, the members have different
+	 * quotas, all smaller than what the workload writes.
 	 */
 	long stateQuotaBytes(int memberId) {
 		return (this.seed % SEEDS_PER_QUOTA == FIRST_QUOTA_SEED) ? largestStateQuotaBytes() / (1 + memberId % 2)

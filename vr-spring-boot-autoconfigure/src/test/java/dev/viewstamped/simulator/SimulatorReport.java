@@ -5,22 +5,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What happened in one run, or in many.
+ * Statistics for one or more runs.
  *
- * @param runsBySize number of runs for each size of a group
- * @param steps steps of replicas, each of them checked
- * @param packets what the network did to packets of each type
- * @param faults other faults
- * @param progress what members did for a long life
- * @param views views begun
- * @param recoveries replicas that recovered
- * @param commits commands executed
- * @param acknowledged commands acknowledged
- * @param didNotHappen commands that did not happen, as their client was told
- * @param unknown commands with unknown outcome
- * @param reads queries answered
- * @param simulatedNanos time that passed in the runs
- * @param hash hash of all events, whatever the order of the runs
+ * @param runsBySize the number of runs for each group size
+ * @param steps the number of replica steps, each of which was checked
+ * @param packets the network statistics by message type
+ * @param faults the counts of other faults
+ * @param progress the counts of housekeeping events
+ * @param views the number of views started
+ * @param recoveries the number of replica recoveries
+ * @param commits the number of committed commands
+ * @param acknowledged the number of acknowledged commands
+ * @param didNotHappen the number of commands reported to their client as not executed
+ * @param unknown the number of commands with an unknown outcome
+ * @param reads the number of completed queries
+ * @param simulatedNanos the total simulated time
+ * @param hash a hash of all events, independent of the order of the runs
  */
 record SimulatorReport(SortedMap<Integer, Integer> runsBySize, long steps, SortedMap<String, PacketCount> packets,
 		SortedMap<FaultInjector.Kind, Long> faults, SortedMap<Progress.Kind, Long> progress, long views,
@@ -67,8 +67,8 @@ record SimulatorReport(SortedMap<Integer, Integer> runsBySize, long steps, Sorte
 	}
 
 	/**
-	 * The report for people.
-	 * @return several lines
+	 * Format this report for display.
+	 * @return the multi-line text
 	 */
 	String text() {
 		StringBuilder text = new StringBuilder();

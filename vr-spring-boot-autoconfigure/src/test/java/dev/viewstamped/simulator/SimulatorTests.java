@@ -12,18 +12,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Random runs, in parallel on the cores. {@code -Dseeds=N} makes N of them,
- * {@code -DfirstSeed=S} begins at another seed, {@code -Dseed=S} makes one and prints its
- * events.
+ * Random simulator runs, executed in parallel on all cores. {@code -Dseeds=N} sets the
+ * number of runs, {@code -DfirstSeed=S} sets the first seed, and {@code -Dseed=S}
+ * performs a single run and prints its events.
  */
 class SimulatorTests {
 
 	private static final int SEEDS = 400;
 
-	/** With fewer runs something rare may be missing. */
+	/**
+	 * The minimum number of runs for the coverage check. Fewer runs may miss a rare
+	 * event.
+	 */
 	private static final int COVERING_SEEDS = 400;
 
-	/** So 20,000 runs have each kind of fault a thousand times. */
+	/** Requires each kind of fault to occur at least 1,000 times in 20,000 runs. */
 	private static final int RUNS_PER_FAULT = 20;
 
 	@Test
@@ -44,7 +47,7 @@ class SimulatorTests {
 		}
 	}
 
-	/** Of which nothing is like it among the first ones. */
+	/** Seeds that once failed in a way that the default seeds do not cover. */
 	@ParameterizedTest
 	@Tag("slow")
 	@ValueSource(

@@ -18,12 +18,15 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * What must hold in all replicas together, looked at after each step of any of them. The
- * name of a check begins with the number of the invariant in the protocol's notes.
+ * Checks the invariants that span all replicas, after every step of any replica. The name
+ * of each check starts with the number of its invariant, as listed in docs/simulator.md.
  */
 final class StateChecker {
 
-	/** Entries that a primary makes itself: of newcomers, and where epochs end. */
+	/**
+	 * Headroom for the entries that a primary creates itself, to admit newcomers and to
+	 * end epochs.
+	 */
 	private static final int OWN_ENTRIES = 4;
 
 	private final Map<Integer, Life> lives = new TreeMap<>();
@@ -60,7 +63,7 @@ final class StateChecker {
 	}
 
 	/**
-	 * The commands that a group has executed.
+	 * Return the commands that a group has applied.
 	 * @param groupId the group
 	 * @return the commands
 	 */
@@ -69,7 +72,8 @@ final class StateChecker {
 	}
 
 	/**
-	 * What a group has committed, commands and all other entries.
+	 * Return the number of entries that a group has committed, including those that are
+	 * not commands.
 	 * @param groupId the group
 	 * @return the number of entries
 	 */
@@ -78,9 +82,9 @@ final class StateChecker {
 	}
 
 	/**
-	 * What a member's process has.
-	 * @param memberId its member id
-	 * @return its inside, {@code null} if it is not up
+	 * Return the internal state of a member's process.
+	 * @param memberId the member ID
+	 * @return the internal state, or {@code null} if the member is not running
 	 */
 	@Nullable Inside inside(int memberId) {
 		Life life = this.lives.get(memberId);
@@ -88,37 +92,37 @@ final class StateChecker {
 	}
 
 	/**
-	 * What is known of the epochs of groups.
+	 * Return the checker for epochs.
 	 */
 	EpochChecker epochs() {
 		return this.epochs;
 	}
 
 	/**
-	 * What becomes of alarms, where members run the service of production.
+	 * Return the checker for alarms, which is used in runs with the production service.
 	 */
 	AlarmChecker alarms() {
 		return this.alarms;
 	}
 
 	/**
-	 * Who has which lock there.
+	 * Return the checker for locks, which is used in runs with the production service.
 	 */
 	LockChecker locks() {
 		return this.locks;
 	}
 
 	/**
-	 * What disks must have.
+	 * Return the checker for disks.
 	 */
 	DurabilityChecker disks() {
 		return this.disks;
 	}
 
 	/**
-	 * What the disk of a member had is lost.
+	 * Record that a member lost the contents of its disk.
 	 * @param memberId the member
-	 * @param had what it had
+	 * @param had the lost contents
 	 */
 	void diskLost(int memberId, Kept had) {
 		this.changes++;
@@ -126,10 +130,11 @@ final class StateChecker {
 	}
 
 	/**
-	 * A process was started.
-	 * @param memberId its member id
-	 * @param lifeNumber 1 for its first process, and so on
-	 * @param inside what it has; {@code null} if only its reports are to be looked at
+	 * Record that a process started.
+	 * @param memberId the member ID
+	 * @param lifeNumber the sequence number of the process, starting at 1
+	 * @param inside the internal state of the process, or {@code null} if only its
+	 * reports are checked
 	 */
 	void started(int memberId, int lifeNumber, @Nullable Inside inside) {
 		this.changes++;
@@ -139,8 +144,8 @@ final class StateChecker {
 	}
 
 	/**
-	 * A replica was dropped.
-	 * @param memberId its member id
+	 * Record that a replica crashed.
+	 * @param memberId the member ID
 	 */
 	void crashed(int memberId) {
 		this.changes++;
@@ -152,7 +157,7 @@ final class StateChecker {
 	}
 
 	/**
-	 * A replica sent a message.
+	 * Check a message that a replica sent.
 	 * @param message the message
 	 */
 	void sent(PeerMessage message) {
@@ -165,10 +170,10 @@ final class StateChecker {
 	}
 
 	/**
-	 * A message arrives at a replica.
-	 * @param memberId its member id
+	 * Deliver a message to a replica and check its effect.
+	 * @param memberId the member ID of the receiver
 	 * @param message the message
-	 * @param delivery hands it over
+	 * @param delivery performs the delivery
 	 */
 	void deliver(int memberId, PeerMessage message, Runnable delivery) {
 		Life life = this.lives.get(memberId);
@@ -190,22 +195,22 @@ final class StateChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step, and was given no state.
-	 * @param memberId its member id
-	 * @param lifeNumber 1 for its first process, and so on
-	 * @param report its report
-	 * @param applied all that this life has executed
+	 * Check a replica whose state was never restored, after a step.
+	 * @param memberId the member ID
+	 * @param lifeNumber the sequence number of the process, starting at 1
+	 * @param report the replica's report
+	 * @param applied all commands that this incarnation has applied
 	 */
 	void observe(int memberId, int lifeNumber, ReplicaReport report, List<Applied> applied) {
 		observe(memberId, lifeNumber, report, Executed.all(applied));
 	}
 
 	/**
-	 * Look at a replica that made a step.
-	 * @param memberId its member id
-	 * @param lifeNumber 1 for its first process, and so on
-	 * @param report its report
-	 * @param executed all that this life has executed
+	 * Check a replica after a step.
+	 * @param memberId the member ID
+	 * @param lifeNumber the sequence number of the process, starting at 1
+	 * @param report the replica's report
+	 * @param executed everything that this incarnation has applied
 	 */
 	void observe(int memberId, int lifeNumber, ReplicaReport report, Executed executed) {
 		Life life = this.lives.computeIfAbsent(memberId, (id) -> new Life(id, lifeNumber, null));
@@ -220,11 +225,11 @@ final class StateChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step, and is and has the same as after the step
-	 * before. That was looked at, so nothing is left to do but to see that its log has
-	 * what it had: provided that what it was compared with is also the same.
-	 * @param memberId its member id
-	 * @return {@code false} if it has to be looked at again
+	 * Check a replica after a step that changed neither its report nor its state. If the
+	 * state that it was last checked against is also unchanged, it is enough to verify
+	 * that its log still holds the same entries.
+	 * @param memberId the member ID
+	 * @return {@code false} if a full check is needed
 	 */
 	boolean observeSame(int memberId) {
 		Life life = this.lives.get(memberId);
@@ -236,14 +241,16 @@ final class StateChecker {
 	}
 
 	/**
-	 * How often anything has changed that all are compared with: processes, what is
-	 * committed, and what is on disks. What others report is compared when they do.
+	 * Return the change count of the shared state that every replica is checked against:
+	 * processes, committed entries and disks. The reports of other replicas are compared
+	 * when those replicas are checked.
 	 */
 	private long changes() {
 		return this.changes + this.commits.additions() + this.disks.changes();
 	}
 
-	// Answers that tell of lives are facts, whoever tells them
+	// Return whether a message comes from a superseded incarnation. Responses that report
+	// incarnations are exempt, because they are valid regardless of their sender.
 	private static boolean isFromDeadLife(Inside inside, PeerMessage message) {
 		return message.header().groupId().equals(inside.groupId())
 				&& message.header().incarnation() < inside.knownIncarnation(message.header().from())
@@ -288,7 +295,7 @@ final class StateChecker {
 	}
 
 	/**
-	 * Told of each command that some replica is the first to execute.
+	 * Listener that is notified when a command is first applied by any replica.
 	 */
 	interface Listener {
 
@@ -297,10 +304,11 @@ final class StateChecker {
 	}
 
 	/**
-	 * What a replica may not exceed.
+	 * The limits that a replica must not exceed.
 	 *
-	 * @param requestsInFlight uncommitted requests that a primary takes
-	 * @param sessions sessions in the client table
+	 * @param requestsInFlight the maximum number of uncommitted requests that a primary
+	 * accepts
+	 * @param sessions the maximum number of sessions in the client table
 	 */
 	record Limits(int requestsInFlight, int sessions) {
 

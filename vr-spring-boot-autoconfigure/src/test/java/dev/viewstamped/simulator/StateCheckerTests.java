@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link StateChecker}: each fabricated bad history is found.
+ * Tests for {@link StateChecker}, which must detect each fabricated invalid history.
  */
 class StateCheckerTests {
 

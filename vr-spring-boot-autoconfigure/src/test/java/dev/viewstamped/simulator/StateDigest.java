@@ -3,7 +3,7 @@ package dev.viewstamped.simulator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state in two numbers, kept up while it changes.
+ * Two digests of a state, maintained incrementally as it changes.
  */
 final class StateDigest {
 
@@ -12,16 +12,16 @@ final class StateDigest {
 	private long contents;
 
 	/**
-	 * All commands that led to the state, in order.
-	 * @return the number
+	 * Return the digest of all commands that produced the state, in order.
+	 * @return the digest
 	 */
 	long history() {
 		return this.history;
 	}
 
 	/**
-	 * All keys and values, in no order.
-	 * @return the number
+	 * Return the order-independent digest of all keys and values.
+	 * @return the digest
 	 */
 	long contents() {
 		return this.contents;
@@ -32,11 +32,11 @@ final class StateDigest {
 	}
 
 	/**
-	 * A command was executed.
-	 * @param opNumber op-number of its log entry
-	 * @param timestampNanos replicated time of the entry
+	 * Add an executed command to the history digest.
+	 * @param opNumber the op-number of its log entry
+	 * @param timestampNanos the replicated timestamp of the entry
 	 * @param command the command
-	 * @param reply what its client is told
+	 * @param reply the reply to the client
 	 */
 	void executed(long opNumber, long timestampNanos, String command, String reply) {
 		long mixed = this.history;
@@ -47,10 +47,10 @@ final class StateDigest {
 	}
 
 	/**
-	 * A key has another value.
+	 * Update the contents digest for a changed value.
 	 * @param key the key
-	 * @param before the value before, or {@code null}
-	 * @param after the value now
+	 * @param before the old value, or {@code null}
+	 * @param after the new value
 	 */
 	void changed(String key, @Nullable Object before, Object after) {
 		if (before != null) {

@@ -1,17 +1,17 @@
 package dev.viewstamped.simulator;
 
 /**
- * How bad a disk is.
+ * The fault settings of a simulated disk.
  *
- * @param syncErrorProbability how many synchronizations fail
- * @param corruptionProbability how many synchronized sectors are found corrupt after a
+ * @param syncErrorProbability the probability that a sync fails
+ * @param corruptionProbability the probability that a synced sector is corrupt after a
  * crash
- * @param capacityBytes bytes that all files may have together
+ * @param capacityBytes the maximum total size of all files
  */
 record StorageOptions(double syncErrorProbability, double corruptionProbability, long capacityBytes) {
 
 	/**
-	 * A disk that loses and damages nothing but what was not synchronized before a crash.
+	 * Return options for a disk whose only fault is to lose unsynced writes in a crash.
 	 * @return the options
 	 */
 	static StorageOptions reliable() {

@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * A scripted run: a sentence for each thing that happens. Everything is checked as in a
- * random run. Client 0 is in a process of its own and talks to all replicas. Members are
- * numbers; where messages are named by sender, receiver and kinds, -1 stands for any end
- * and no kinds for all.
+ * A scripted simulator run, written as a chain of steps. All invariants are checked as in
+ * a random run. Client 0 runs in its own process and connects to all replicas. Members
+ * are identified by number. Where a step selects messages by sender, receiver and type,
+ * -1 matches any node and an empty list of types matches all types.
  */
 public final class Story extends ChangeStory<Story> {
 
 	/**
-	 * Stands for client 0 where the sender or receiver of messages is named.
+	 * Denotes client 0 as the sender or receiver of a message.
 	 */
 	public static final int CLIENT = -2;
 
@@ -43,8 +43,8 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with processes that have just been started.
-	 * @param replicas size of the group
+	 * Start a story with newly started processes that have not bootstrapped yet.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story begin(int replicas) {
@@ -52,9 +52,9 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with members that have a state quota: 4,096 bytes for even ids, and half of
-	 * that for odd ones.
-	 * @param replicas the size of the group
+	 * Start a story with members that have a state quota of 4,096 bytes for even IDs and
+	 * half of that for odd IDs.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story beginWithQuotas(int replicas) {
@@ -62,8 +62,8 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed.
-	 * @param replicas size of the group
+	 * Start a story with a bootstrapped group.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story formed(int replicas) {
@@ -71,9 +71,9 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed, whose members are no more bound by what earlier
-	 * lives may have granted, and whose primary has a lease.
-	 * @param replicas size of the group
+	 * Start a story with a bootstrapped group whose primary holds a lease. Any lease that
+	 * an earlier incarnation may have granted has expired.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story formedWithLeases(int replicas) {
@@ -81,9 +81,10 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed, and whose backups hear of no commit before the
-	 * primary knows of it: one that reads on leases does not tell them earlier.
-	 * @param replicas size of the group
+	 * Start a story with a bootstrapped group whose backups never learn of a commit
+	 * before the primary does. This enables leases, because a primary that uses leases
+	 * does not announce commits early.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story formedWithLateCommits(int replicas) {
@@ -91,9 +92,9 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed, and whose members with odd ids allow half as
-	 * many requests in flight, and half as many sessions.
-	 * @param replicas size of the group
+	 * Start a story with a bootstrapped group in which members with odd IDs allow half as
+	 * many requests in flight and half as many sessions.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story formedWithOwnBounds(int replicas) {
@@ -101,8 +102,8 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group in durable mode with leases.
-	 * @param replicas size of the group
+	 * Start a story with a group in durable mode that uses leases.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story durableWithLeases(int replicas) {
@@ -113,8 +114,9 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed, and sends each entry by itself.
-	 * @param replicas size of the group
+	 * Start a story with a bootstrapped group that sends each entry in a separate
+	 * message.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story formedWithSingleEntries(int replicas) {
@@ -122,8 +124,8 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group in durable mode that is formed.
-	 * @param replicas size of the group
+	 * Start a story with a bootstrapped group in durable mode.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story durable(int replicas) {
@@ -132,8 +134,9 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group whose members with odd ids only are in durable mode.
-	 * @param replicas size of the group
+	 * Start a story with a group in which only the members with odd IDs are in durable
+	 * mode.
+	 * @param replicas the group size
 	 * @return the story
 	 */
 	public static Story durableAtEverySecondMember(int replicas) {
@@ -144,10 +147,10 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed and takes checkpoints, of which little fits in
-	 * one message. The log is cut as soon as can be.
-	 * @param replicas size of the group
-	 * @param intervalOps commands from one checkpoint to the next
+	 * Start a story with a bootstrapped group that takes checkpoints and transfers them
+	 * in small messages. The log is truncated as early as possible.
+	 * @param replicas the group size
+	 * @param intervalOps the number of commands between checkpoints
 	 * @return the story
 	 */
 	public static Story formedWithCheckpoints(int replicas, int intervalOps) {
@@ -155,11 +158,11 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed and takes checkpoints, of which little fits in
-	 * one message.
-	 * @param replicas size of the group
-	 * @param intervalOps commands from one checkpoint to the next
-	 * @param keptEntries how much more of the log is kept than has to be
+	 * Start a story with a bootstrapped group that takes checkpoints and transfers them
+	 * in small messages.
+	 * @param replicas the group size
+	 * @param intervalOps the number of commands between checkpoints
+	 * @param keptEntries the number of log entries to retain beyond the minimum
 	 * @return the story
 	 */
 	public static Story formedWithCheckpoints(int replicas, int intervalOps, int keptEntries) {
@@ -169,10 +172,10 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group that is formed, takes a checkpoint after each entry, and has
-	 * little memory.
-	 * @param replicas size of the group
-	 * @param maxLogBytes memory that the log may take
+	 * Start a story with a bootstrapped group that takes a checkpoint after every entry
+	 * and has little memory for its log.
+	 * @param replicas the group size
+	 * @param maxLogBytes the maximum memory for the log
 	 */
 	public static Story formedWithSmallLogs(int replicas, long maxLogBytes) {
 		return new Story(SimulatorOptions.quiet(1, replicas)
@@ -180,10 +183,10 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Begin with a group in durable mode that is formed and takes checkpoints.
-	 * @param replicas size of the group
-	 * @param intervalOps commands from one checkpoint to the next
-	 * @param keptEntries how much more of the log is kept than has to be
+	 * Start a story with a bootstrapped group in durable mode that takes checkpoints.
+	 * @param replicas the group size
+	 * @param intervalOps the number of commands between checkpoints
+	 * @param keptEntries the number of log entries to retain beyond the minimum
 	 * @return the story
 	 */
 	public static Story durableWithCheckpoints(int replicas, int intervalOps, int keptEntries) {
@@ -202,22 +205,22 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * A message is held on its way.
+	 * Wait until a matching message is held.
 	 */
 	public Story eventuallyHeld(int from, int to, Class<?>... kinds) {
 		return eventually("a message is held", (cluster) -> this.script.isHeld(Place.of(from, to, kinds)));
 	}
 
 	/**
-	 * Client 0 issues a new command.
+	 * Submit a new command from client 0.
 	 */
 	public Story write() {
 		return tell(() -> this.last = client().submit(this.simulator.workload().nextPut()));
 	}
 
 	/**
-	 * Client 0 issues commands, each after the one before was answered.
-	 * @param commands how many
+	 * Submit commands from client 0, waiting for each one to succeed.
+	 * @param commands the number of commands
 	 */
 	public Story writes(int commands) {
 		for (int i = 0; i < commands; i++) {
@@ -227,15 +230,15 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * The process of client 0 dies, and another one takes its place.
+	 * Kill the process of client 0 and start a new one.
 	 */
 	public Story restartClient() {
 		return tell(this.simulator.workload()::restartExternal);
 	}
 
 	/**
-	 * More clients come, in processes of their own, and each issues a command.
-	 * @param clients how many
+	 * Start additional clients in their own processes, each of which submits one command.
+	 * @param clients the number of clients
 	 */
 	public Story crowd(int clients) {
 		return tell(() -> this.simulator.workload().crowd(clients));
@@ -246,7 +249,7 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * The client in the process of a member issues a new command.
+	 * Submit a new command from the client in a member's process.
 	 * @param member the member
 	 */
 	public Story writeAt(int member) {
@@ -258,15 +261,15 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * The last call is answered.
+	 * Wait for the last call to complete, and assert that it succeeded.
 	 */
 	public Story answered() {
 		return ends(Outcome.OK);
 	}
 
 	/**
-	 * The last call ends otherwise than with an answer.
-	 * @param outcomes how it may end
+	 * Wait for the last call to complete, and assert its outcome.
+	 * @param outcomes the acceptable outcomes
 	 */
 	public Story ends(Outcome... outcomes) {
 		eventually("the last call completes", (cluster) -> outcome() != Outcome.PENDING);
@@ -275,7 +278,7 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * The last call has been answered by now.
+	 * Assert that the last call has already succeeded.
 	 */
 	public Story answeredAlready() {
 		return tell(() -> check(outcome() == Outcome.OK, "STORY", "%s should be answered by now", this.last));
@@ -286,8 +289,8 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Time passes.
-	 * @param viewChangeTimeouts how much of it
+	 * Let time pass.
+	 * @param viewChangeTimeouts the duration, in view-change timeouts
 	 */
 	public Story later(double viewChangeTimeouts) {
 		return tell(() -> this.simulator.runFor((long) (viewChangeTimeouts * this.simulator.timeouts(1))));
@@ -299,11 +302,11 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * A primary commits a command, answers, and dies before the others know. The next one
-	 * cannot commit at once what it has inherited.
+	 * Let the primary commit a command, reply, and crash before the others learn of the
+	 * commit. The next primary cannot commit the inherited entry immediately.
 	 * @param next the next primary
-	 * @param dead the primary that dies
-	 * @param other whose acknowledgements do not reach the next one
+	 * @param dead the primary that crashes
+	 * @param other the member whose acknowledgements do not reach the next primary
 	 */
 	public Story inherits(int next, int dead, int other) {
 		return drop(dead, -1, Commit.class).write()
@@ -314,7 +317,7 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Members are normal in a view.
+	 * Wait until the given members are in normal status in a view.
 	 * @param view the view
 	 * @param members the members
 	 */
@@ -324,7 +327,7 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * A member that was restarted has the state again.
+	 * Wait until a restarted member has recovered.
 	 * @param member the member
 	 */
 	public Story recovers(int member) {
@@ -332,9 +335,9 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Something is so now.
-	 * @param what what is so
-	 * @param condition whether it is
+	 * Assert that a condition holds now.
+	 * @param what a description of the condition
+	 * @param condition the condition
 	 */
 	public Story now(String what, Predicate<Cluster> condition) {
 		return tell(() -> check(condition.test(this.simulator.cluster()), "STORY", "expected: %s", what));
@@ -348,16 +351,16 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Look at a member now.
+	 * Inspect the current report of a member.
 	 * @param member the member
-	 * @param look takes its report
+	 * @param look receives the report
 	 */
 	public Story look(int member, Consumer<ReplicaReport> look) {
 		return tell(() -> look.accept(replica(member).report()));
 	}
 
 	/**
-	 * All faults end, and the group finds back to order.
+	 * Stop all faults and wait for the group to converge.
 	 */
 	public Story converges() {
 		return pass().tell(this.simulator::converge);
@@ -368,8 +371,8 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Commands that the group of all normal members has executed.
-	 * @return the number
+	 * Return the number of commands applied by the group of the members in normal status.
+	 * @return the number of commands
 	 */
 	public int executed() {
 		return this.simulator.cluster().checker().canon(groups().iterator().next()).size();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Stories of a group in all kinds of situations. Those that the protocol's notes name are
- * in the package of the scenarios.
+ * General scenarios for a group. The numbered scenarios from docs/protocol.md are in the
+ * {@code scenario} package.
  */
 class StoryTests {
 

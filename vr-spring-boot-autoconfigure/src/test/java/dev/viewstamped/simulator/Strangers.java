@@ -1,8 +1,9 @@
 package dev.viewstamped.simulator;
 
 /**
- * What others see of replicas that do not know where the group is. Replicas dial all
- * those that they exchange messages with; who does not expect them is told so.
+ * Simulates connections from replicas that do not know where the group is. A replica
+ * connects to every peer that it exchanges messages with, and a peer that does not expect
+ * the connection is notified of an unknown peer.
  */
 final class Strangers {
 
@@ -13,7 +14,7 @@ final class Strangers {
 	}
 
 	/**
-	 * Look again and again.
+	 * Check periodically for unexpected connections.
 	 */
 	void watch() {
 		this.cluster.events().after(this.cluster.options().viewChangeTimeoutNanos() / 2, () -> {

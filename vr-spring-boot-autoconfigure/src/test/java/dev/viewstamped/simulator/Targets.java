@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.simulator.ClientLinks.LinkEnd;
 
 /**
- * The addresses that a process outside the group talks to, and its connections there.
+ * The addresses that a process outside the group talks to, and its connections to them.
  */
 final class Targets {
 
@@ -18,13 +18,13 @@ final class Targets {
 
 	private final List<Target> targets = new ArrayList<>();
 
-	/** So many are kept whoever the members are. */
+	/** The number of initial targets, which are retained regardless of membership. */
 	private final int first;
 
 	/**
-	 * Know addresses.
-	 * @param cluster who may be there
-	 * @param end this end of the connections
+	 * Create targets for the given addresses.
+	 * @param cluster the cluster
+	 * @param end the local end of the connections
 	 * @param addresses the addresses
 	 */
 	Targets(Cluster cluster, LinkEnd end, List<String> addresses) {
@@ -51,9 +51,9 @@ final class Targets {
 	}
 
 	/**
-	 * The target that a replica is at.
+	 * Return the index of the target at a replica's address.
 	 * @param replica the replica
-	 * @return the target, -1 if it is none
+	 * @return the index, or -1 if there is no such target
 	 */
 	int indexOf(SimulatedReplica replica) {
 		for (int i = 0; i < this.targets.size(); i++) {
@@ -65,7 +65,8 @@ final class Targets {
 	}
 
 	/**
-	 * Have targets for these members too, and forget those that were followed before.
+	 * Add targets for the given members, replacing those that were added for earlier
+	 * members.
 	 * @param members the members
 	 */
 	void follow(List<Member> members) {
@@ -82,7 +83,7 @@ final class Targets {
 	}
 
 	/**
-	 * Connect to who is up.
+	 * Connect to all targets that are running.
 	 */
 	void connect() {
 		if (new Directory(this.cluster).isNeeded(this.targets.stream().map((target) -> target.address).toList())) {

@@ -20,15 +20,18 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * A group goes on to newer versions only when all who read its log have just said that
- * they can, and never goes back.
+ * Checks that a group upgrades to newer versions only when every replica that reads its
+ * log has recently reported support for them, and that it never downgrades.
  */
 final class UpgradeChecker {
 
-	/** A primary may have looked at its clock a moment ago. */
+	/** Allows for the primary having read its clock slightly earlier. */
 	private static final double TOLERANCE = 1.05;
 
-	/** A standby that was silent for longer has no place any more, by its own clock. */
+	/**
+	 * A standby that is silent for longer than this, by its own clock, is no longer part
+	 * of the group.
+	 */
 	private static final int GONE_TIMEOUTS = 25;
 
 	private final Cluster cluster;
@@ -48,7 +51,7 @@ final class UpgradeChecker {
 	}
 
 	/**
-	 * The newest versions that a primary has ever had in its log.
+	 * Return the newest versions that any primary has had in its log.
 	 */
 	Versions raised() {
 		return this.raised;
@@ -60,8 +63,8 @@ final class UpgradeChecker {
 	}
 
 	/**
-	 * A replica is about to hear what another one can do. What comes late from an earlier
-	 * life of that one does not count.
+	 * Record the supported versions in a ping that a replica is about to receive. Late
+	 * pings from an earlier incarnation of the sender are ignored.
 	 */
 	void heard(int memberId, Ping ping) {
 		Process process = this.processes.get(memberId);
@@ -73,8 +76,8 @@ final class UpgradeChecker {
 	}
 
 	/**
-	 * A command is executed.
-	 * @param level the level that it sees
+	 * Check the execution of a command.
+	 * @param level the application level that the command sees
 	 */
 	void executes(int memberId, int level) {
 		check(level <= this.agreed.level(), "S17-LEVEL-AGREED",
@@ -89,7 +92,7 @@ final class UpgradeChecker {
 	}
 
 	/**
-	 * A replica has made a step.
+	 * Check a replica after a step.
 	 */
 	void stepped(SimulatedReplica replica) {
 		int id = replica.memberId();
@@ -127,7 +130,7 @@ final class UpgradeChecker {
 		this.raised = this.raised.union(versions);
 		this.cluster.progress().count(Progress.Kind.UPGRADE_BEGUN, 1);
 		if (entry.opNumber() == 1 && report.membership().formedGroup()) {
-			// Founders have reported their versions before the group existed
+			// The initial members reported their versions before the group existed
 			report.configuration().members().forEach((member) -> checkFounder(member.memberId(), versions));
 			return;
 		}
@@ -162,13 +165,16 @@ final class UpgradeChecker {
 				heard);
 	}
 
-	/** By its own clock, which stands still while its machine is suspended. */
+	/**
+	 * Return the time on the member's own clock, which stops while its machine is
+	 * suspended.
+	 */
 	private long nowNanos(int memberId) {
 		return this.cluster.replica(memberId).clock().monotonicNanos();
 	}
 
 	/**
-	 * What a process has said that it can do.
+	 * The versions that a process reported as supported.
 	 */
 	private record Heard(long atNanos, Versions newest, long incarnation) {
 

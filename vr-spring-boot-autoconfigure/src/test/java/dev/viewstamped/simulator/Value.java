@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a key of the service has: a text, and how often it was written.
+ * The value of a key in the simulated service.
  *
- * @param version how often the key was written
- * @param text the text
+ * @param version the number of times that the key has been written
+ * @param text the string value
  */
 record Value(long version, String text) {
 
@@ -19,9 +19,9 @@ record Value(long version, String text) {
 
 	/**
 	 * Execute a command.
-	 * @param before the value of its key, {@code null} if there is none
+	 * @param before the current value of the key, or {@code null} if there is none
 	 * @param command the command
-	 * @return the value after it, {@code null} if it changes nothing
+	 * @return the new value, or {@code null} if the command changes nothing
 	 */
 	static @Nullable Value after(@Nullable Value before, String command) {
 		String[] words = command.split(" ");
@@ -33,9 +33,9 @@ record Value(long version, String text) {
 	}
 
 	/**
-	 * What a command returns.
-	 * @param before the value before it
-	 * @param after the value after it, {@code null} if it changed nothing
+	 * Format the result of a command.
+	 * @param before the old value
+	 * @param after the new value, or {@code null} if the command changed nothing
 	 * @return the result
 	 */
 	static String result(@Nullable Value before, @Nullable Value after) {

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Stories of view changes and of logs that come late.
+ * Scenarios for view changes and for log entries that arrive late.
  */
 class ViewChangeStoryTests {
 
 	/**
-	 * A and C have x, which is not committed; B, D and E start view 1 without it. C is to
-	 * be primary of view 2 and, while it still has its old log, answers a question that E
-	 * asked in view 1. The answer reaches E when both are normal in view 2, where x is
-	 * gone.
+	 * A and C hold the uncommitted entry x, and B, D and E start view 1 without it. C is
+	 * about to become primary of view 2. While it still has its old log, it responds to a
+	 * request that E sent in view 1. The response reaches E when both are in normal
+	 * status in view 2, whose log does not contain x.
 	 */
 	@Test
 	void pieceOfTheLogThatAPrimaryHadBeforeItsViewIsNotOfTheView() {

@@ -20,8 +20,8 @@ import dev.viewstamped.simulator.ViewLog.View;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * There is one group, each of its views has one primary, and a member does not come back
- * in a view that it had left behind when it acknowledged something.
+ * Checks that there is only one group, that each view has only one primary, and that a
+ * member never returns in a view earlier than one in which it sent an acknowledgement.
  */
 final class ViewChecker {
 
@@ -33,17 +33,20 @@ final class ViewChecker {
 
 	private final Map<MemberKey, Long> incarnations = new HashMap<>();
 
-	/** Processes, by the numbers of their lives, that have been normal. */
+	/**
+	 * The processes that have been in normal status, identified by their sequence
+	 * numbers.
+	 */
 	private final Set<Process> entered = new HashSet<>();
 
-	/** For each incarnation, the view in which it became normal first. */
+	/** The view in which each incarnation first reached normal status. */
 	private final Map<Process, View> firstViews = new HashMap<>();
 
 	private final Map<Promised, Set<Process>> promises = new HashMap<>();
 
 	/**
 	 * Create a checker.
-	 * @param disks what disks must have
+	 * @param disks the checker that knows the expected disk contents
 	 */
 	ViewChecker(DurabilityChecker disks) {
 		this.disks = disks;
@@ -62,7 +65,7 @@ final class ViewChecker {
 	}
 
 	/**
-	 * A message arrives at a process.
+	 * Record that a message was delivered to a process.
 	 * @param life the process
 	 * @param message the message
 	 */
@@ -77,9 +80,9 @@ final class ViewChecker {
 	}
 
 	/**
-	 * Look at a replica that made a step.
-	 * @param life the process, with its report of the step before
-	 * @param report its report
+	 * Check a replica after a step.
+	 * @param life the process, which still has the report of the previous step
+	 * @param report the new report
 	 * @param others all processes
 	 */
 	void observe(Life life, ReplicaReport report, Collection<Life> others) {
@@ -97,7 +100,8 @@ final class ViewChecker {
 	}
 
 	/**
-	 * Before a view has its primary, that of an earlier one reads on no lease any more.
+	 * Check that no primary of an earlier view still holds a lease when a new primary
+	 * takes over.
 	 */
 	private static void checkLeases(Life life, ReplicaReport report, Collection<Life> others) {
 		for (Life other : others) {
@@ -158,7 +162,7 @@ final class ViewChecker {
 					"S4-MONOTONE-INCARNATION", "member %d has incarnation %d after %d", id, inside.incarnation(),
 					before);
 		}
-		// The first view of an epoch needs no promises
+		// The first view of an epoch needs no DoViewChange messages
 		if (report.role() == Role.PRIMARY && report.view() > 0 && life.last() != null
 				&& life.last().status() == Status.VIEW_CHANGE) {
 			checkPromises(life, report);
@@ -166,8 +170,9 @@ final class ViewChecker {
 	}
 
 	/**
-	 * Without the promises of lives that ended before another one was recovered below the
-	 * view, there is still a quorum.
+	 * Check that the new primary has a quorum even without the forgotten DoViewChange
+	 * messages. A message is forgotten if a later incarnation of its sender recovered in
+	 * an earlier view.
 	 */
 	private void checkPromises(Life life, ReplicaReport report) {
 		View view = View.of(report);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.InvariantViolation.check;
 
 /**
- * The one log of a view, as far as it is known.
+ * The single log of a view, as far as it is known.
  */
 final class ViewLog {
 
@@ -33,8 +33,8 @@ final class ViewLog {
 	}
 
 	/**
-	 * Some replica has this log.
-	 * @param history its viewstamps
+	 * Merge in the log that a replica holds for this view.
+	 * @param history the viewstamps of the log
 	 */
 	void learn(History history) {
 		if (history.equals(this.learned)) {
@@ -69,9 +69,9 @@ final class ViewLog {
 	}
 
 	/**
-	 * The view's primary says what its log is.
-	 * @param history its viewstamps; those of earlier views are what the view started
-	 * with
+	 * Record the log that the primary of the view announced.
+	 * @param history the viewstamps of the log; those from earlier views form the log
+	 * that the view started with
 	 */
 	void startedWith(History history) {
 		List<History.Run> inherited = history.runs()
@@ -93,7 +93,7 @@ final class ViewLog {
 	 *
 	 * @param groupId the group
 	 * @param epoch the epoch
-	 * @param number the view
+	 * @param number the view number
 	 */
 	record View(UUID groupId, long epoch, long number) {
 
@@ -106,8 +106,8 @@ final class ViewLog {
 		}
 
 		/**
-		 * The view whose log a replica has.
-		 * @param inside the replica
+		 * Return the view whose log a replica holds.
+		 * @param inside the internal state of the replica
 		 * @return the view
 		 */
 		static View ofLog(Inside inside) {
@@ -115,8 +115,8 @@ final class ViewLog {
 		}
 
 		/**
-		 * The view whose log a disk has.
-		 * @param promises what is on the disk
+		 * Return the view whose log a disk holds.
+		 * @param promises the persistent state on the disk
 		 * @return the view
 		 */
 		static View ofLog(PersistentState promises) {
@@ -124,8 +124,8 @@ final class ViewLog {
 		}
 
 		/**
-		 * The view that a disk says its replica is in.
-		 * @param promises what is on the disk
+		 * Return the current view recorded on a disk.
+		 * @param promises the persistent state on the disk
 		 * @return the view
 		 */
 		static View of(PersistentState promises) {
@@ -133,9 +133,9 @@ final class ViewLog {
 		}
 
 		/**
-		 * Whether this view comes before another one: in each epoch they begin again.
+		 * Return whether this view precedes another. View numbers restart in each epoch.
 		 * @param other a view of the same group
-		 * @return {@code true} if it is earlier
+		 * @return {@code true} if this view is earlier
 		 */
 		boolean isBefore(View other) {
 			return this.epoch < other.epoch || (this.epoch == other.epoch && this.number < other.number);

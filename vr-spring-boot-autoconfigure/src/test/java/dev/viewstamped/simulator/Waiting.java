@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * What waits for a process that is paused: messages, of which the machine keeps only so
- * many, and what its other threads have done, which is never dropped.
+ * The inputs that are queued for a paused process. Messages are buffered up to a limit,
+ * whereas the results of background threads are never dropped.
  */
 final class Waiting {
 
@@ -36,8 +36,8 @@ final class Waiting {
 	}
 
 	/**
-	 * The process goes on.
-	 * @param alive whether it is alive
+	 * Process the queued inputs when the process resumes.
+	 * @param alive whether the process is still alive
 	 */
 	void run(BooleanSupplier alive) {
 		while (alive.getAsBoolean() && !this.results.isEmpty()) {

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 import dev.viewstamped.ReadOptions.Consistency;
 
 /**
- * Clients that issue commands and queries, and go on until their process dies.
+ * The simulated clients, which issue commands and queries until their process dies.
  */
 final class Workload implements ProcessListener {
 
@@ -68,7 +68,7 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * The process of the first client dies, and another one takes its place.
+	 * Kill the process of the first client and start a new one.
 	 */
 	void restartExternal() {
 		SimulatedClient client = external();
@@ -77,8 +77,8 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * More clients in processes of their own come and issue a command each.
-	 * @param count how many
+	 * Start additional clients in their own processes, each of which submits one command.
+	 * @param count the number of clients
 	 */
 	void crowd(int count) {
 		for (int i = 0; i < count; i++) {
@@ -89,21 +89,21 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * Issue calls again.
+	 * Resume issuing calls.
 	 */
 	void goOn() {
 		this.requestProbability = BUSY_PROBABILITY;
 	}
 
 	/**
-	 * Issue no further calls.
+	 * Stop issuing calls.
 	 */
 	void stop() {
 		this.requestProbability = 0;
 	}
 
 	/**
-	 * The process of a replica was started: a client is in it.
+	 * Create the local client for a replica process that has started.
 	 * @param replica the replica
 	 */
 	@Override
@@ -117,7 +117,7 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * The process of a replica died, and the client in it.
+	 * Remove the local client of a replica process that has died.
 	 * @param replica the replica
 	 */
 	@Override
@@ -130,9 +130,9 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * The process of a client dies. What it has sent may arrive yet, and its session
-	 * stays. A new process takes its place.
-	 * @return {@code false} if there is no client in a process of its own
+	 * Crash the process of a random client and start a new one. Messages that the old
+	 * client sent may still arrive, and its session remains.
+	 * @return {@code false} if no client runs in its own process
 	 */
 	boolean crashClient() {
 		List<SimulatedClient> some = this.clients.stream().filter(SimulatedClient::isExternal).toList();
@@ -148,24 +148,24 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * Sessions that clients were told are evicted.
-	 * @return the number of answers
+	 * Return how many eviction notices the clients received.
+	 * @return the number of notices
 	 */
 	long evictions() {
 		return this.evictions + this.clients.stream().mapToLong(SimulatedClient::evictions).sum();
 	}
 
 	/**
-	 * Requests that were sent again.
-	 * @return their number
+	 * Return the number of retransmitted requests.
+	 * @return the number of retransmissions
 	 */
 	long repeatedRequests() {
 		return this.repeatedRequests + this.clients.stream().mapToLong(SimulatedClient::repeatedRequests).sum();
 	}
 
 	/**
-	 * Any client.
-	 * @param random decides which
+	 * Pick a random client.
+	 * @param random the source of randomness
 	 * @return the client
 	 */
 	SimulatedClient pick(RandomGenerator random) {
@@ -177,7 +177,7 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * A command that nobody has issued before.
+	 * Return a new, unique command.
 	 * @return the command
 	 */
 	String nextCommand() {
@@ -201,7 +201,7 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * A command that writes key {@code k0}.
+	 * Return a new command that writes key {@code k0}.
 	 * @return the command
 	 */
 	String nextPut() {
@@ -209,7 +209,7 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * The first client in a process of its own.
+	 * Return the first client that runs in its own process.
 	 * @return the client
 	 */
 	SimulatedClient external() {
@@ -217,9 +217,9 @@ final class Workload implements ProcessListener {
 	}
 
 	/**
-	 * Whether each client in a process of its own has got a new command executed since
-	 * this was first asked. Those that have not try again.
-	 * @return {@code true} if all have
+	 * Return whether every client in its own process has had a new command succeed since
+	 * the first call of this method. Clients whose command failed submit another one.
+	 * @return {@code true} if all of them have succeeded
 	 */
 	boolean allAreServed() {
 		boolean all = true;

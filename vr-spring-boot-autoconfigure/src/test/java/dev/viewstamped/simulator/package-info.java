@@ -1,6 +1,7 @@
 /**
- * A whole group in one thread: network, time, faults, clients and checkers around the
- * very replica and client classes of production. One seed is one run.
+ * A deterministic simulator that runs an entire group in one thread. It surrounds the
+ * production replica and client classes with a simulated network, time, faults, clients
+ * and checkers. Each seed determines one run.
  */
 @NullMarked
 package dev.viewstamped.simulator;

@@ -12,23 +12,25 @@ import org.HdrHistogram.Histogram;
 import dev.viewstamped.benchmark.LoadResult.Gap;
 
 /**
- * What is known of the acknowledgements of one measurement. Safe for use by all lanes.
+ * The acknowledgement statistics of one measurement. Safe for concurrent use by all
+ * lanes.
  */
 final class Acknowledgements {
 
 	private static final long NANOS_PER_MICRO = 1000;
 
-	/** Shorter gaps are not looked at, which spares lanes the lock. */
+	/** Shorter gaps are ignored, so that lanes rarely take the lock. */
 	private static final long MIN_GAP_NANOS = 1_000_000;
 
 	/**
-	 * What is acknowledged sooner is no gap, and lanes need not write it where all do.
+	 * The shared timestamp is updated at most this often, to reduce contention between
+	 * lanes.
 	 */
 	private static final long NO_GAP_NANOS = 10_000;
 
 	private static final int STRIPES = 16;
 
-	/** Some for all lanes together, so that these seldom meet. */
+	/** Striped across the lanes to reduce contention. */
 	private final List<ConcurrentHistogram> latencies = IntStream.range(0, STRIPES)
 		.mapToObj((stripe) -> new ConcurrentHistogram(LoadResult.emptyHistogram()))
 		.toList();
@@ -79,7 +81,8 @@ final class Acknowledgements {
 	}
 
 	/**
-	 * End the measurement: what was not acknowledged by now is a gap, too.
+	 * Finish the measurement. The time since the last acknowledgement also counts as a
+	 * gap.
 	 */
 	void end() {
 		long now = System.nanoTime();
@@ -88,7 +91,7 @@ final class Acknowledgements {
 	}
 
 	/**
-	 * End a second.
+	 * Record the count for the second that just ended.
 	 */
 	void tick() {
 		long now = this.count.sum();

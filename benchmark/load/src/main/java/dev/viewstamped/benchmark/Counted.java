@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stands in for the numbers of a system that stores nothing and answers each put with 0.
+ * Supplies the expected version numbers for a system that stores nothing and returns 0
+ * for every put.
  */
 public final class Counted implements Kv {
 
@@ -15,7 +16,7 @@ public final class Counted implements Kv {
 	private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
 	/**
-	 * Count for a system.
+	 * Wrap a system.
 	 * @param target the system
 	 */
 	public Counted(Kv target) {

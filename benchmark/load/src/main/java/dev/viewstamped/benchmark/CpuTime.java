@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * CPU time of processes, of all their threads, in user and kernel mode.
+ * Measures the CPU time of processes across all their threads, in user and kernel mode.
  */
 public final class CpuTime {
 
@@ -12,9 +12,9 @@ public final class CpuTime {
 	}
 
 	/**
-	 * Time so far.
-	 * @param pids the processes; one that has ended counts nothing
-	 * @return seconds
+	 * Return the CPU time used so far.
+	 * @param pids the process IDs; a process that has exited counts as zero
+	 * @return the time in seconds
 	 */
 	public static double seconds(List<Long> pids) {
 		return pids.stream().flatMap((pid) -> ProcessHandle.of(pid).stream()).mapToDouble(CpuTime::seconds).sum();

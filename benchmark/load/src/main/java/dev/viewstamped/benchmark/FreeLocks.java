@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Takes locks that nobody has, and releases them: each operation that of its key. The
- * thread of the lane does that itself, so each lane is a thread.
+ * Acquires and releases uncontended locks, one per key. The calls block the lane's
+ * thread, so each lane needs its own thread.
  */
 public class FreeLocks implements Kv {
 
@@ -17,8 +17,8 @@ public class FreeLocks implements Kv {
 	private final Map<String, AtomicLong> counts = new ConcurrentHashMap<>();
 
 	/**
-	 * Use locks.
-	 * @param locks the locks
+	 * Create an instance.
+	 * @param locks the lock implementation
 	 */
 	public FreeLocks(Locks locks) {
 		this.locks = locks;

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A keep-alive connection with one request under way at a time. Understands what the
- * endpoints of the benchmark send: a short body with a Content-Length.
+ * A keep-alive connection with one request in flight at a time. It supports only the
+ * responses that the benchmark's endpoints send: a short body with a Content-Length.
  */
 final class HttpConnection {
 
@@ -89,7 +89,7 @@ final class HttpConnection {
 	}
 
 	/**
-	 * Read what is there, and complete the reply once all of it is.
+	 * Read the available bytes, and complete the reply once the response is complete.
 	 */
 	void read() {
 		CompletableFuture<Long> waiting;
@@ -110,7 +110,7 @@ final class HttpConnection {
 				}
 				this.in.clear();
 				if (!succeeded) {
-					// Its body may have any form
+					// The body of an error response can have any format
 					drop();
 				}
 			}
@@ -128,7 +128,7 @@ final class HttpConnection {
 	}
 
 	/**
-	 * The body of a response; {@code null} as long as it is not complete.
+	 * Return the body of a response, or {@code null} if it is still incomplete.
 	 */
 	private static String body(String response) {
 		int end = response.indexOf(END_OF_HEAD);

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lean HTTP/1.1 client, so that the load is not the limit: one keep-alive connection
- * per lane and one thread. Puts with the raw value as the body; the body of the reply is
- * the number in decimal. Lanes are spread over the addresses.
+ * A minimal HTTP/1.1 client, so that the load generator is not the bottleneck. It uses
+ * one thread and one keep-alive connection per lane, and spreads the lanes across the
+ * addresses. A put sends the raw value as the request body, and the response body is the
+ * version number in decimal.
  */
 public class HttpKv implements Kv {
 
@@ -24,9 +25,9 @@ public class HttpKv implements Kv {
 	/**
 	 * Create a client.
 	 * @param lanes the number of lanes
-	 * @param addresses host and port of each server
-	 * @param path the path before the key
-	 * @throws IOException if there can be no selector
+	 * @param addresses the host and port of each server
+	 * @param path the path prefix before the key
+	 * @throws IOException if the selector cannot be opened
 	 */
 	protected HttpKv(int lanes, List<String> addresses, String path) throws IOException {
 		for (int i = 0; i < lanes; i++) {

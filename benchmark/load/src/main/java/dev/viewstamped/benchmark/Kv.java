@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One system as the load sees it. An implementation that runs in the load's process has a
- * public constructor that takes the number of lanes. A lane is one closed-loop client: it
- * has at most one operation under way.
+ * A system under test, as seen by the load generator. An implementation that runs in the
+ * load generator's process must have a public constructor that takes the number of lanes.
+ * A lane is a closed-loop client with at most one operation in flight.
  */
 public interface Kv extends AutoCloseable {
 
 	/**
-	 * Connect to whoever serves, anew where there was a connection before. Called until
-	 * the first put succeeds.
-	 * @throws Exception if it did not work, and may be tried again
+	 * Connect to a server, replacing any existing connection. Called repeatedly until the
+	 * first put succeeds.
+	 * @throws Exception if the attempt failed and may be retried
 	 */
 	default void connect() throws Exception {
 	}
@@ -28,7 +28,7 @@ public interface Kv extends AutoCloseable {
 	/**
 	 * Read a value.
 	 * @param operation the key
-	 * @return the number of puts of that key that the answer has seen
+	 * @return the number of puts of that key that the read observed
 	 */
 	default CompletableFuture<Long> read(Operation operation) {
 		throw new UnsupportedOperationException("The benchmark does not measure reads for this system");

@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * One closed-loop client. It owns its keys, so each reply must be exactly the number of
- * its earlier puts of the key.
+ * A closed-loop client. It owns its keys, so each reply must equal the number of its
+ * earlier puts of that key.
  */
 final class Lane {
 
 	private static final int KEYS = 16;
 
-	/** Stands for a key of which a put may or may not have happened. */
+	/** Marks a key whose last put may or may not have taken effect. */
 	private static final long UNKNOWN = -1;
 
 	private static final Executor PAUSE = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
@@ -50,8 +50,8 @@ final class Lane {
 	}
 
 	/**
-	 * Begin to operate, until the load stops. Returns when there is something to wait
-	 * for.
+	 * Start issuing operations until the load stops. Returns as soon as an operation is
+	 * pending.
 	 */
 	void run() {
 		this.sentNanos = System.nanoTime();
@@ -91,7 +91,7 @@ final class Lane {
 		long nowNanos = System.nanoTime();
 		this.load.acknowledged(this.number, this.sentNanos, nowNanos, wanted == UNKNOWN || wanted == version);
 		this.expected[this.index] = this.load.reads() ? wanted : version + 1;
-		// The next operation follows at once
+		// The next operation follows immediately
 		this.sentNanos = nowNanos;
 		return true;
 	}

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /**
- * A closed loop of some lanes, and what it measures.
+ * A closed-loop load with several lanes, and its measurements.
  */
 final class Load {
 
@@ -48,8 +48,8 @@ final class Load {
 	}
 
 	/**
-	 * Make the load.
-	 * @param measuring told when the measurement begins
+	 * Run the load.
+	 * @param measuring called when the measurement starts
 	 */
 	LoadResult run(Runnable measuring) throws Exception {
 		awaitReady();

@@ -8,14 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 /**
- * Makes loads on demand, in a process of its own or inside of a replica: reads a line for
- * each from the standard input, and writes a line that begins with {@value #PREFIX} for
- * each event to the standard output. Ends the process with its input.
+ * Generates load on demand, either in its own process or inside a replica. It reads one
+ * line per load from standard input, and writes one line per event to standard output,
+ * starting with {@value #PREFIX}. The process exits when the input ends.
  */
 public final class LoadAgent {
 
 	/**
-	 * What each line for the benchmark begins with.
+	 * The prefix of every output line that is intended for the benchmark.
 	 */
 	public static final String PREFIX = "@bench ";
 
@@ -27,8 +27,9 @@ public final class LoadAgent {
 
 	/**
 	 * Create an agent.
-	 * @param kvs makes the systems under test
-	 * @param role the role of this process, in answer to the line {@code role}
+	 * @param kvs creates the systems under test
+	 * @param role supplies the role of this process, in response to the input line
+	 * {@code role}
 	 */
 	public LoadAgent(KvFactory kvs, Supplier<String> role) {
 		this.kvs = kvs;
@@ -37,9 +38,9 @@ public final class LoadAgent {
 	}
 
 	/**
-	 * A process for load only: {@link LoadSpec#kv()} is the name of a class.
+	 * Run a standalone load generator, in which {@link LoadSpec#kv()} is a class name.
 	 * @param args not used
-	 * @throws IOException if the input fails
+	 * @throws IOException if the input cannot be read
 	 */
 	public static void main(String[] args) throws IOException {
 		new LoadAgent((name, lanes) -> (Kv) Class.forName(name).getConstructor(int.class).newInstance(lanes),
@@ -48,8 +49,9 @@ public final class LoadAgent {
 	}
 
 	/**
-	 * Do what the input says until it ends, and end the process then.
-	 * @throws IOException if the input fails
+	 * Execute the instructions from standard input until it ends, and then halt the
+	 * process.
+	 * @throws IOException if the input cannot be read
 	 */
 	public void run() throws IOException {
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -84,17 +86,17 @@ public final class LoadAgent {
 	}
 
 	/**
-	 * Makes systems under test.
+	 * Factory for systems under test.
 	 */
 	@FunctionalInterface
 	public interface KvFactory {
 
 		/**
-		 * Make one.
+		 * Create a system under test.
 		 * @param name its name
 		 * @param lanes the number of lanes that will use it
 		 * @return the system
-		 * @throws Exception if that does not work
+		 * @throws Exception if it cannot be created
 		 */
 		Kv create(String name, int lanes) throws Exception;
 

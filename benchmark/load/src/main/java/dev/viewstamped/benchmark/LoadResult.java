@@ -13,17 +13,19 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * What one load has measured. Travels as a line of text.
+ * The measurements of one load. Passed between processes as a line of text.
  *
- * @param latency how long operations took, in nanoseconds
- * @param seconds how long was measured
- * @param replicaCpuSeconds CPU time of the replicas meanwhile
- * @param loadCpuSeconds CPU time of the load's process meanwhile
- * @param errors operations that failed
- * @param violations replies that were not the expected number
- * @param drained whether all lanes came to an end
- * @param perSecond acknowledged operations in each second of the measurement
- * @param gap the longest time without an acknowledgement
+ * @param latency the operation latencies, in nanoseconds
+ * @param seconds the duration of the measurement
+ * @param replicaCpuSeconds the CPU time of the replicas during the measurement
+ * @param loadCpuSeconds the CPU time of the load generator's process during the
+ * measurement
+ * @param errors the number of failed operations
+ * @param violations the number of replies with an unexpected version
+ * @param drained whether all lanes finished
+ * @param perSecond the number of acknowledged operations in each second of the
+ * measurement
+ * @param gap the longest period without an acknowledgement
  */
 public record LoadResult(Histogram latency, double seconds, double replicaCpuSeconds, double loadCpuSeconds,
 		long errors, long violations, boolean drained, List<Long> perSecond, Gap gap) {
@@ -35,34 +37,34 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	}
 
 	/**
-	 * Operations per second.
-	 * @return the throughput
+	 * Return the throughput.
+	 * @return operations per second
 	 */
 	public double throughput() {
 		return this.latency.getTotalCount() / this.seconds;
 	}
 
 	/**
-	 * Latency at a percentile.
+	 * Return the latency at a percentile.
 	 * @param percentile the percentile
-	 * @return microseconds
+	 * @return the latency in microseconds
 	 */
 	public double micros(double percentile) {
 		return this.latency.getValueAtPercentile(percentile) / 1e3;
 	}
 
 	/**
-	 * CPU time of the replicas.
-	 * @return milliseconds for each 1,000 operations
+	 * Return the CPU cost of the replicas.
+	 * @return milliseconds per 1,000 operations
 	 */
 	public double replicaCpuMillisPerThousand() {
 		return this.replicaCpuSeconds * 1e6 / Math.max(1, this.latency.getTotalCount());
 	}
 
 	/**
-	 * Put together what loads measured at the same time.
+	 * Merge the results of loads that ran concurrently.
 	 * @param results the results, at least one
-	 * @return the result of all
+	 * @return the combined result
 	 */
 	public static LoadResult merge(List<LoadResult> results) {
 		Histogram latency = emptyHistogram();
@@ -83,7 +85,7 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	}
 
 	/**
-	 * Write a line.
+	 * Format this result as a single line.
 	 * @return the line
 	 */
 	public String format() {
@@ -99,8 +101,8 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	}
 
 	/**
-	 * Read a line.
-	 * @param line what {@link #format()} has written
+	 * Parse a result.
+	 * @param line the output of {@link #format()}
 	 * @return the result
 	 */
 	public static LoadResult parse(String line) {
@@ -124,19 +126,19 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	}
 
 	/**
-	 * A time without an acknowledgement.
+	 * A period without an acknowledgement.
 	 *
-	 * @param startMicros when the last acknowledgement before it came, microseconds of
-	 * the Unix epoch
-	 * @param endMicros when the first acknowledgement after it came
+	 * @param startMicros the time of the last acknowledgement before it, in microseconds
+	 * since the Unix epoch
+	 * @param endMicros the time of the first acknowledgement after it
 	 */
 	public record Gap(long startMicros, long endMicros) {
 
 		static final Gap NONE = new Gap(0, 0);
 
 		/**
-		 * Its length.
-		 * @return milliseconds
+		 * Return the length of the gap.
+		 * @return the length in milliseconds
 		 */
 		public double millis() {
 			return (this.endMicros - this.startMicros) / 1e3;

@@ -6,25 +6,25 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One load to make. Travels as a line of text.
+ * The specification of one load. Passed between processes as a line of text.
  *
- * @param kv which {@link Kv} to use
- * @param run eight characters that keys of this load begin with, unlike those of others
- * @param firstLane number of the first lane
- * @param lanes number of lanes
- * @param valueBytes length of the values
- * @param reads whether to read instead of to write
- * @param warmupSeconds how long to make load before the measurement
- * @param seconds how long to measure
- * @param pids the processes whose CPU time counts as that of the replicas
+ * @param kv the {@link Kv} to use
+ * @param run an eight-character key prefix that is unique to this load
+ * @param firstLane the number of the first lane
+ * @param lanes the number of lanes
+ * @param valueBytes the length of the values
+ * @param reads whether to read instead of write
+ * @param warmupSeconds the duration of the warm-up
+ * @param seconds the duration of the measurement
+ * @param pids the processes whose CPU time is attributed to the replicas
  */
 public record LoadSpec(String kv, String run, int firstLane, int lanes, int valueBytes, boolean reads,
 		int warmupSeconds, int seconds, List<Long> pids) {
 
 	/**
-	 * Read a line.
-	 * @param line what {@link #format()} has written
-	 * @return the load
+	 * Parse a specification.
+	 * @param line the output of {@link #format()}
+	 * @return the specification
 	 */
 	public static LoadSpec parse(String line) {
 		Map<String, String> fields = fields(line);
@@ -38,7 +38,7 @@ public record LoadSpec(String kv, String run, int firstLane, int lanes, int valu
 	}
 
 	/**
-	 * Write a line.
+	 * Format this specification as a single line.
 	 * @return the line
 	 */
 	public String format() {

@@ -4,16 +4,16 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * Locks that a process shares with others, with a session of its own.
+ * A client of distributed locks, with its own session.
  */
 @FunctionalInterface
 public interface Locks extends Closeable {
 
 	/**
-	 * Take a lock, and wait for it as long as that takes.
-	 * @param name its name
-	 * @return what releases it, in the same thread
-	 * @throws Exception if that does not work
+	 * Acquire a lock, waiting for as long as necessary.
+	 * @param name the name of the lock
+	 * @return a handle that releases the lock, to be closed on the same thread
+	 * @throws Exception if the lock cannot be acquired
 	 */
 	AutoCloseable lock(String name) throws Exception;
 

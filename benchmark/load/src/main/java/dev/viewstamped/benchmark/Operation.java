@@ -3,20 +3,20 @@ package dev.viewstamped.benchmark;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a lane asks for: always the same value under one of its own keys. Systems that
- * store text take the strings, those that store bytes the bytes.
+ * An operation of a lane, which always uses the same value with one of its own keys. The
+ * key and value are provided both as strings and as bytes, to suit each system.
  *
- * @param lane number of the lane
- * @param index number of the key among the lane's keys
- * @param key the key, {@value #KEY_BYTES} ASCII characters
+ * @param lane the number of the lane
+ * @param index the index of the key among the lane's keys
+ * @param key the key, of {@value #KEY_BYTES} ASCII characters
  * @param value the value
- * @param keyBytes the key
- * @param valueBytes the value
+ * @param keyBytes the key as bytes
+ * @param valueBytes the value as bytes
  */
 public record Operation(int lane, int index, String key, String value, byte[] keyBytes, byte[] valueBytes) {
 
 	/**
-	 * Length of each key.
+	 * The length of every key.
 	 */
 	public static final int KEY_BYTES = 16;
 
@@ -27,15 +27,15 @@ public record Operation(int lane, int index, String key, String value, byte[] ke
 	}
 
 	/**
-	 * Number of bytes of key and value.
-	 * @return the length of the command
+	 * Return the combined length of the key and value.
+	 * @return the length of the command in bytes
 	 */
 	public int commandBytes() {
 		return this.keyBytes.length + this.valueBytes.length;
 	}
 
 	/**
-	 * Key and value in one, as systems that replicate bytes take them.
+	 * Return the concatenated key and value, for systems that replicate bytes.
 	 * @return the command
 	 */
 	public byte[] command() {

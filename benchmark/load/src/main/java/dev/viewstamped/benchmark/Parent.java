@@ -14,7 +14,7 @@ public final class Parent {
 	}
 
 	/**
-	 * End this process as soon as the parent does, so that nothing is left behind.
+	 * Halt this process as soon as its parent exits, so that no orphans remain.
 	 */
 	public static void follow() {
 		Thread thread = new Thread(() -> {

@@ -13,14 +13,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Has one lock go from one session to another. An operation begins when the session that
- * has the lock releases it, and ends when another one has it. With three of them somebody
- * has waited for a while each time. Takes one lane.
+ * Measures the handoff of one contended lock between sessions. An operation starts when
+ * the holder releases the lock and ends when another session acquires it. With three
+ * sessions, the next holder has always been waiting for a while. Supports only one lane.
  */
 public class PassedLock implements Kv {
 
 	/**
-	 * Number of sessions.
+	 * The number of sessions.
 	 */
 	protected static final int SESSIONS = 3;
 
@@ -44,7 +44,7 @@ public class PassedLock implements Kv {
 	private volatile boolean closed;
 
 	/**
-	 * Begin to pass a lock.
+	 * Start passing a lock between sessions.
 	 * @param connect opens a session
 	 */
 	protected PassedLock(Supplier<Locks> connect) {
@@ -60,13 +60,14 @@ public class PassedLock implements Kv {
 				AutoCloseable lock = session.lock(NAME);
 				if (session != this.holder) {
 					this.holder = session;
-					// The lane calls put() in here, and the release follows at once
+					// The lane calls put() from this callback, and the release follows
+					// immediately
 					this.taken.run();
 				}
 				lock.close();
 			}
 			catch (Exception ex) {
-				// The server has not started
+				// The server has not started yet
 				ex.printStackTrace();
 				LockSupport.parkNanos(RETRY_NANOS);
 			}
@@ -86,7 +87,7 @@ public class PassedLock implements Kv {
 		this.closed = true;
 		this.threads.shutdown();
 		try {
-			// The lock goes round once more
+			// Let each session take the lock one last time
 			if (!this.threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
 				throw new IOException("A caller is still waiting for the lock");
 			}

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What the benchmark tells each process that it starts, as system properties.
+ * The settings that the benchmark passes, as system properties, to each process that it
+ * starts.
  */
 public final class Settings {
 
@@ -13,8 +14,8 @@ public final class Settings {
 	}
 
 	/**
-	 * A port of this run.
-	 * @param number which one
+	 * Return a port of this run.
+	 * @param number the offset from the base port
 	 * @return the port
 	 */
 	public static int port(int number) {
@@ -22,32 +23,33 @@ public final class Settings {
 	}
 
 	/**
-	 * The address of a port of this run.
-	 * @param number which one
-	 * @return host and port
+	 * Return the address of a port of this run.
+	 * @param number the offset from the base port
+	 * @return the host and port
 	 */
 	public static String address(int number) {
 		return "127.0.0.1:" + port(number);
 	}
 
 	/**
-	 * Number of replicas of the system under test.
-	 * @return the number
+	 * Return the number of replicas of the system under test.
+	 * @return the number of replicas
 	 */
 	public static int replicas() {
 		return Integer.getInteger("bench.replicas", 3);
 	}
 
 	/**
-	 * The addresses at which the replicas serve, by id.
-	 * @return host and port of each
+	 * Return the addresses of the replicas, ordered by ID.
+	 * @return the host and port of each replica
 	 */
 	public static List<String> addresses() {
 		return IntStream.range(0, replicas()).mapToObj(Settings::address).toList();
 	}
 
 	/**
-	 * Directory for systems that insist on files, gone after the run.
+	 * Return the data directory for systems that require files. It is deleted after the
+	 * run.
 	 * @return the directory
 	 */
 	public static Path data() {
@@ -55,8 +57,8 @@ public final class Settings {
 	}
 
 	/**
-	 * How many connections to make where lanes share them.
-	 * @param lanes number of lanes
+	 * Return the number of connections to open when lanes share connections.
+	 * @param lanes the number of lanes
 	 * @return the number of connections
 	 */
 	public static int connections(int lanes) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The replicated map of the peers: each of them applies the same command and answers with
- * a long.
+ * The map that the other systems replicate. Each applies the same command and replies
+ * with a {@code long}.
  */
 public final class Store {
 
@@ -19,9 +19,9 @@ public final class Store {
 
 	/**
 	 * Apply a command.
-	 * @param command an array with the command in it
-	 * @param offset where it begins
-	 * @param length its length
+	 * @param command an array that contains the command
+	 * @param offset the offset of the command
+	 * @param length the length of the command
 	 * @return the number of earlier puts of its key
 	 */
 	public long put(byte[] command, int offset, int length) {
@@ -34,8 +34,8 @@ public final class Store {
 
 	/**
 	 * Write a snapshot.
-	 * @param out where to write it
-	 * @throws IOException if that fails
+	 * @param out the destination
+	 * @throws IOException if writing fails
 	 */
 	public void writeTo(DataOutput out) throws IOException {
 		out.writeInt(this.entries.size());
@@ -48,9 +48,9 @@ public final class Store {
 	}
 
 	/**
-	 * Take the state of a snapshot.
-	 * @param in where to read it
-	 * @throws IOException if that fails
+	 * Restore the state from a snapshot.
+	 * @param in the source
+	 * @throws IOException if reading fails
 	 */
 	public void readFrom(DataInput in) throws IOException {
 		this.entries.clear();
@@ -64,8 +64,8 @@ public final class Store {
 	}
 
 	/**
-	 * A reply for systems that reply with bytes.
-	 * @param version the number to reply
+	 * Encode a reply for systems that reply with bytes.
+	 * @param version the version number
 	 * @return the reply
 	 */
 	public static byte[] reply(long version) {
@@ -73,9 +73,9 @@ public final class Store {
 	}
 
 	/**
-	 * The number in a reply.
+	 * Decode the version number from a reply.
 	 * @param reply the reply
-	 * @return the number
+	 * @return the version number
 	 */
 	public static long version(byte[] reply) {
 		return ByteBuffer.wrap(reply).getLong();

@@ -1,4 +1,4 @@
 /**
- * The load of the benchmark, the same for every system.
+ * The load generator of the benchmark, which is the same for every system.
  */
 package dev.viewstamped.benchmark;

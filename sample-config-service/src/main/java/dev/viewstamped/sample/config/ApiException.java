@@ -6,7 +6,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Thrown when the API refuses a request; becomes a problem detail (RFC 9457).
+ * Thrown when the API rejects a request. Rendered as a problem detail (RFC 9457).
  */
 @SuppressWarnings("serial")
 class ApiException extends ErrorResponseException {
@@ -33,9 +33,9 @@ class ApiException extends ErrorResponseException {
 	}
 
 	/**
-	 * A write whose precondition does not hold.
-	 * @param currentRevision revision of the entry as it is, or {@code null} if there is
-	 * none
+	 * Create the exception for a write whose precondition failed.
+	 * @param currentRevision the entry's current revision, or {@code null} if it does not
+	 * exist
 	 */
 	static ApiException preconditionFailed(@Nullable Long currentRevision) {
 		String current = (currentRevision != null) ? "has the ETag " + EntityTags.format(currentRevision)

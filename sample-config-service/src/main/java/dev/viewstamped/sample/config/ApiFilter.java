@@ -11,8 +11,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 
 /**
- * Servlet filter that adds the API's headers to each response, and refuses paths that
- * routing would read as other names than the caller wrote.
+ * Servlet filter that adds the API's headers to each response, and rejects paths whose
+ * names would be altered by request routing.
  */
 class ApiFilter extends OncePerRequestFilter {
 

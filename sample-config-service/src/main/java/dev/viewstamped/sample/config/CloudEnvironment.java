@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
  * Response body for Spring Cloud Config clients: an application's property sources, in
  * the format of Config Server's {@code Environment}.
  *
- * @param name name of the application, or several
- * @param profiles its profiles
- * @param label the label that the client asked for, if any
- * @param version revision of the latest change, if there was any
- * @param state always empty: there is nothing to say
- * @param propertySources the sources that have ever had an entry, the strongest first.
- * Emptied ones are included, because a client that refreshes never removes a source
+ * @param name the name of the application, or several names
+ * @param profiles the requested profiles
+ * @param label the requested label, if any
+ * @param version the revision of the latest change, if any
+ * @param state always empty
+ * @param propertySources every source that has ever had an entry, highest precedence
+ * first. Sources that are now empty are included, because a client never removes a source
+ * on refresh
  */
 record CloudEnvironment(String name, List<String> profiles, @Nullable String label, @Nullable String version,
 		String state, List<PropertySource> propertySources) {
@@ -35,9 +36,10 @@ record CloudEnvironment(String name, List<String> profiles, @Nullable String lab
 	/**
 	 * The entries of one profile of an application.
 	 *
-	 * @param name the application, and the profile if there is one: the client looks in
-	 * it for its profiles, and lets entries for one of them win over its own files
-	 * @param source value by key
+	 * @param name the application name, followed by the profile if there is one. The
+	 * client looks for its active profiles in this name, and gives profile-specific
+	 * entries precedence over its local files
+	 * @param source the values by key
 	 */
 	record PropertySource(String name, Map<String, String> source) {
 

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * REST controller of the configuration API.
+ * REST controller for the configuration API.
  */
 @RestController
 @RequestMapping("/api/v1/configs/{application}/{profile}")

@@ -5,16 +5,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One configured value.
+ * A single configuration entry.
  *
- * @param application name of the application that it is for
- * @param profile profile of that application
+ * @param application the name of the application
+ * @param profile the profile
  * @param key the key
  * @param value the value
- * @param version number of writes of the key, from 1; from 1 again after a delete
- * @param revision op-number of the write
- * @param comment what the writer said about it, if anything
- * @param updatedAt replicated time of the write
+ * @param version the number of writes to the key, starting at 1 and restarting after a
+ * delete
+ * @param revision the op-number of the write
+ * @param comment the writer's comment, if any
+ * @param updatedAt the replicated time of the write
  */
 public record ConfigEntry(String application, String profile, String key, String value, long version, long revision,
 		@Nullable String comment, Instant updatedAt) {

@@ -5,10 +5,11 @@ import java.util.Map;
 /**
  * All entries of one profile of an application.
  *
- * @param application name of the application
+ * @param application the name of the application
  * @param profile the profile
- * @param revision op-number of the latest change, deletes included; 0 if there was none
- * @param entries the entries by key, in the order of their keys
+ * @param revision the op-number of the latest change, including deletes, or 0 if there
+ * has been none
+ * @param entries the entries, in key order
  */
 public record ConfigListing(String application, String profile, long revision, Map<String, ConfigEntry> entries) {
 

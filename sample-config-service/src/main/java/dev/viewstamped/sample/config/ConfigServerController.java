@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * REST controller with the endpoints of Spring Cloud Config Server, for applications that
- * start with its client.
+ * REST controller that provides the endpoints of Spring Cloud Config Server, for
+ * applications that use the Spring Cloud Config client.
  */
 @RestController
 @RequestMapping("/config-server")
@@ -32,7 +32,8 @@ class ConfigServerController {
 	private static final String FILE = "{file:.+-.+}.{extension:" + EXTENSION + "}";
 
 	/**
-	 * Keeps {@code /main/orders-dev.yml} from being an application with a profile.
+	 * Prevents {@code /main/orders-dev.yml} from being parsed as an application and a
+	 * profile.
 	 */
 	private static final String NO_FILE = "(?!.*\\.(?:" + EXTENSION + ")$).*";
 
@@ -69,8 +70,9 @@ class ConfigServerController {
 	}
 
 	/**
-	 * Part the name of a file: at its last hyphen, unless there are entries only for
-	 * another one, as for profile {@code eu-west} in {@code orders-eu-west}.
+	 * Split a file name into application and profile. The name is split at its last
+	 * hyphen, unless only a different split has entries, such as the profile
+	 * {@code eu-west} in {@code orders-eu-west}.
 	 */
 	private FindEntries named(String file, HttpServletRequest request, HttpServletResponse response) {
 		List<FindEntries> candidates = new ArrayList<>();
@@ -90,7 +92,7 @@ class ConfigServerController {
 	}
 
 	/**
-	 * The way of Spring Cloud Config to write a slash in a path.
+	 * Decode Spring Cloud Config's escape sequence for a slash in a path segment.
 	 */
 	private static String withSlashes(String text) {
 		return text.replace("(_)", "/");

@@ -4,7 +4,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /**
- * A configuration service whose replicas act as one.
+ * A replicated configuration service.
  */
 @SpringBootApplication
 public class ConfigServiceApplication {

@@ -3,15 +3,15 @@ package dev.viewstamped.sample.config;
 import java.util.List;
 
 /**
- * Result of {@link FindSources}: several listings, all of them from the same state.
+ * Result of {@link FindSources}: several listings, all read from the same state.
  *
- * @param listings the listings in the order that was asked for
+ * @param listings the listings, in the requested order
  */
 public record ConfigSources(List<ConfigListing> listings) {
 
 	/**
-	 * The latest change of any of them.
-	 * @return its op-number, 0 if there was none
+	 * Return the revision of the latest change to any of the listings.
+	 * @return the op-number, or 0 if there has been no change
 	 */
 	long latestRevision() {
 		return this.listings.stream().mapToLong(ConfigListing::revision).max().orElse(0);

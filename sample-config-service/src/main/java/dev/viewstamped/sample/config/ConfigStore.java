@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The replicated store of configuration entries, with its handlers.
+ * The replicated store of configuration entries, with its command and query handlers.
  */
 @Component
 class ConfigStore {
 
 	/**
-	 * Ends the names of the application and the profile, which have none in them.
+	 * Terminates the application and profile names, which cannot contain it.
 	 */
 	private static final char SEPARATOR = '/';
 

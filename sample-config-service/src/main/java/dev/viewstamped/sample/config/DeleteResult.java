@@ -5,23 +5,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Result of {@link DeleteEntry}.
  *
- * @param outcome what happened
- * @param currentRevision revision of the entry that is still there, if any
+ * @param outcome the outcome
+ * @param currentRevision the revision of the entry if it still exists
  */
 public record DeleteResult(Outcome outcome, @Nullable Long currentRevision) {
 
 	/**
-	 * What may happen.
+	 * The possible outcomes of a delete.
 	 */
 	public enum Outcome {
 
-		/** The entry is gone. */
+		/** The entry was deleted. */
 		DELETED,
 
-		/** There was no such entry. */
+		/** The entry did not exist. */
 		NOT_FOUND,
 
-		/** Nothing was changed. */
+		/** The precondition failed, and nothing was changed. */
 		PRECONDITION_FAILED
 
 	}

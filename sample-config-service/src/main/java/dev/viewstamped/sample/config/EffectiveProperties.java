@@ -12,7 +12,7 @@ import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.PropertyPlaceholderHelper;
 
 /**
- * Merges property sources into the properties that an application has in the end.
+ * Merges property sources into an application's effective properties.
  */
 final class EffectiveProperties {
 
@@ -25,9 +25,9 @@ final class EffectiveProperties {
 	}
 
 	/**
-	 * Merge sources. A list is taken whole from the strongest source that has elements of
-	 * it, as Spring Boot does.
-	 * @param sources the sources, the strongest first
+	 * Merge property sources. As in Spring Boot, a list is taken entirely from the
+	 * highest-precedence source that defines any of its elements.
+	 * @param sources the sources, highest precedence first
 	 */
 	static SortedMap<String, String> merge(List<PropertySource> sources) {
 		SortedMap<String, String> merged = new TreeMap<>();
@@ -44,8 +44,8 @@ final class EffectiveProperties {
 	}
 
 	/**
-	 * Replace each placeholder by the value of its key, or by its default. One that has
-	 * neither stays.
+	 * Replace each placeholder with the value of its key, or with its default. A
+	 * placeholder that has neither is left unchanged.
 	 */
 	static SortedMap<String, String> resolvePlaceholders(SortedMap<String, String> properties) {
 		SortedMap<String, String> resolved = new TreeMap<>();

@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Reads and writes the ETags of entries, {@code "r<revision>"}, in headers.
+ * Parses and formats the ETags of entries, which have the form {@code "r<revision>"}.
  */
 final class EntityTags {
 
 	/**
-	 * A strong tag of ours. Whatever else a header lists matches no entry.
+	 * Matches a strong ETag issued by this service. Any other tag in a header matches no
+	 * entry.
 	 */
 	private static final Pattern TAG = Pattern.compile("(?<=^|[,\\s])\"r(0|[1-9][0-9]{0,17})\"(?=$|[,\\s])");
 
@@ -30,8 +31,9 @@ final class EntityTags {
 	}
 
 	/**
-	 * The precondition that a request states.
-	 * @param request a request with or without {@code If-Match} and {@code If-None-Match}
+	 * Return the precondition of a request.
+	 * @param request the request, which may have {@code If-Match} and
+	 * {@code If-None-Match} headers
 	 */
 	static Precondition precondition(HttpServletRequest request) {
 		return new Precondition(revisions(request, HttpHeaders.IF_MATCH),

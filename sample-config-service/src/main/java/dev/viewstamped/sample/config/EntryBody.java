@@ -3,10 +3,10 @@ package dev.viewstamped.sample.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Request body that writes an entry.
+ * Request body for writing an entry.
  *
  * @param value the value
- * @param comment what the caller says about it, if anything
+ * @param comment the caller's comment, if any
  */
 record EntryBody(String value, @Nullable String comment) {
 

@@ -16,14 +16,15 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Strict JSON parser for {@link EntryBody}. It takes no value for another: a number is
- * not a string, and of two members with the same name neither is meant.
+ * Strict JSON parser for {@link EntryBody}. It performs no type coercion, so a number is
+ * not accepted as a string, and it rejects duplicate properties.
  */
 @Component
 class EntryBodyReader {
 
 	/**
-	 * The most bytes that JSON takes for one byte of a value: {@code \}{@code u0041}.
+	 * The maximum number of JSON bytes per byte of a value, which is the length of a
+	 * Unicode escape sequence.
 	 */
 	private static final int ESCAPED_BYTES = 6;
 

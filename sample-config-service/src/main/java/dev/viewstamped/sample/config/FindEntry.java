@@ -5,9 +5,9 @@ import java.util.Optional;
 import dev.viewstamped.Query;
 
 /**
- * Query for one entry.
+ * Query for a single entry.
  *
- * @param application name of the application
+ * @param application the name of the application
  * @param profile the profile
  * @param key the key
  */

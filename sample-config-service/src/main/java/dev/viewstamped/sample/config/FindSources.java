@@ -9,25 +9,25 @@ import java.util.Set;
 import dev.viewstamped.Query;
 
 /**
- * Query for all entries of several profiles and applications at once, so that they are
- * from the same state.
+ * Query for the entries of several applications and profiles, so that all of them are
+ * read from the same state.
  *
- * @param sources the profiles, in the order in which they are wanted
+ * @param sources the applications and profiles, in the desired order
  */
 public record FindSources(List<FindEntries> sources) implements Query<ConfigSources> {
 
 	private static final String ALL_APPLICATIONS = "application";
 
 	/**
-	 * The profile whose entries are for all profiles.
+	 * The profile whose entries apply to all profiles.
 	 */
 	static final String ALL_PROFILES = "default";
 
 	/**
-	 * Everything that an application finds, the strongest first, in the order of Spring
-	 * Cloud Config: by profile first, the last one before the others and before what is
-	 * for all profiles, and then by name, the last one before the others and before what
-	 * is for all applications.
+	 * Create the query for all sources that apply to an application, highest precedence
+	 * first, in the order that Spring Cloud Config uses. Sources are ordered by profile
+	 * and then by application name. In both cases, later names take precedence over
+	 * earlier ones, and the shared defaults come last.
 	 */
 	static FindSources of(List<String> applications, List<String> profiles) {
 		List<FindEntries> sources = new ArrayList<>();
@@ -40,8 +40,8 @@ public record FindSources(List<FindEntries> sources) implements Query<ConfigSour
 	}
 
 	/**
-	 * Nothing is kept under what is not a name, and the store would take a slash in it
-	 * for its end.
+	 * Invalid names are dropped. They have no entries, and the store would treat a slash
+	 * in one as a separator.
 	 */
 	private static List<String> lastFirst(String first, List<String> others) {
 		Set<String> names = new LinkedHashSet<>(List.of(first));

@@ -19,8 +19,8 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Executes commands and queries for an HTTP request, and describes them in the headers of
- * the response.
+ * Executes commands and queries for an HTTP request, and adds their metadata to the
+ * response headers.
  */
 @Component
 class HttpOperations {
@@ -52,8 +52,8 @@ class HttpOperations {
 	}
 
 	/**
-	 * Answer a query linearizably, or without a quorum from what a copy has: whoever asks
-	 * is worse off without an answer than with one that lacks the latest writes.
+	 * Run a linearizable query, or fall back to a stale read if there is no quorum. For
+	 * these callers, a result that lacks the latest writes is better than no result.
 	 */
 	<R> R queryAnyCopy(Query<R> query, HttpServletRequest request, HttpServletResponse response) {
 		if (hasQuorum()) {

@@ -3,20 +3,20 @@ package dev.viewstamped.sample.config;
 import java.util.regex.Pattern;
 
 /**
- * Validates the names of applications and profiles, and keys. Whatever Spring Boot takes
- * in {@code spring.application.name}, in {@code spring.profiles.active} and as a key of a
- * property, the service takes too.
+ * Validates application names, profile names and keys. The service accepts everything
+ * that Spring Boot accepts in {@code spring.application.name}, in
+ * {@code spring.profiles.active} and as a property key.
  */
 final class Names {
 
 	/**
-	 * Neither a slash nor a comma: the one stands between names in the store, the other
-	 * between several names in a request.
+	 * Excludes slashes, which separate names in the store, and commas, which separate
+	 * names in a request.
 	 */
 	private static final Pattern NAME = Pattern.compile("(?! )[\\p{javaLetterOrDigit}._+@ -]{1,250}(?<! )");
 
 	/**
-	 * Stands for what is not UTF-8 in a path.
+	 * The character that replaces malformed UTF-8 in a path.
 	 */
 	private static final char REPLACEMENT = '\uFFFD';
 
@@ -26,7 +26,7 @@ final class Names {
 	}
 
 	/**
-	 * Whether an application or a profile can have this name.
+	 * Return whether the string is a valid application or profile name.
 	 */
 	static boolean isName(String name) {
 		return NAME.matcher(name).matches();

@@ -5,11 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Precondition of a write, such as that of {@code If-Match}. It travels inside the
- * command, so that nothing can come between the check and the write.
+ * Precondition for a write, such as {@code If-Match}. It is part of the command, so that
+ * the check and the write are atomic.
  *
- * @param match what {@code If-Match} demands; {@code null} for nothing
- * @param noneMatch what {@code If-None-Match} forbids; {@code null} for nothing
+ * @param match the revisions that {@code If-Match} requires, or {@code null} if the
+ * header is absent
+ * @param noneMatch the revisions that {@code If-None-Match} forbids, or {@code null} if
+ * the header is absent
  */
 public record Precondition(@Nullable Revisions match, @Nullable Revisions noneMatch) {
 
@@ -28,8 +30,8 @@ public record Precondition(@Nullable Revisions match, @Nullable Revisions noneMa
 	/**
 	 * A set of revisions.
 	 *
-	 * @param any whether every revision is meant
-	 * @param values the revisions that are meant if not every one is
+	 * @param any whether the set matches every revision
+	 * @param values the matching revisions, if {@code any} is {@code false}
 	 */
 	public record Revisions(boolean any, List<Long> values) {
 

@@ -23,8 +23,8 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExcep
 import org.springframework.web.util.DisconnectedClientHelper;
 
 /**
- * Exception handler that turns every exception into a problem detail (RFC 9457), which
- * also says whether the same request may simply be sent again.
+ * Exception handler that converts every exception into a problem detail (RFC 9457), which
+ * also states whether the request is safe to retry.
  */
 @RestControllerAdvice
 class ProblemHandler extends ResponseEntityExceptionHandler {

@@ -13,22 +13,22 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 
 /**
- * Reports what Tomcat refuses before the application sees it, such as a malformed path,
- * in the form of all other errors.
+ * Renders errors as problem details when Tomcat rejects a request before it reaches the
+ * application, for example because of a malformed path.
  */
 class ProblemReportValve extends ErrorReportValve {
 
 	/**
-	 * What needs no escape inside a JSON string.
+	 * Matches characters that need no escaping in a JSON string.
 	 */
 	private static final Pattern PLAIN = Pattern.compile("[\\x21\\x23-\\x5b\\x5d-\\x7e]+");
 
 	private final ObjectProvider<VrHeaders> headers;
 
 	/**
-	 * Create the valve.
-	 * @param headers the headers, not asked for before the first error: the server is
-	 * made before the replica
+	 * Create a new valve.
+	 * @param headers provides the header writer, which is resolved on the first error
+	 * because the server is created before the replica
 	 */
 	ProblemReportValve(ObjectProvider<VrHeaders> headers) {
 		this.headers = headers;

@@ -9,14 +9,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Nests properties into the maps and lists of a YAML or JSON file, from which Spring Boot
- * reads the same properties again.
+ * Nests flat properties into the maps and lists of a YAML or JSON file, such that Spring
+ * Boot reads the same properties back.
  */
 final class PropertyTree {
 
 	/**
-	 * Such as {@code routes}, {@code [0]} and {@code .id} in {@code routes[0].id}. What
-	 * is in brackets and no number belongs to the name before it.
+	 * Matches one step of a key, such as {@code routes}, {@code [0]} or {@code .id} in
+	 * {@code routes[0].id}. Non-numeric content in brackets belongs to the preceding
+	 * name.
 	 */
 	private static final Pattern STEP = Pattern
 		.compile("\\G(?:(?:^|\\.)[^.\\[\\]]+(?:\\[(?!\\d+])[^\\[\\]]*])*|(?<!^)\\[[^\\[\\]]*])");
@@ -43,8 +44,8 @@ final class PropertyTree {
 	}
 
 	/**
-	 * A key below one that has a value itself stays in one piece from there on. The order
-	 * of the properties lets the shorter one come first.
+	 * If a prefix of a key has its own value, the rest of the key is not nested any
+	 * further. The properties are sorted, so the prefix is always added first.
 	 */
 	@SuppressWarnings("unchecked")
 	private static void put(Map<String, Object> parent, List<String> steps, String value) {

@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of {@link PutEntry}. It does not repeat the value: replicas keep results for as
- * long as a client may ask for them again.
+ * Result of {@link PutEntry}. It omits the value, because replicas cache each result for
+ * as long as the client may retry the command.
  *
- * @param outcome what happened
- * @param current position of the entry as it is now, or {@code null} if there is none
+ * @param outcome the outcome
+ * @param current the position of the current entry, or {@code null} if there is none
  */
 public record PutResult(Outcome outcome, @Nullable Position current) {
 
@@ -18,27 +18,27 @@ public record PutResult(Outcome outcome, @Nullable Position current) {
 	}
 
 	/**
-	 * What may happen.
+	 * The possible outcomes of a write.
 	 */
 	public enum Outcome {
 
-		/** There was no such entry before. */
+		/** A new entry was created. */
 		CREATED,
 
-		/** There was such an entry before. */
+		/** An existing entry was updated. */
 		CHANGED,
 
-		/** Nothing was changed. */
+		/** The precondition failed, and nothing was changed. */
 		PRECONDITION_FAILED
 
 	}
 
 	/**
-	 * When an entry was written.
+	 * Identifies the latest write to an entry.
 	 *
-	 * @param version number of writes of the key
-	 * @param revision op-number of the write
-	 * @param updatedAt replicated time of the write
+	 * @param version the number of writes to the key
+	 * @param revision the op-number of the write
+	 * @param updatedAt the replicated time of the write
 	 */
 	public record Position(long version, long revision, Instant updatedAt) {
 

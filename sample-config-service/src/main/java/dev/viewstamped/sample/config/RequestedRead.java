@@ -9,7 +9,7 @@ import dev.viewstamped.ReadOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the consistency that an HTTP request asks for.
+ * Determines the read consistency that an HTTP request asks for.
  */
 final class RequestedRead {
 

@@ -43,8 +43,8 @@ class VrHeaders {
 	}
 
 	/**
-	 * Describe the replica, and the state that the caller is known to have seen. What the
-	 * request turns out to do may replace the latter.
+	 * Write the initial headers: the replica, and the token for the state that the caller
+	 * is known to have seen. Handling the request may replace the token.
 	 */
 	void begin(HttpServletRequest request, HttpServletResponse response) {
 		describeReplica(response);
@@ -54,7 +54,7 @@ class VrHeaders {
 	}
 
 	/**
-	 * Take the caller's token back out of the response, because it is not one.
+	 * Replace the caller's token in the response, because it is invalid.
 	 */
 	void refuseToken(HttpServletResponse response) {
 		response.setHeader(TOKEN, latestToken());
@@ -66,8 +66,8 @@ class VrHeaders {
 	}
 
 	/**
-	 * Say what the caller has seen now. A stale read may be answered from an earlier
-	 * state than the caller saw before.
+	 * Write the token for the latest state that the caller has seen. A stale read may
+	 * return an older state than the caller saw before.
 	 */
 	void answered(QueryResult<?> result, HttpServletRequest request, HttpServletResponse response) {
 		seen(result.token(), later(request.getHeader(TOKEN), result.token()), response);
@@ -88,14 +88,15 @@ class VrHeaders {
 			return ReadToken.parse(before).isAfter(ReadToken.parse(now));
 		}
 		catch (IllegalArgumentException ex) {
-			// Only a causal read needs a token, and refuses what is not one
+			// An invalid token is ignored here, because only a causal read requires a
+			// valid one
 			return false;
 		}
 	}
 
 	/**
-	 * A token for a caller who has seen nothing yet. The group may be unknown still, or
-	 * always in an application without a replica.
+	 * Return a token for a caller that has not seen any state. The group may not be known
+	 * yet, and is never known in an application without a replica.
 	 */
 	private String latestToken() {
 		String token = this.latestToken;

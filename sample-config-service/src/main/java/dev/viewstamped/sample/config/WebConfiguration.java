@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 
 /**
- * Configuration of Spring MVC and Tomcat for the API.
+ * Configures Spring MVC and Tomcat for the API.
  */
 @Configuration(proxyBeanMethods = false)
 class WebConfiguration {
@@ -32,8 +32,9 @@ class WebConfiguration {
 	}
 
 	/**
-	 * A key such as {@code paths[/api/**]} may have slashes in it. Tomcat refuses encoded
-	 * ones unless told otherwise; passed through, they part no names.
+	 * Allow encoded slashes, because a key such as {@code paths[/api/**]} may contain
+	 * them. Tomcat rejects them by default. When they are passed through, they do not
+	 * split path segments.
 	 */
 	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> slashesInKeys() {

@@ -29,7 +29,7 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for {@link ConfigController}: what it answers when all is well.
+ * Tests for {@link ConfigController} with a healthy group.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 @EmbeddedVr

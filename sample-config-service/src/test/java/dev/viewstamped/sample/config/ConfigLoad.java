@@ -20,8 +20,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
- * Fills a running group with entries, then overwrites some of them: a client of the group
- * in a process of its own. Run it from the project's root after {@code mvn package}:
+ * A load generator that connects to a running group as a client, fills it with entries,
+ * and then overwrites some of them. Run it from the project root after {@code mvn
+ * package}:
  *
  * <pre>
  * java -Dloader.main=dev.viewstamped.sample.config.ConfigLoad -Dloader.path=sample-config-service/target/test-classes \
@@ -30,13 +31,17 @@ import org.springframework.core.env.Environment;
  *     --load.fill=1000000 --load.seconds=600
  * </pre>
  *
- * Arguments: {@code load.fill} entries to create (default 0), {@code load.entries}
- * entries to choose overwrites from (default those created), {@code load.seconds} time to
- * overwrite (0) or {@code load.overwrites} how many (0: as many as the time allows),
- * {@code load.spread} whether those entries are picked from all over a larger key space
- * of {@code load.of} entries, {@code load.value-bytes} (128), {@code load.callers}
- * commands in flight (256), {@code load.rate} commands per second at most (0: as many as
- * possible).
+ * <p>
+ * {@code load.fill} is the number of entries to create (default 0), and
+ * {@code load.entries} is the number of entries to choose from when overwriting (default:
+ * those created). With {@code load.spread}, these entries are spread over a larger key
+ * space of {@code load.of} entries.
+ * <p>
+ * Overwriting stops after {@code load.seconds} (default 0) or after
+ * {@code load.overwrites} writes (default 0, meaning as many as time allows).
+ * {@code load.value-bytes} sets the value size (default 128), {@code load.callers} the
+ * number of commands in flight (default 256), and {@code load.rate} the maximum number of
+ * commands per second (default 0, meaning unlimited).
  */
 final class ConfigLoad {
 
@@ -70,9 +75,9 @@ final class ConfigLoad {
 	}
 
 	/**
-	 * Load a group.
-	 * @param args see above
-	 * @throws InterruptedException if it is interrupted
+	 * Run the load generator.
+	 * @param args the arguments described in the class documentation
+	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static void main(String[] args) throws InterruptedException {
 		String[] all = Arrays.copyOf(args, args.length + 1);
@@ -146,7 +151,8 @@ final class ConfigLoad {
 	}
 
 	/**
-	 * The application of the client. Not one that the tests of this package find.
+	 * The client application. The tests in this package do not pick it up as their
+	 * configuration.
 	 */
 	@EnableAutoConfiguration
 	static class Client {
@@ -154,7 +160,7 @@ final class ConfigLoad {
 	}
 
 	/**
-	 * Prints how fast it goes.
+	 * Prints the throughput.
 	 */
 	private final class Progress {
 

@@ -58,7 +58,10 @@ class ConfigServerControllerTests {
 		this.application = "app-" + UUID.randomUUID();
 	}
 
-	/** The tests share a group, and all applications the entries of one name. */
+	/**
+	 * The tests share a group, and the entries under "application" apply to every
+	 * application.
+	 */
 	@AfterEach
 	void deleteEntries() {
 		this.written.forEach(this.http::delete);
@@ -71,7 +74,7 @@ class ConfigServerControllerTests {
 		assertThat(response.body())
 			.startsWith("{\"name\":\"" + this.application + "\",\"profiles\":[\"dev\"],\"label\":null,\"version\":")
 			.contains(",\"state\":\"\",\"propertySources\":[");
-		// Other tests leave emptied sources for all applications behind
+		// Other tests leave behind empty sources that apply to all applications
 		assertThat(Http.json(response).get("propertySources").toString()).doesNotContain(this.application);
 		assertThat(names(Http.json(response))).isEmpty();
 		assertThat(Http.header(response, "Content-Type")).isEqualTo("application/json");
@@ -208,7 +211,7 @@ class ConfigServerControllerTests {
 		this.written.add(path);
 	}
 
-	/** The names of the sources that have entries. */
+	/** Return the names of the non-empty sources. */
 	private static List<String> names(JsonNode environment) {
 		List<String> names = new ArrayList<>();
 		environment.get("propertySources").forEach((source) -> {

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ConfigServiceApplication} as it is started by default: three replicas
- * in one JVM, with real links between them.
+ * Tests for {@link ConfigServiceApplication} in its default setup: three replicas in one
+ * JVM, with real network connections between them.
  */
 @Tag("slow")
 class ConfigServiceTests {

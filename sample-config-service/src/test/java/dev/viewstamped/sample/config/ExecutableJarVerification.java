@@ -16,8 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Runs the commands of {@code docs/operations.md} that make the executable jar start
- * faster. Runs after the jar is packaged, in {@code mvn verify}.
+ * Runs the commands from {@code docs/operations.md} that speed up the start of the
+ * executable jar. Runs in {@code mvn verify}, after the jar is packaged.
  */
 class ExecutableJarVerification {
 
@@ -64,7 +64,8 @@ class ExecutableJarVerification {
 	}
 
 	/**
-	 * The block of commands that has the option. Its last command runs the application.
+	 * Return the command block that contains the given option. Its last command runs the
+	 * application.
 	 */
 	private static List<String> commands(String option) throws IOException {
 		for (String block : Files.readString(MANUAL).split("```shell\n")) {
@@ -86,7 +87,7 @@ class ExecutableJarVerification {
 		environment.merge("PATH", Path.of(javaHome, "bin").toString(),
 				(path, java) -> java + File.pathSeparator + path);
 		Path classes = this.directory.resolve("classes-%p.log");
-		// Each process runs for seconds, which the second compiler does not pay for
+		// Each process runs for only seconds, too short for the C2 compiler to pay off
 		environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes);
 		environment.put("SERVER_PORT", "0");
 		environment.put("VR_EMBEDDED_REPLICAS", "0");

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A caller of the service at one base URL.
+ * An HTTP client for the service at a given base URL.
  */
 class Http {
 

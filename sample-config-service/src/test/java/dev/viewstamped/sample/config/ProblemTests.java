@@ -33,7 +33,8 @@ import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.never;
 
 /**
- * Tests for {@link ProblemHandler} and those who give it work: every error of the API.
+ * Tests every error response of the API, through {@link ProblemHandler} and the code that
+ * raises the errors.
  */
 @Tag("slow")
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writers and readers that use whatever copies take requests, as the clients of a Service
- * do, and try again where a call did not happen. Each register has two writers and a
- * reader at a time.
+ * Writers and readers that call any available replica, as the clients of a Kubernetes
+ * Service do, and retry calls that did not take effect. Each register has two writers and
+ * one reader at a time.
  */
 public final class Clients implements AutoCloseable {
 
@@ -66,12 +66,12 @@ public final class Clients implements AutoCloseable {
 	private volatile boolean ended;
 
 	/**
-	 * Create clients that do nothing yet.
-	 * @param urls where requests are taken at the moment
-	 * @param history where to note the calls
-	 * @param gaps where to note the writes
-	 * @param timeout how long each of them waits for an answer
-	 * @param pauseMillis how long each of them rests after a call
+	 * Create the clients without starting them.
+	 * @param urls supplies the URLs that currently accept requests
+	 * @param history the history that records the calls
+	 * @param gaps the monitor that records acknowledged writes
+	 * @param timeout how long each client waits for a response
+	 * @param pauseMillis how long each client pauses after a call
 	 */
 	public Clients(Supplier<List<String>> urls, RegisterHistory history, WriteGaps gaps, Duration timeout,
 			long pauseMillis) {
@@ -83,8 +83,8 @@ public final class Clients implements AutoCloseable {
 	}
 
 	/**
-	 * Begin.
-	 * @param writers the number of writers; there are half as many readers
+	 * Start the clients.
+	 * @param writers the number of writers, which is twice the number of readers
 	 */
 	public void start(int writers) {
 		for (int writer = 0; writer < writers; writer++) {
@@ -97,7 +97,7 @@ public final class Clients implements AutoCloseable {
 	}
 
 	/**
-	 * Fill the state with entries that nobody reads.
+	 * Fill the state with entries that are never read.
 	 */
 	void fill(int entries) throws Exception {
 		List<Future<?>> fillers = new ArrayList<>();
@@ -117,8 +117,8 @@ public final class Clients implements AutoCloseable {
 	}
 
 	/**
-	 * End all calls.
-	 * @return what went wrong other than by calls that could be tried again
+	 * Stop the clients and wait for their calls to finish.
+	 * @return the errors that were not retryable
 	 */
 	public List<String> end() throws Exception {
 		this.ended = true;
@@ -130,15 +130,15 @@ public final class Clients implements AutoCloseable {
 	}
 
 	/**
-	 * The writes whose outcome nobody was told.
-	 * @return what each caller got in place of an answer
+	 * Return the writes with an unknown outcome.
+	 * @return a description of each failure
 	 */
 	public List<String> unanswered() {
 		return List.copyOf(this.unanswered);
 	}
 
 	/**
-	 * Read all registers at one copy.
+	 * Read all registers from one replica.
 	 */
 	public void readAll(String url) throws IOException, InterruptedException {
 		long invoked = System.nanoTime();
@@ -186,7 +186,8 @@ public final class Clients implements AutoCloseable {
 			}
 			if (response == null || response.statusCode() == 504) {
 				if (noted) {
-					// It may happen yet; a further try would write the value twice
+					// The write may still take effect, so a retry could write the value
+					// twice
 					this.history.wrote(register, value, invoked, Long.MAX_VALUE);
 					this.unanswered.add(
 							"PUT " + register + ": " + ((response != null) ? response.body() : "the connection ended"));
@@ -228,8 +229,8 @@ public final class Clients implements AutoCloseable {
 	}
 
 	/**
-	 * Send a request to any copy; to another one where none was there.
-	 * @return the answer; {@code null} if the outcome is unknown
+	 * Send a request to a random replica, trying another if the connection fails.
+	 * @return the response, or {@code null} if the outcome is unknown
 	 */
 	private @Nullable HttpResponse<String> send(String register, Method method) throws InterruptedException {
 		while (true) {

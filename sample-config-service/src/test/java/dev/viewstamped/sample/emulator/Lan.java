@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Networks of processes: one namespace for each, joined by a bridge in a namespace of its
- * own, to which this process is connected too. Names are looked up in a hosts file of
- * each namespace, which stands for the name server of a cluster.
+ * A virtual network with one namespace per process. The namespaces are joined by a bridge
+ * in its own namespace, to which this process is also connected. Each namespace resolves
+ * names through a hosts file, which stands in for the cluster DNS.
  */
 final class Lan implements AutoCloseable {
 
@@ -47,8 +47,8 @@ final class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * Why there can be no such network here.
-	 * @return the reason, empty if there can be one
+	 * Return why this machine cannot provide such a network.
+	 * @return the reason, or an empty string if it can
 	 */
 	static String obstacle() {
 		String probe = "vrprobe" + ProcessHandle.current().pid();
@@ -62,9 +62,9 @@ final class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * Make a network for a process.
-	 * @param name its name in this network, at most six characters
-	 * @return the network
+	 * Create a host for a process.
+	 * @param name the name of the host in this network, at most six characters
+	 * @return the host
 	 */
 	synchronized Host join(String name) {
 		this.lastHost++;
@@ -73,7 +73,8 @@ final class Lan implements AutoCloseable {
 		}
 		Host host = new Host("vr" + this.tag + name, name, this.prefix + this.lastHost);
 		addNamespace(host.namespace());
-		// Not the name of one before: the kernel removes devices after their namespace
+		// Use a fresh name, because the kernel removes devices some time after their
+		// namespace
 		String device = Integer.toString(this.lastHost);
 		attach(device);
 		Shell.run("ip link set " + device(device) + " netns " + host.namespace() + " name eth0");
@@ -83,7 +84,7 @@ final class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * Cut the network of a process off, as a machine that loses power would.
+	 * Disconnect a host as if its machine had lost power.
 	 */
 	void cut(Host host) {
 		in(host.namespace(), "ip link set eth0 down");
@@ -94,7 +95,7 @@ final class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * Tell all where a name leads.
+	 * Publish a host name to all namespaces.
 	 */
 	synchronized void publish(String name, Host host) {
 		this.names.put(name, host.address());
@@ -123,7 +124,7 @@ final class Lan implements AutoCloseable {
 	private void addNamespace(String namespace) {
 		try {
 			Files.createDirectories(NETNS.resolve(namespace));
-			// Without these, names that are not there would be asked of name servers
+			// Without these files, unknown names would be sent to real name servers
 			Files.writeString(NETNS.resolve(namespace).resolve("nsswitch.conf"), "hosts: files\n");
 			Files.writeString(NETNS.resolve(namespace).resolve("resolv.conf"), "nameserver 127.0.0.1\n");
 		}
@@ -137,7 +138,7 @@ final class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * In place: processes that run see this very file.
+	 * Rewrite the hosts file in place, because running processes see this same file.
 	 */
 	private void writeHosts(String namespace) {
 		StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
@@ -169,11 +170,11 @@ final class Lan implements AutoCloseable {
 	}
 
 	/**
-	 * The network of a process.
+	 * The network identity of a process.
 	 *
-	 * @param namespace its namespace
-	 * @param name its name
-	 * @param address its address
+	 * @param namespace the network namespace
+	 * @param name the host name
+	 * @param address the IP address
 	 */
 	record Host(String namespace, String name, String address) {
 

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What an operator sees and does with HTTP.
+ * Performs an operator's checks and actions over HTTP.
  */
 final class Operator {
 
@@ -37,7 +37,7 @@ final class Operator {
 	}
 
 	/**
-	 * Wait until all pods take requests and tell of the same epoch with the same members.
+	 * Wait until all pods are ready and report the same epoch and members.
 	 * @return the epoch
 	 */
 	long awaitAllReady(int pods) throws InterruptedException {
@@ -51,7 +51,7 @@ final class Operator {
 	}
 
 	/**
-	 * Epoch and members, as a pod tells.
+	 * Return the epoch and members that a pod reports.
 	 */
 	private String story(Pod pod) {
 		JsonNode epoch = get(pod, "epoch");
@@ -68,7 +68,7 @@ final class Operator {
 	}
 
 	/**
-	 * Wait until the primary knows the pods as standbys.
+	 * Wait until the primary lists the given pods as standbys.
 	 */
 	void awaitStandbys(List<String> addresses) throws InterruptedException {
 		await("standbys " + addresses, () -> {
@@ -79,7 +79,8 @@ final class Operator {
 	}
 
 	/**
-	 * Make the pods below an ordinal the members, and wait until that is complete.
+	 * Reconfigure the group to the given number of lowest-ordinal pods, and wait for
+	 * completion.
 	 */
 	void reconfigure(long expectedEpoch, int members) throws IOException, InterruptedException {
 		String body = this.json
@@ -109,7 +110,8 @@ final class Operator {
 	}
 
 	/**
-	 * No primary in time, or newcomers that get on slowly: then the same is asked again.
+	 * Return whether to retry, because no primary responded in time or the new members
+	 * are still catching up.
 	 */
 	private static boolean isTooEarly(HttpResponse<String> response) {
 		return response.statusCode() == 503
@@ -117,7 +119,7 @@ final class Operator {
 	}
 
 	/**
-	 * Wait until a pod that was replaced says so.
+	 * Wait until a replaced pod reports that it has retired.
 	 */
 	void awaitRetired(int ordinal) throws InterruptedException {
 		await("retirement of " + ordinal, () -> {

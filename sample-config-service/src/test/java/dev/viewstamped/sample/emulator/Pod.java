@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.sample.config.ConfigServiceApplication;
 
 /**
- * One process of the sample in a network of its own. It never comes back: a pod that is
- * created anew has another address.
+ * One process of the sample in its own network namespace. A pod is never restarted, and
+ * its replacement has a different address.
  */
 final class Pod {
 
@@ -40,7 +40,7 @@ final class Pod {
 	private static Process start(Lan.Host host, List<String> arguments, Path log) {
 		List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", host.namespace(),
 				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx384m", "-XX:+UseSerialGC",
-				// A pod that comes back has another address
+				// A recreated pod has a different address
 				"-Dsun.net.inetaddr.ttl=1", "-cp",
 				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
 				ConfigServiceApplication.class.getName()));
@@ -76,7 +76,7 @@ final class Pod {
 	}
 
 	/**
-	 * Whether clients are sent here.
+	 * Return whether clients are routed to this pod.
 	 */
 	boolean isEndpoint() {
 		return this.ready && !this.terminating && isRunning();
@@ -87,9 +87,9 @@ final class Pod {
 	}
 
 	/**
-	 * SIGTERM, and SIGKILL after a grace period.
+	 * Send SIGTERM, followed by SIGKILL after a grace period.
 	 * @param grace the grace period
-	 * @return whether it ended by itself
+	 * @return whether the process exited within the grace period
 	 */
 	boolean terminate(Duration grace) throws InterruptedException {
 		this.terminating = true;
@@ -102,7 +102,7 @@ final class Pod {
 	}
 
 	/**
-	 * SIGKILL.
+	 * Send SIGKILL.
 	 */
 	void kill() {
 		this.terminating = true;

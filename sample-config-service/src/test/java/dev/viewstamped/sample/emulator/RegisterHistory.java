@@ -12,36 +12,38 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients have seen of some registers: whether there is an order of the calls of
- * each that respects real time and lets each read return what was written last (Wing and
- * Gong, with the memory of Lowe). A write of unknown outcome may take effect at any time
- * after it was made, or never. Each value is written once. Safe for use by any thread.
+ * Records client calls on a set of registers and checks them for linearizability, using
+ * the algorithm of Wing and Gong with Lowe's memoization. The calls on each register must
+ * have an order that respects real time and in which every read returns the latest write.
+ * <p>
+ * A write with an unknown outcome may take effect at any time after its invocation, or
+ * never. Each value is written only once. This class is thread-safe.
  */
 public final class RegisterHistory {
 
 	private final Map<String, List<Call>> registers = new ConcurrentHashMap<>();
 
 	/**
-	 * Note a write.
-	 * @param invokedNanos when it was made
-	 * @param returnedNanos when it was acknowledged, {@link Long#MAX_VALUE} if it never
-	 * was
+	 * Record a write.
+	 * @param invokedNanos when the write was invoked
+	 * @param returnedNanos when it was acknowledged, or {@link Long#MAX_VALUE} if it
+	 * never was
 	 */
 	public void wrote(String register, String value, long invokedNanos, long returnedNanos) {
 		note(register, new Call(true, value, invokedNanos, returnedNanos));
 	}
 
 	/**
-	 * Note a read.
-	 * @param value what it has returned, {@code null} if nothing was there
+	 * Record a read.
+	 * @param value the value returned, or {@code null} if the register was empty
 	 */
 	public void read(String register, @Nullable String value, long invokedNanos, long returnedNanos) {
 		note(register, new Call(false, value, invokedNanos, returnedNanos));
 	}
 
 	/**
-	 * Note a read of everything.
-	 * @param values what was there, by register
+	 * Record a read of all registers.
+	 * @param values the values returned, by register
 	 */
 	public void readAll(Map<String, String> values, long invokedNanos, long returnedNanos) {
 		this.registers.keySet()
@@ -56,8 +58,8 @@ public final class RegisterHistory {
 	}
 
 	/**
-	 * The registers whose calls have no such order.
-	 * @return their names; none in a linearizable history
+	 * Return the registers whose calls are not linearizable.
+	 * @return the register names, empty if the history is linearizable
 	 */
 	public List<String> violations() {
 		return this.registers.entrySet()
@@ -69,7 +71,8 @@ public final class RegisterHistory {
 	}
 
 	/**
-	 * How many calls were noted, and how many of them have no known outcome.
+	 * Return a summary of how many calls were recorded and how many have an unknown
+	 * outcome.
 	 */
 	public String size() {
 		long calls = this.registers.values().stream().mapToLong(List::size).sum();
@@ -90,7 +93,7 @@ public final class RegisterHistory {
 	}
 
 	/**
-	 * A search without recursion: histories are longer than a thread's stack is deep.
+	 * An iterative search, because long histories would overflow the stack.
 	 */
 	private static final class Search {
 
@@ -104,7 +107,7 @@ public final class RegisterHistory {
 
 		private final List<int[]> path = new ArrayList<>();
 
-		/** Position of the write that a read sees. */
+		/** The index of the write that a read would currently see. */
 		private int last = NOTHING;
 
 		private Search(List<Call> calls) {

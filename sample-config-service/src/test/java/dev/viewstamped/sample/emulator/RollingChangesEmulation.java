@@ -13,12 +13,14 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Scales a group of processes from three to five to three, rolls all pods and loses a
- * node, while clients write and read. Needs root, network namespaces and some minutes;
- * run it with {@code mvn -Pemulator -pl sample-config-service -am test}. System
- * properties: {@code emulator.entries} in the state (default 5000),
- * {@code emulator.writers} (8), {@code emulator.max-gap-millis} that a step other than
- * the lost node may show (10000).
+ * Scales a group of processes from three to five and back, rolls all pods, and loses a
+ * node, while clients write and read. Requires root and network namespaces, and takes
+ * several minutes. Run it with {@code mvn -Pemulator -pl sample-config-service -am test}.
+ * <p>
+ * The system property {@code emulator.entries} sets the number of entries in the state
+ * (default 5000), and {@code emulator.writers} the number of writers (default 8).
+ * {@code emulator.max-gap-millis} sets the longest write gap allowed in any step except
+ * the node loss (default 10000).
  */
 class RollingChangesEmulation {
 
@@ -38,7 +40,7 @@ class RollingChangesEmulation {
 		try (Lan lan = new Lan();
 				StatefulSet pods = new StatefulSet(lan, logs, RollingChangesEmulation::arguments);
 				Clients clients = new Clients(pods::urls, this.history, this.gaps, Duration.ofSeconds(8), 5)) {
-			// Pods and networks must not outlive a test that is interrupted
+			// Pods and networks must not outlive an interrupted test
 			Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(pods, lan)));
 			Operator operator = new Operator(pods);
 			pods.scale(FIRST_MEMBERS);
@@ -85,7 +87,7 @@ class RollingChangesEmulation {
 	}
 
 	/**
-	 * The primary goes last.
+	 * Replace all pods with the given revision, the primary last.
 	 */
 	private void roll(StatefulSet pods, Operator operator, String revision) throws Exception {
 		pods.revise(revision);
@@ -136,7 +138,8 @@ class RollingChangesEmulation {
 	}
 
 	/**
-	 * Pods of the first configuration name it; the others join it.
+	 * Return the arguments of a pod. Initial members list the configuration, and later
+	 * pods join it.
 	 */
 	private static List<String> arguments(int ordinal) {
 		List<String> arguments = new ArrayList<>(List.of("--server.port=" + Pod.PORT,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs short commands.
+ * Runs short-lived commands.
  */
 final class Shell {
 
@@ -17,9 +17,9 @@ final class Shell {
 	}
 
 	/**
-	 * Run a command to its end.
-	 * @param command the command, its words separated by single spaces
-	 * @throws IllegalStateException if it fails
+	 * Run a command to completion.
+	 * @param command the command, with arguments separated by single spaces
+	 * @throws IllegalStateException if the command fails
 	 */
 	static void run(String command) {
 		Outcome outcome = tryRun(command);
@@ -49,10 +49,10 @@ final class Shell {
 	}
 
 	/**
-	 * What came of a command.
+	 * The result of a command.
 	 *
-	 * @param status its exit status, -1 if it could not be run
-	 * @param text what it said
+	 * @param status the exit status, or -1 if the command could not be run
+	 * @param text the output
 	 */
 	record Outcome(int status, String text) {
 

@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few rules of a StatefulSet with {@code podManagementPolicy: Parallel} and
- * {@code updateStrategy: OnDelete}: pods of all ordinals below the number of replicas are
- * started at once, those above are ended at once, a pod that is deleted gets SIGTERM and
- * after a grace period SIGKILL and is created anew with the latest revision, and a pod on
- * a lost node is not replaced before the node was given up. Names are published from the
- * start, and while a pod terminates.
+ * Emulates some rules of a StatefulSet with {@code podManagementPolicy: Parallel} and
+ * {@code updateStrategy: OnDelete}. All pods with ordinals below the replica count start
+ * in parallel, and the others stop in parallel. A deleted pod receives SIGTERM, then
+ * SIGKILL after a grace period, and is recreated with the latest revision. A pod on a
+ * lost node is not replaced until the node is removed. A pod's name is published from its
+ * start and while it terminates.
  */
 final class StatefulSet implements AutoCloseable {
 
@@ -56,8 +56,8 @@ final class StatefulSet implements AutoCloseable {
 	/**
 	 * Create a set without pods.
 	 * @param lan the network
-	 * @param logs where the pods' logs are
-	 * @param arguments the arguments of the pod of an ordinal
+	 * @param logs the directory for the pods' logs
+	 * @param arguments returns the arguments for the pod with a given ordinal
 	 */
 	StatefulSet(Lan lan, Path logs, Function<Integer, List<String>> arguments) {
 		this.lan = lan;
@@ -75,7 +75,7 @@ final class StatefulSet implements AutoCloseable {
 	}
 
 	/**
-	 * Change the number of replicas; returns when pods that are too many have ended.
+	 * Change the replica count and wait until surplus pods have terminated.
 	 */
 	void scale(int replicas) throws Exception {
 		this.replicas = replicas;
@@ -95,14 +95,14 @@ final class StatefulSet implements AutoCloseable {
 	}
 
 	/**
-	 * Set the revision of pods that are created from now on.
+	 * Set the revision for subsequently created pods.
 	 */
 	void revise(String revision) {
 		this.revision = revision;
 	}
 
 	/**
-	 * Delete a pod; returns when it has ended and was created anew.
+	 * Delete a pod and wait until it has terminated and been recreated.
 	 */
 	void delete(int ordinal) throws InterruptedException {
 		end(pod(ordinal));
@@ -112,8 +112,8 @@ final class StatefulSet implements AutoCloseable {
 	}
 
 	/**
-	 * Lose the node of a pod: its process and its network stop in the same moment, and
-	 * nobody is told.
+	 * Simulate the loss of a pod's node. Its process and network stop simultaneously,
+	 * without any notification.
 	 */
 	void loseNode(int ordinal) {
 		Pod pod = pod(ordinal);
@@ -122,7 +122,7 @@ final class StatefulSet implements AutoCloseable {
 	}
 
 	/**
-	 * Give a lost node up: its pod is created anew, elsewhere.
+	 * Remove a lost node and recreate its pod elsewhere.
 	 */
 	void giveUpNode(int ordinal) {
 		Pod pod = pod(ordinal);
@@ -161,7 +161,7 @@ final class StatefulSet implements AutoCloseable {
 	}
 
 	/**
-	 * The pods that clients are sent to.
+	 * Return the pods that clients are routed to.
 	 */
 	List<Pod> endpoints() {
 		return this.pods.values().stream().filter(Pod::isEndpoint).toList();
@@ -183,7 +183,7 @@ final class StatefulSet implements AutoCloseable {
 			status = status(pod);
 		}
 		catch (IOException ex) {
-			// No answer: the pod starts or stops
+			// No response, so the pod is starting or stopping
 			pod.ready(false);
 		}
 		return status != null && status == 200;

@@ -3,8 +3,8 @@ package dev.viewstamped.sample.emulator;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the longest time between two acknowledged writes, whoever made them. Safe for
- * use by any thread.
+ * Measures the longest gap between two acknowledged writes, across all clients. This
+ * class is thread-safe.
  */
 public final class WriteGaps {
 
@@ -26,15 +26,15 @@ public final class WriteGaps {
 	}
 
 	/**
-	 * Begin to measure a step.
+	 * Start measuring a step.
 	 */
 	public synchronized void begin() {
 		this.longestNanos = 0;
 	}
 
 	/**
-	 * The longest gap since the step began, the one that lasts included.
-	 * @return milliseconds
+	 * Return the longest gap since the step started, including the current gap.
+	 * @return the gap in milliseconds
 	 */
 	public synchronized long longestMillis() {
 		return TimeUnit.NANOSECONDS.toMillis(Math.max(this.longestNanos, System.nanoTime() - this.lastNanos));

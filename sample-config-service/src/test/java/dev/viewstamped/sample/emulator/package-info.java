@@ -1,7 +1,7 @@
 /**
- * A group in processes of their own, each in a network of its own, moved about as a
- * StatefulSet of Kubernetes would. It is an emulator of a few of its rules, and not
- * Kubernetes.
+ * Runs a group as separate processes, each in its own network namespace, and manages them
+ * like a Kubernetes StatefulSet. This emulates only a few StatefulSet rules and does not
+ * run Kubernetes.
  */
 @NullMarked
 package dev.viewstamped.sample.emulator;

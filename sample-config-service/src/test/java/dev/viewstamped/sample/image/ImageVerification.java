@@ -20,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The container image has what it starts with. Only profile {@code image} runs this.
+ * Verifies that the container image has everything that it needs to start. Runs only in
+ * the {@code image} profile.
  */
 class ImageVerification {
 

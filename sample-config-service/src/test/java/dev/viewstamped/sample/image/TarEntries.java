@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Reads the files of a tar archive, with names of any length in the POSIX form.
+ * Reads the files in a tar archive, including those with POSIX long names.
  */
 final class TarEntries {
 
@@ -32,7 +32,7 @@ final class TarEntries {
 	/**
 	 * Read an archive.
 	 * @param stream the archive
-	 * @return content by name, without directories
+	 * @return the file contents by name, excluding directories
 	 */
 	static Map<String, byte[]> read(InputStream stream) throws IOException {
 		DataInputStream input = new DataInputStream(stream);

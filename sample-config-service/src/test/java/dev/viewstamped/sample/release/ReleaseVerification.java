@@ -17,8 +17,8 @@ import org.w3c.dom.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks that a release has what Maven Central asks for. Runs in the last phase of
- * {@code mvn -Prelease deploy}.
+ * Verifies that a release meets the requirements of Maven Central. Runs in the last phase
+ * of {@code mvn -Prelease deploy}.
  */
 class ReleaseVerification {
 
@@ -50,8 +50,8 @@ class ReleaseVerification {
 	}
 
 	/**
-	 * The latest file of an artifact with that ending, since each dry run of a snapshot
-	 * adds files. It has to be signed if a key was given.
+	 * Return the artifact's latest file with the given suffix, because each dry run of a
+	 * snapshot adds files. The file must be signed if a key is configured.
 	 */
 	private static Path file(String artifact, String ending) throws IOException {
 		String release = VERSION.replace("-SNAPSHOT", "");

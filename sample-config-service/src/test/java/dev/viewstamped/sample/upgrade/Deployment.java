@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The members of a group, each in a process with a port and a directory that its
- * successor takes over, behind a load balancer that sends nobody to a copy that is not
- * ready.
+ * The members of a group, each in its own process, behind a load balancer that routes
+ * only to ready instances. A replacement process takes over the port and directory of its
+ * predecessor.
  */
 final class Deployment implements AutoCloseable {
 
-	/** So long that a slow machine leaves no call without an answer. */
+	/** Long enough that every call receives a response even on a slow machine. */
 	static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
 
 	private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -71,7 +71,7 @@ final class Deployment implements AutoCloseable {
 	}
 
 	/**
-	 * Start an application that is only a client of the group, and takes requests too.
+	 * Start an application that is only a client of the group but also serves requests.
 	 */
 	void startClient(SampleJar jar) throws IOException {
 		this.clients.add(run(jar, this.firstPort + this.size, "client", List.of("--vr.mode=client")));
@@ -79,7 +79,7 @@ final class Deployment implements AutoCloseable {
 	}
 
 	/**
-	 * Start a member in the place of one that has ended.
+	 * Start a process that replaces a terminated member.
 	 */
 	SampleProcess restart(int id, SampleJar jar, String... settings) throws IOException {
 		SampleProcess next = launch(id, jar, settings);
@@ -113,7 +113,7 @@ final class Deployment implements AutoCloseable {
 	}
 
 	/**
-	 * Where a load balancer sends requests.
+	 * Return the URLs that a load balancer would route to.
 	 */
 	List<String> urls() {
 		return all().stream().filter(SampleProcess::isReady).map(SampleProcess::url).toList();
@@ -126,7 +126,7 @@ final class Deployment implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until all copies take requests.
+	 * Wait until all instances are ready.
 	 */
 	void awaitReady() {
 		await("all replicas to be ready", () -> {
@@ -154,9 +154,9 @@ final class Deployment implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until all members show the same.
-	 * @param pointer what is to be the same in {@code /actuator/vr}
-	 * @return what it is; a missing node if they do not show that
+	 * Wait until all members report the same value.
+	 * @param pointer a JSON pointer to the value in {@code /actuator/vr}
+	 * @return the value, or a missing node if the members do not report it
 	 */
 	JsonNode awaitSame(String pointer) {
 		return Awaitility.await("the same " + pointer)
@@ -168,15 +168,15 @@ final class Deployment implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until the group has agreed on a version of the protocol.
+	 * Wait until the group agrees on the given protocol version.
 	 */
 	void awaitAgreement(JsonNode protocol) {
 		await("version " + protocol, () -> show("/versions/protocol").equals(Set.of(protocol)));
 	}
 
 	/**
-	 * What the members show.
-	 * @return nothing if one of them does not answer
+	 * Return the distinct values that the members report.
+	 * @return the values, or an empty set if any member does not respond
 	 */
 	private Set<JsonNode> show(String pointer) {
 		List<JsonNode> nodes = this.members.stream().map(SampleProcess::node).toList();

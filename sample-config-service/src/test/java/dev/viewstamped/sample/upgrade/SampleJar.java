@@ -6,26 +6,26 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Executable jar of the sample.
+ * An executable jar of the sample.
  *
- * @param name what it was built from
- * @param path where it is
+ * @param name a description of its sources
+ * @param path the location of the jar
  */
 record SampleJar(String name, Path path) {
 
 	private static final Path BUILT = Path.of("target", "sample-config-service.jar");
 
 	/**
-	 * The jar of the present sources.
+	 * Return the jar built from the current sources.
 	 */
 	static SampleJar present() {
 		return new SampleJar("the current sources", BUILT.toAbsolutePath());
 	}
 
 	/**
-	 * The jar of a commit. It is built in a folder of its own, installs nothing, and
-	 * stays for the next time.
-	 * @param commit any name that Git knows it by
+	 * Return the jar of a commit. The build runs in its own directory, installs nothing,
+	 * and is cached for later runs.
+	 * @param commit any Git reference to the commit
 	 */
 	static SampleJar of(String commit) throws IOException, InterruptedException {
 		String hash = run(Path.of(""), "git", "rev-parse", "--short=12", "--verify", commit + "^{commit}").strip();

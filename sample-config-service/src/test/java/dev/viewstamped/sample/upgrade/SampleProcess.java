@@ -18,16 +18,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * A process of the sample, as its operator and a load balancer see it.
+ * A process of the sample, as an operator and a load balancer see it.
  */
 final class SampleProcess {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-	/** Longer than {@code vr.drain.timeout}, and what Spring gives to requests. */
+	/** Longer than {@code vr.drain.timeout} plus Spring's grace period for requests. */
 	private static final long GRACE_SECONDS = 60;
 
-	/** Longer than a probe that was under way and a request take. */
+	/** Longer than an in-flight probe plus a request. */
 	private static final long WITHDRAWAL_MILLIS = 500;
 
 	private static final HttpClient HTTP = HttpClient.newBuilder()
@@ -68,14 +68,14 @@ final class SampleProcess {
 	}
 
 	/**
-	 * Ask whether it takes requests.
+	 * Probe whether the process is ready.
 	 */
 	void probe() {
 		this.ready = !this.withdrawn && this.process.isAlive() && !get("/actuator/health/readiness").isMissingNode();
 	}
 
 	/**
-	 * Whether it took requests when it was asked last.
+	 * Return whether the process was ready at the last probe.
 	 */
 	boolean isReady() {
 		return this.ready;
@@ -86,15 +86,16 @@ final class SampleProcess {
 	}
 
 	/**
-	 * What {@code /actuator/vr} shows.
+	 * Return the response of {@code /actuator/vr}.
 	 */
 	JsonNode node() {
 		return get("/actuator/vr");
 	}
 
 	/**
-	 * Get a document.
-	 * @return a missing node if there is no answer, or one that tells of a problem
+	 * Fetch a JSON document.
+	 * @return the document, or a missing node if there is no response or an error
+	 * response
 	 */
 	private JsonNode get(String path) {
 		try {
@@ -105,7 +106,7 @@ final class SampleProcess {
 					: MissingNode.getInstance();
 		}
 		catch (IOException ex) {
-			// It starts or stops
+			// The process is starting or stopping
 			return MissingNode.getInstance();
 		}
 		catch (InterruptedException ex) {
@@ -115,14 +116,14 @@ final class SampleProcess {
 	}
 
 	/**
-	 * What it has written.
+	 * Return the log output of the process.
 	 */
 	String output() throws IOException {
 		return Files.readString(this.log);
 	}
 
 	/**
-	 * Send it no more requests, and wait until those on their way have arrived.
+	 * Stop routing requests to the process, and wait for in-flight requests to arrive.
 	 */
 	void withdraw() throws InterruptedException {
 		this.withdrawn = true;
@@ -131,7 +132,7 @@ final class SampleProcess {
 	}
 
 	/**
-	 * SIGTERM, as each update of a deployment begins.
+	 * Send SIGTERM, as every rolling update does, and wait for the process to exit.
 	 */
 	void stop() throws InterruptedException {
 		this.process.destroy();
@@ -141,7 +142,7 @@ final class SampleProcess {
 	}
 
 	/**
-	 * SIGKILL.
+	 * Send SIGKILL.
 	 */
 	void kill() {
 		this.process.destroyForcibly();

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces the processes of one build by those of another, back, and forward again, while
+ * Upgrades a group from one build to another, rolls it back, and upgrades it again, while
  * clients write and read. See {@code CONTRIBUTING.md}.
  */
 class UpgradeVerification {
@@ -33,7 +33,7 @@ class UpgradeVerification {
 
 	private static final int PORT = Integer.getInteger("upgrade.port", 35000);
 
-	/** Longer than calls may take at a copy. */
+	/** Longer than the request timeout of the replicas. */
 	private static final Duration PATIENCE = Deployment.REQUEST_TIMEOUT.plusSeconds(10);
 
 	private static final long PAUSE_MILLIS = 100;
@@ -84,8 +84,7 @@ class UpgradeVerification {
 				step("upgrade to protocol version " + after, () -> group.awaitAgreement(after));
 				refuse(group, mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			}
-			// While there are writes, each member takes the checkpoints that the others
-			// take
+			// While writes continue, all members take the same checkpoints
 			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
 			List<String> errors = clients.end();
 			System.out.println(this.history.size());
@@ -110,7 +109,7 @@ class UpgradeVerification {
 				}
 				else {
 					if (group.member(id).jar().equals(from)) {
-						// Early builds cut off callers that come while they stop
+						// Early builds drop requests that arrive during shutdown
 						group.member(id).withdraw();
 					}
 					group.member(id).stop();
@@ -122,9 +121,9 @@ class UpgradeVerification {
 	}
 
 	/**
-	 * Start the earlier build, which the group cannot have any more, in the place of a
-	 * member.
-	 * @param reason what its log has to say
+	 * Replace a member with the earlier build, and verify that it is rejected now that
+	 * the group has upgraded.
+	 * @param reason the message expected in its log
 	 */
 	private void refuse(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
@@ -141,8 +140,9 @@ class UpgradeVerification {
 	}
 
 	/**
-	 * The order in which members are replaced.
-	 * @param order {@code primary-first}, {@code primary-last}, or all ids
+	 * Return the order in which members are replaced.
+	 * @param order {@code primary-first}, {@code primary-last}, or a list of all member
+	 * IDs
 	 */
 	private static List<Integer> order(Deployment group, String order) {
 		if (!order.startsWith("primary-")) {

@@ -1,6 +1,6 @@
 /**
- * Rolling upgrades of a group in processes of its own, between two builds of this
- * project.
+ * Verifies rolling upgrades between two builds of this project, with each member in its
+ * own process.
  */
 @NullMarked
 package dev.viewstamped.sample.upgrade;

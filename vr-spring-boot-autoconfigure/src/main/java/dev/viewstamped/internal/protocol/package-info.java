@@ -1,6 +1,6 @@
 /**
  * The deterministic core: messages, state, replica and client. It depends only on the JDK
- * and uses no thread, clock or I/O.
+ * and uses no threads, clocks or I/O.
  */
 @NullMarked
 package dev.viewstamped.internal.protocol;

@@ -1,5 +1,5 @@
 /**
- * Integration with Spring Boot that applications do not call directly.
+ * Spring Boot integration classes that applications do not use directly.
  */
 @NullMarked
 package dev.viewstamped.internal.spring;

@@ -14,8 +14,7 @@ import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stories for mistakes that lose nothing and make the group wait, or change views, where
- * it need not.
+ * Scenarios for mutations that lose no data but cause unnecessary delays or view changes.
  */
 class LivenessMutationStoryTests {
 
@@ -55,7 +54,7 @@ class LivenessMutationStoryTests {
 	}
 
 	/**
-	 * What C promises does not reach B, and B's StartView is lost once.
+	 * C's DoViewChange does not reach B, and B's StartView is lost once.
 	 */
 	@Test
 	void lostStartViewIsSentAgainSoon() {
@@ -83,7 +82,7 @@ class LivenessMutationStoryTests {
 	}
 
 	/**
-	 * One backup after the other does not hear the primary for a while.
+	 * Each backup in turn receives nothing from the primary for a while.
 	 */
 	@Test
 	void votesOfLongAgoDoNotCount() {
@@ -103,7 +102,7 @@ class LivenessMutationStoryTests {
 	}
 
 	/**
-	 * A has fallen silent as primary of view 0, and is primary of view 3 too.
+	 * A goes silent as primary of view 0, and later becomes primary of view 3.
 	 */
 	@Test
 	void primaryThatWasSilentSpeaksInItsNextView() {
@@ -135,7 +134,7 @@ class LivenessMutationStoryTests {
 	}
 
 	/**
-	 * C lacks a command, and hears of the one after it; heartbeats are lost.
+	 * C misses a command and receives the next one. Heartbeats are lost.
 	 */
 	@Test
 	void gapBeforeAPrepareIsFilledSoon() {
@@ -185,7 +184,7 @@ class LivenessMutationStoryTests {
 	}
 
 	/**
-	 * The backups have not run for a while, and nor has what they would have heard.
+	 * The backups were paused, so they could not have received anything from the primary.
 	 */
 	@Test
 	void silenceWhileNotRunningIsNoReasonToVote() {
@@ -207,7 +206,7 @@ class LivenessMutationStoryTests {
 	}
 
 	/**
-	 * The request at C waits for A, which is gone.
+	 * The request at C is waiting for A, which is unresponsive.
 	 */
 	@Test
 	void requestIsSentAgainAsSoonAsThereIsAPrimary() {

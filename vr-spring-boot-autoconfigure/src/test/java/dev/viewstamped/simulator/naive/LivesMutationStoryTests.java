@@ -15,8 +15,8 @@ import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.Story;
 
 /**
- * Stories for mistakes in what members know of each other's lives, and in who may take
- * part in a group.
+ * Scenarios for mutations in how members track each other's incarnations, and in which
+ * processes may take part in a group.
  */
 class LivesMutationStoryTests {
 
@@ -44,7 +44,8 @@ class LivesMutationStoryTests {
 	}
 
 	/**
-	 * D does not hear of the new life of C, and says so when B has heard of it.
+	 * D does not learn of C's new incarnation, and sends its outdated crash vector to B,
+	 * which has.
 	 */
 	@Test
 	void laterIncarnationIsNotForgottenForAnEarlierOne() {
@@ -89,7 +90,8 @@ class LivesMutationStoryTests {
 	}
 
 	/**
-	 * B restarts before it has heard of the proposal, which was made to its life before.
+	 * B restarts before it receives the proposal, which was addressed to its previous
+	 * incarnation.
 	 */
 	@Test
 	void proposalToALifeThatIsOverIsGivenUp() {
@@ -114,7 +116,8 @@ class LivesMutationStoryTests {
 	}
 
 	/**
-	 * A answers C as primary of view 0, and is primary of view 5 when the others answer.
+	 * A responds to C as primary of view 0, and is primary of view 5 by the time the
+	 * others respond.
 	 */
 	@Test
 	void answerOfThePrimaryOfAnEarlierViewIsNotTaken() {
@@ -158,7 +161,7 @@ class LivesMutationStoryTests {
 	}
 
 	/**
-	 * C has consented to a new group when a message of an earlier one arrives.
+	 * C has consented to a new group when a message from an earlier group arrives.
 	 */
 	@Test
 	void messageOfAnEarlierGroupDoesNotTellThatTheNewOneIsFormed() {
@@ -192,7 +195,8 @@ class LivesMutationStoryTests {
 	}
 
 	/**
-	 * C dies as soon as the group is formed, and nobody has heard of it.
+	 * C crashes right after bootstrap, before any other member has received a message
+	 * from it in the new group.
 	 */
 	@Test
 	void firstLifeHasTheFirstIncarnation() {

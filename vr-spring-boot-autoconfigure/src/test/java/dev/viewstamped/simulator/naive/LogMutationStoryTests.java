@@ -17,7 +17,8 @@ import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stories for mistakes in who says what of which log, that random runs meet too seldom.
+ * Scenarios for mutations in how replicas report and fetch logs. Random runs trigger
+ * these too rarely.
  */
 class LogMutationStoryTests {
 
@@ -32,7 +33,7 @@ class LogMutationStoryTests {
 	private static final int E = 4;
 
 	/**
-	 * C hears of a command, and enters the next view before it has acknowledged it.
+	 * C receives a command and enters the next view before acknowledging it.
 	 */
 	@Test
 	void whatWasNotAcknowledgedIsNotAcknowledgedInTheNextView() {
@@ -64,8 +65,8 @@ class LogMutationStoryTests {
 	}
 
 	/**
-	 * C fetches the log of A piece by piece. Then A is alone, and the others go on
-	 * without what only A and C have.
+	 * C fetches A's log in chunks. Then A is isolated, and the others continue without
+	 * the entries that only A and C hold.
 	 */
 	@Test
 	void whatWasFetchedOfAnotherLogIsDropped() {
@@ -112,7 +113,7 @@ class LogMutationStoryTests {
 	}
 
 	/**
-	 * D is to take a log of which only B has the end, and B is gone.
+	 * D is fetching a log whose tail only B holds, and B crashes.
 	 */
 	@Test
 	void logOfAViewThatIsLeftIsGivenUp() {
@@ -145,8 +146,9 @@ class LogMutationStoryTests {
 	}
 
 	/**
-	 * A is cut off as primary of view 0, and asked. Then it hears what the others have
-	 * promised for view 3, of which it is primary too; they are in view 4.
+	 * A is partitioned as primary of view 0 and receives a read. It then receives the
+	 * others' DoViewChange messages for view 3, of which it is also the primary. The
+	 * others are already in view 4.
 	 */
 	@Test
 	void readIsNotAnsweredInALaterViewThanItWasAskedIn() {
@@ -191,7 +193,7 @@ class LogMutationStoryTests {
 	}
 
 	/**
-	 * Up to which op a member has fetched a log.
+	 * Return the op-number up to which a member has fetched a log.
 	 */
 	private static long reached(Cluster cluster, int member) {
 		Condition condition = cluster.replica(member).report().condition();

@@ -19,8 +19,8 @@ import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 
 /**
- * Stories for mistakes that random runs meet too seldom. Each is told with our rule and
- * with the naive one.
+ * Scenarios for mutations that random runs trigger too rarely. Each scenario runs once
+ * with the real code and once with the mutation.
  */
 class MutationStoryTests {
 
@@ -35,8 +35,8 @@ class MutationStoryTests {
 	private static final int E = 4;
 
 	/**
-	 * B is primary of the views 1 and 4. What C promises for view 1 comes when B is in
-	 * view 4, and C has committed a command in view 2 meanwhile, which B lacks.
+	 * B is the primary of views 1 and 4. C's DoViewChange for view 1 arrives when B is in
+	 * view 4. In the meantime, C committed a command in view 2 that B lacks.
 	 */
 	@Test
 	void promiseForAnEarlierViewDoesNotCountInALaterOne() {
@@ -72,7 +72,7 @@ class MutationStoryTests {
 	}
 
 	/**
-	 * What A sent as the primary of view 0 reaches C when C is a backup of view 1.
+	 * A Prepare that A sent as primary of view 0 reaches C when C is a backup in view 1.
 	 */
 	@Test
 	void prepareOfAnEarlierViewIsNotAppended() {
@@ -104,8 +104,9 @@ class MutationStoryTests {
 	}
 
 	/**
-	 * C is to be primary of view 2 and lacks a command that B has committed with D and E.
-	 * Of those who are asked for it, A has something else at its op-number.
+	 * C is about to become primary of view 2 and lacks a command that B committed with D
+	 * and E. One of the members that C asks for it is A, which has a different entry at
+	 * that op-number.
 	 */
 	@Test
 	void entriesOfAnotherLogAreNotTaken() {
@@ -140,8 +141,8 @@ class MutationStoryTests {
 	}
 
 	/**
-	 * B has heard C's promise for view 1, and is cut off until view 6, of which it is
-	 * primary too. C, D and E have committed a command in view 2 meanwhile.
+	 * B receives C's DoViewChange for view 1 and is then isolated until view 6, of which
+	 * it is also the primary. In the meantime, C, D and E commit a command in view 2.
 	 */
 	@Test
 	void promisesAreForgottenWhenAViewIsLeft() {
@@ -183,8 +184,8 @@ class MutationStoryTests {
 	}
 
 	/**
-	 * What C's second life was told of incarnations reaches its third one. The second one
-	 * has made a promise for view 1.
+	 * The IncarnationResponse messages for C's second incarnation reach its third. The
+	 * second incarnation sent a DoViewChange for view 1.
 	 */
 	@Test
 	void answersToTheQuestionOfAnEarlierLifeDoNotCount() {
@@ -227,8 +228,8 @@ class MutationStoryTests {
 	}
 
 	/**
-	 * B has a command of its view 1 that nobody else has, and A and C commit another one
-	 * at its op-number in view 2.
+	 * Only B holds a command from its view 1. A and C commit a different command at the
+	 * same op-number in view 2.
 	 */
 	@Test
 	void logsOfTwoViewsAreTheSameOnlyAsFarAsTheViewsAre() {
@@ -258,8 +259,8 @@ class MutationStoryTests {
 	}
 
 	/**
-	 * What C has confirmed before the group went on without A comes when A waits for
-	 * another round.
+	 * C confirms the view before the group continues without A. The confirmation arrives
+	 * while A is waiting for a later round.
 	 */
 	@Test
 	void confirmationOfAnEarlierRoundDoesNotCount() {

@@ -9,15 +9,15 @@ import org.junit.jupiter.params.provider.FieldSource;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Mistakes in the protocol and in the service that random runs find: each changes one
- * place in main, and a run from one of the first seeds has to fail by a check that is
- * named. Only the profile {@code simulate} makes these runs; else it is enough that main
- * has the place.
+ * Mutations of the protocol and the service that random runs detect. Each mutation
+ * changes the main sources, and a run with one of the first seeds must then fail one of
+ * the named checks. The runs are performed only in the {@code simulate} profile.
+ * Otherwise the test only verifies that the code to be mutated exists.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 class MutationTests {
 
-	/** The first seed for most mutations: the runs of the two before it are long. */
+	/** The first seed for most mutations. Seeds 1 and 2 produce long runs. */
 	private static final long FIRST_SEED = 3;
 
 	private static final long SEEDS = 2000;
@@ -181,9 +181,11 @@ class MutationTests {
 	}
 
 	/**
-	 * A mistake, and the checks of which one has to see it first.
+	 * A mutation and the checks that are expected to detect it. One of these checks must
+	 * be the first to fail.
 	 *
-	 * @param firstSeed where to begin, so that no time goes to runs that do not find it
+	 * @param firstSeed the seed to start with, chosen to skip runs that do not detect the
+	 * mutation
 	 */
 	record Mutation(String what, NaiveRule rule, long firstSeed, String... checks) {
 

@@ -14,15 +14,15 @@ import dev.viewstamped.Layers;
 import org.springframework.util.ClassUtils;
 
 /**
- * Class loader in which some of the project's classes are replaced by changed ones.
- * Packages below those of the changed classes cannot know these, and are shared with the
- * test, as all libraries are: they are loaded and compiled already.
+ * Class loader that replaces some of the project's classes with mutated versions.
+ * Packages in lower layers cannot depend on the mutated classes, so they are shared with
+ * the test, as are all libraries. This avoids loading and compiling them again.
  */
 final class NaiveClassLoader extends ClassLoader {
 
 	private static final String ROOT = "dev.viewstamped";
 
-	/** The same for hundreds of worlds. */
+	/** The bytecode of the original classes, shared by hundreds of class loaders. */
 	private static final Map<String, byte[]> ORIGINALS = new ConcurrentHashMap<>();
 
 	private final Map<String, byte[]> changed;

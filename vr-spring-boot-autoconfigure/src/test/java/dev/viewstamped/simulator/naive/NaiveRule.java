@@ -65,21 +65,21 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * Change one place.
-	 * @param ours what is written there, and nowhere else in main; white space between
-	 * words and signs, and lines of comments, do not matter
-	 * @param naive what is written instead
-	 * @return the rule
+	 * Create a mutation that replaces one code fragment.
+	 * @param ours the original code, which must occur exactly once in the main sources,
+	 * ignoring whitespace between tokens and comment lines
+	 * @param naive the replacement
+	 * @return the mutation
 	 */
 	public static NaiveRule replace(String ours, String naive) {
 		return new NaiveRule(List.of(new Change(ours, naive), NO_INVARIANTS));
 	}
 
 	/**
-	 * Change another place too.
-	 * @param ours what is written there
-	 * @param naive what is written instead
-	 * @return a rule with all these changes
+	 * Replace a further code fragment.
+	 * @param ours the original code
+	 * @param naive the replacement
+	 * @return a mutation with all the replacements
 	 */
 	public NaiveRule and(String ours, String naive) {
 		List<Change> more = new ArrayList<>(this.changes);
@@ -96,11 +96,11 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * Run a test with the naive rule: it has to fail.
-	 * @param test the class of the test
-	 * @param method its method
-	 * @param checks what the failure has to name: a check of the simulator, or else the
-	 * expectation of the test that is not met; any of them if there are several
+	 * Assert that a test fails with this mutation.
+	 * @param test the test class
+	 * @param method the name of the test method
+	 * @param checks the strings of which the failure must contain at least one, each
+	 * naming a simulator check or an unmet expectation of the test
 	 */
 	public void isCaughtBy(Class<?> test, String method, String... checks) {
 		assumeWorthTheTime();
@@ -110,12 +110,12 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * Make random runs with the naive rule: one of them has to fail.
+	 * Assert that a random run fails with this mutation.
 	 * @param firstSeed the first seed
-	 * @param seeds how many runs at most
-	 * @param checks the check of the simulator that has to find it; if there are several,
-	 * any of them: which one is first depends on the run
-	 * @return the seed, and what the check says
+	 * @param seeds the maximum number of runs
+	 * @param checks the simulator checks of which any one must fail, since the first to
+	 * fail depends on the run
+	 * @return the seed and the message of the failed check
 	 */
 	public String isFoundBySeeds(long firstSeed, long seeds, String... checks) {
 		assumeWorthTheTime();
@@ -127,10 +127,10 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * Make random runs with the naive rule.
+	 * Perform random runs with this mutation.
 	 * @param firstSeed the first seed
-	 * @param seeds how many runs at most
-	 * @return the first failure, or {@code null} if none fails
+	 * @param seeds the maximum number of runs
+	 * @return the first failure, or {@code null} if no run fails
 	 */
 	public @Nullable Throwable failureOfSeeds(long firstSeed, long seeds) {
 		try {
@@ -144,10 +144,10 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * Run a test with the naive rule.
-	 * @param test the class of the test
-	 * @param method its method
-	 * @return why it failed, or {@code null} if it passed
+	 * Run a test with this mutation.
+	 * @param test the test class
+	 * @param method the name of the test method
+	 * @return the failure, or {@code null} if the test passed
 	 */
 	public @Nullable Throwable failureOf(Class<?> test, String method) {
 		try {
@@ -168,7 +168,7 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * Check that main has each place that the rule changes, once.
+	 * Check that each fragment to be replaced occurs exactly once in the main sources.
 	 */
 	void checkPlaces() {
 		changedSources();
@@ -205,7 +205,7 @@ public final class NaiveRule {
 		void applyTo(Map<String, String> changed) {
 			List<String> words = WORD_OR_SIGN.matcher(this.ours).results().map(MatchResult::group).toList();
 			Pattern pattern = Pattern.compile(words.stream().map(Pattern::quote).collect(Collectors.joining("\\s*")));
-			// Few texts have it, and are worth a search for the pattern
+			// Search only the few sources that contain the longest token
 			String longest = Collections.max(words, Comparator.comparingInt(String::length));
 			Map<String, String> sources = new TreeMap<>(MainSources.BY_CLASS);
 			sources.putAll(changed);
@@ -223,7 +223,7 @@ public final class NaiveRule {
 	}
 
 	/**
-	 * The texts of main, without lines of comments, by the names of their classes.
+	 * The main sources without comment lines, keyed by class name.
 	 */
 	private static final class MainSources {
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests of {@link NaiveRule}.
+ * Tests for {@link NaiveRule}.
  */
 @Tag("slow")
 class NaiveRuleTests {

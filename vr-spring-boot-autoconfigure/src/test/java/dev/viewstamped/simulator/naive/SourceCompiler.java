@@ -21,22 +21,25 @@ import javax.tools.ToolProvider;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Compiles sources that are not in any file against the classes of the running test.
+ * Compiles in-memory sources against the class path of the running test.
  */
 final class SourceCompiler {
 
 	private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
-	/** Of all compilations: it knows what is in the archives of the class path. */
+	/**
+	 * Shared by all compilations, because it caches the contents of the archives on the
+	 * class path.
+	 */
 	private static final StandardJavaFileManager FILES = COMPILER.getStandardFileManager(null, null, UTF_8);
 
 	private SourceCompiler() {
 	}
 
 	/**
-	 * Compile some classes.
-	 * @param sources the text of each, by the name of its top-level class
-	 * @return the bytes of each class, nested ones included, by its name
+	 * Compile the given sources.
+	 * @param sources the source code, keyed by top-level class name
+	 * @return the bytecode of every class, including nested classes, keyed by class name
 	 */
 	static synchronized Map<String, byte[]> compile(Map<String, String> sources) {
 		DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();

@@ -1,7 +1,7 @@
 /**
- * Rules of the protocol made naive, to show that the checkers see what goes wrong with
- * them. A naive rule is main's source with a few words replaced, compiled apart; nothing
- * of it is in main.
+ * Mutation tests, which show that the checkers detect naive or faulty versions of the
+ * protocol's rules. A mutation replaces a few tokens of the main sources and is compiled
+ * separately, so production code contains no trace of it.
  */
 @NullMarked
 package dev.viewstamped.simulator.naive;

@@ -17,8 +17,9 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static dev.viewstamped.simulator.scenario.Members.D;
 
 /**
- * Who answers a command that came through a backup (§4.1 step 5 has the primary do it):
- * the backup, from what it executes itself, and the primary only if the backup is behind.
+ * Tests which replica replies to a command that a backup forwarded. In §4.1 step 5, the
+ * primary replies. Here the backup replies when it applies the entry, and the primary
+ * replies only if the backup is lagging.
  */
 class BackupAnswersTests {
 
@@ -38,7 +39,7 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * Long before the primary would tell what is committed anyway.
+	 * The reply comes long before the primary's next regular announcement of the commit.
 	 */
 	@Test
 	void backupAnswersAtOnce() {
@@ -55,7 +56,7 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * The backup hears that there is much that it lacks.
+	 * The backup learns that it is far behind.
 	 */
 	@Test
 	void primaryAnswersForABackupThatIsBehind() {
@@ -79,8 +80,8 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * A backup and the primary are a quorum of three. What the primary hears of it is
-	 * late.
+	 * In a group of three, a backup and the primary form a quorum. The backup's
+	 * acknowledgement reaches the primary late.
 	 */
 	@Test
 	void backupAnswersBeforeThePrimaryKnows() {
@@ -112,7 +113,8 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * A, B and C have a command of five, and that is as many as have to.
+	 * In a group of five, a backup and the primary do not form a quorum. Three members
+	 * must hold the command.
 	 */
 	@Test
 	void backupOfFiveWaitsForThePrimary() {
@@ -135,7 +137,7 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * D follows without a vote.
+	 * D is a standby, so it follows the log without a vote.
 	 */
 	@Test
 	void standbyWaitsForThePrimary() {
@@ -160,7 +162,8 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * A reads on its lease what it has executed, without asking anybody.
+	 * A serves reads from its applied state under its lease, without contacting other
+	 * members.
 	 */
 	@Test
 	void backupWaitsForAPrimaryWithALease() {
@@ -186,7 +189,7 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * What is in A's memory is not on its disk.
+	 * An entry in A's memory is not necessarily on its disk.
 	 */
 	@Test
 	void takingWhatIsInMemoryForDurableIsCaught() {
@@ -209,7 +212,7 @@ class BackupAnswersTests {
 	}
 
 	/**
-	 * The mode of the group is being changed, and only B has got to it.
+	 * The storage mode of the group is being changed, and only B has switched so far.
 	 */
 	@Test
 	void backupWaitsForItsOwnDisk() {

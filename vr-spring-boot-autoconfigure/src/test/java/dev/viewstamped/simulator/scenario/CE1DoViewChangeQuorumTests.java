@@ -17,13 +17,15 @@ import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
 import static dev.viewstamped.simulator.scenario.OldPromise.unheard;
 
 /**
- * CE1: the promises that begin a view come from lives of which another one is known to be
- * over. C promises view 1 with an empty log and crashes; its next life recovers in view
- * 0, tells all but B of itself and helps to commit x. B has not heard of that life, so it
- * sees no harm in the old promise; together with E's, which lacks x as well, it is a
- * quorum of five. Our rule: a promise does not count if any promise of the quorum knows a
- * later life of its sender. Three members cannot show it, for there every quorum has the
- * primary to be or the restarted member itself.
+ * CE1: a view starts with a DoViewChange from an incarnation that another sender knows to
+ * be dead. C sends a DoViewChange for view 1 with an empty log and crashes. Its next
+ * incarnation recovers in view 0, announces itself to all members except B, and helps to
+ * commit x. B does not know of that incarnation, so it accepts the old DoViewChange.
+ * Together with B and with E, which also lacks x, this makes a quorum in a group of five.
+ * <p>
+ * Our rule: a DoViewChange does not count if any DoViewChange in the quorum reports a
+ * later incarnation of its sender. The problem cannot occur with three members, because
+ * every quorum then includes the new primary or the restarted member itself.
  */
 class CE1DoViewChangeQuorumTests {
 
@@ -38,7 +40,7 @@ class CE1DoViewChangeQuorumTests {
 	}
 
 	/**
-	 * The same, and E's promise comes first.
+	 * The same scenario, except that E's DoViewChange arrives first.
 	 */
 	@Test
 	void promiseOfALifeThatIsKnownToBeOverIsDropped() {
@@ -55,8 +57,8 @@ class CE1DoViewChangeQuorumTests {
 	}
 
 	/**
-	 * The message would be dropped on arrival, and left out again when the quorum is
-	 * counted: the naive rule does neither.
+	 * The real code drops the message on arrival and also excludes it when counting the
+	 * quorum. The mutation does neither.
 	 */
 	@Test
 	void messageOfALifeThatIsOverIsTakenAndCaught() {

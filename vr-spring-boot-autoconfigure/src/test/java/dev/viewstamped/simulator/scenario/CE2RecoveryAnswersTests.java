@@ -13,13 +13,16 @@ import static dev.viewstamped.simulator.scenario.Members.E;
 import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
 
 /**
- * CE2: the answers that a member recovers from come from lives of which one is over. C
- * promises view 1 and crashes. D answers the Recovery of C's next life, crashes in its
- * turn, and its next life recovers from A, B and E, none of which has heard of C's. So D
- * has no reason to refuse the old promise of C, and view 1 begins with B, D and C's dead
- * life. If C now counted the answer of D's dead life together with those of A and E, it
- * would be normal in view 0 and help to commit x there, which view 1 lacks. Our rule: an
- * answer does not count if another one knows a later life of its sender.
+ * CE2: a member recovers from a set of responses that includes one from a dead
+ * incarnation. C sends a DoViewChange for view 1 and crashes. D responds to the Recovery
+ * of C's next incarnation and then crashes too. D's next incarnation recovers from A, B
+ * and E, none of which knows of C's new incarnation. D therefore has no reason to reject
+ * C's old DoViewChange, and view 1 starts with B, D and the dead incarnation of C. If C
+ * now counted the response of D's dead incarnation along with those of A and E, it would
+ * resume in view 0 and help to commit x, which view 1 lacks.
+ * <p>
+ * Our rule: a response does not count if another response reports a later incarnation of
+ * its sender.
  */
 class CE2RecoveryAnswersTests {
 

@@ -18,11 +18,13 @@ import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
 import static dev.viewstamped.simulator.scenario.OldPromise.unheard;
 
 /**
- * CE3: two lives of a member have the same number. The second life of C promises view 1
- * and ends. The third asks for its number, and B alone answers, which has not heard of
- * the second: the third life would call itself by the number of the second, and the old
- * promise would pass for its own. Our rule: a life takes a number only when a quorum of
- * the others has told what it knows.
+ * CE3: two incarnations of a member get the same number. The second incarnation of C
+ * sends a DoViewChange for view 1 and crashes. The third asks for its number, and only B
+ * responds, which does not know of the second. The third incarnation would reuse the
+ * number of the second, and the old DoViewChange would appear to be its own.
+ * <p>
+ * Our rule: an incarnation picks its number only after a quorum of the other members has
+ * responded.
  */
 class CE3IncarnationQuorumTests {
 

@@ -11,11 +11,13 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 
 /**
- * CE4: a member of three recovers from one other. C promises view 1 to B and crashes. Its
- * next life recovers from A alone, in view 0, and helps A to commit x; then the old
- * promise reaches B, which has heard of no other life, and view 1 begins without x. Our
- * rule: the members that one recovers from are a quorum without counting it, for it
- * remembers nothing; of three members these are both others.
+ * CE4: in a group of three, a member recovers from only one other member. C sends a
+ * DoViewChange for view 1 to B and crashes. Its next incarnation recovers from A alone,
+ * in view 0, and helps A to commit x. Then the old DoViewChange reaches B, which knows of
+ * no newer incarnation, and view 1 starts without x.
+ * <p>
+ * Our rule: the recovering member has no state, so it does not count towards its own
+ * recovery quorum. In a group of three, it needs both other members.
  */
 class CE4RecoveryQuorumTests {
 

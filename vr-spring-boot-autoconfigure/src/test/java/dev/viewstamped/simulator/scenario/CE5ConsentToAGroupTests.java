@@ -11,12 +11,15 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 
 /**
- * CE5: a group is formed because all members said that they have no state, though not at
- * the same time. B restarts and says so; then answers that were late let it recover into
- * the old group. A and C restart too, and C says that it has no state. A has that answer
- * of all, and would form a second group while B serves the first. Our rule: each member
- * has to consent to the group that is proposed, and consents only as the process that was
- * asked, with its last answer, and if it still has no state.
+ * CE5: a group is bootstrapped because every member reported that it has no state,
+ * although not at the same time. B restarts and reports that it has no state, but delayed
+ * responses then let it recover into the old group. A and C also restart, and C reports
+ * that it has no state. A now has this response from all members, and would bootstrap a
+ * second group while B serves the first.
+ * <p>
+ * Our rule: every member must consent to the proposed group. A member consents only if it
+ * is the process that was asked, the proposal refers to its latest response, and it still
+ * has no state.
  */
 class CE5ConsentToAGroupTests {
 

@@ -11,10 +11,12 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * CE6: a client is told by one replica that its command was refused, and believes that it
- * did not happen. But it had sent the command before to A, which appended it and reaches
- * nobody; when A is back, the entry survives. Our rule: a command did not happen only if
- * each of its transmissions was refused; otherwise its outcome is unknown.
+ * CE6: one replica refuses a command, and the client concludes that the command was not
+ * executed. However, the client sent the command to A earlier, and A appended it while
+ * isolated. When A reconnects, the entry survives.
+ * <p>
+ * Our rule: a command is reported as not executed only if every transmission of it was
+ * refused. Otherwise its outcome is unknown.
  */
 class CE6RefusedAndAppendedTests {
 
@@ -37,14 +39,16 @@ class CE6RefusedAndAppendedTests {
 	}
 
 	/**
-	 * A reaches no other member, B is paused, and C recovers and refuses.
+	 * Submit a command while A is isolated, B is paused, and C is recovering and refuses
+	 * it.
 	 */
 	private static Story commandThatAHas() {
 		return Story.formed(3).write().answered().isolate(A).pause(B).crash(C).restart(C).write();
 	}
 
 	/**
-	 * C cannot recover without A and B, and so nobody goes on without A's log.
+	 * Heal the group. C cannot recover without both A and B, so the group cannot continue
+	 * without A's log.
 	 */
 	private static Story entrySurvives(Story story) {
 		return story.resume(B).heal().converges();

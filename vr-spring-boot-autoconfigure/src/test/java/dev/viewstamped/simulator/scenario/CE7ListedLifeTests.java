@@ -15,10 +15,12 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * CE7: 0 is primary of view 0 of epoch 1, and commits z with 3. It restarts without state
- * and gets STARTEPOCH once more: if that made it primary of view 0 again, it would give
- * z's viewstamp to something else. Our rule: an epoch begins with the lives that its
- * reconfiguration names; any other recovers.
+ * CE7: member 0 is the primary of view 0 in epoch 1 and commits z with member 3. It
+ * restarts without state and receives STARTEPOCH again. If that made it the primary of
+ * view 0 again, it would assign z's viewstamp to a different entry.
+ * <p>
+ * Our rule: an epoch starts with the incarnations that its reconfiguration lists. Any
+ * other incarnation has to recover.
  */
 class CE7ListedLifeTests {
 
@@ -49,8 +51,9 @@ class CE7ListedLifeTests {
 	}
 
 	/**
-	 * 1 and 2 are promoted, and restart before their disks say so. Each of them is the
-	 * life that the epoch began with: if they recovered, they would wait for each other.
+	 * Members 1 and 2 are promoted, and restart before the promotion is on their disks.
+	 * Each is still the incarnation that the epoch started with. If they ran recovery,
+	 * they would wait for each other.
 	 */
 	@Test
 	void listedLifeGoesOnFromTheDiskOfAStandby() {
@@ -81,8 +84,8 @@ class CE7ListedLifeTests {
 	}
 
 	/**
-	 * The disk of 1 does not even have the op that promoted it. Where the group was found
-	 * to be is not where this life is yet.
+	 * The disk of member 1 lacks even the entry that promoted it, so this incarnation has
+	 * not yet reached the epoch in which it located the group.
 	 */
 	@Test
 	void listedLifeIsWhereItsDiskIs() {
@@ -111,8 +114,9 @@ class CE7ListedLifeTests {
 	}
 
 	/**
-	 * 2 has lost its disk: the epoch begins with another life of it. Its new disk has a
-	 * checkpoint that was taken when the epoch began, and no promise of the epoch.
+	 * Member 2 has lost its disk, so the epoch starts with a different incarnation of it.
+	 * Its new disk holds a checkpoint taken at the start of the epoch, but no persistent
+	 * state for that epoch.
 	 */
 	@Test
 	void lifeThatIsNotListedIsToldByItsCheckpoint() {

@@ -16,18 +16,20 @@ import static dev.viewstamped.simulator.scenario.Members.E;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D10: a primary to be has taken a part of the log that it chose, and its view fails. In
- * the next view it tells of a log that no view ever had, in the name of the view in which
- * it was normal last. Our rule: what is fetched is kept aside, and log and last normal
- * view change together when nothing is missing; and what a replica promises for a view is
- * made once, so that all that it sends for the view is the same.
+ * D10: a new primary installs part of the log that it chose, and then its view fails. In
+ * the next view change, it reports a log that no view ever had, under the number of its
+ * last normal view.
+ * <p>
+ * Our rule: fetched entries are buffered, and the log and the last normal view change
+ * together once nothing is missing. A replica also creates its DoViewChange for a view
+ * only once, so all retransmissions are identical.
  */
 class D10HalfTakenLogTests {
 
 	/**
-	 * A and C have y at op 7, of view 0; B, D and E have z there, of view 1, and B and D
-	 * another entry after it. C, to be primary of view 2, wants the log of D, and gets no
-	 * more of it than E has.
+	 * A and C have y at op 7, from view 0. B, D and E have z there, from view 1, and B
+	 * and D have one more entry after it. C is about to become primary of view 2 and
+	 * chooses D's log, but can fetch only the part that E has.
 	 */
 	@Test
 	void logOfAViewThatFailsIsNotTakenInPart() {
@@ -57,7 +59,7 @@ class D10HalfTakenLogTests {
 	}
 
 	/**
-	 * While view 1 cannot begin, a life of E ends and another one announces itself.
+	 * While view 1 cannot start, E crashes and its next incarnation announces itself.
 	 */
 	@Test
 	void promiseThatIsSentAgainIsTheSame() {

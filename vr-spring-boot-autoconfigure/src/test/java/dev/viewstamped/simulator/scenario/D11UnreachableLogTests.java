@@ -15,15 +15,18 @@ import static dev.viewstamped.simulator.scenario.Members.E;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D11: the log that a primary to be has chosen cannot be had, since its owner has crashed
- * meanwhile. To begin without the missing entries loses what may be committed; to wait
- * for them may be to wait for ever. Our rule: entries are fetched from whoever has them,
- * and a view that gets nowhere is left for the next, whose primary may have them.
+ * D11: the log that a new primary chose is unavailable because its owner has crashed.
+ * Starting the view without the missing entries could lose committed entries, and waiting
+ * for them could take forever.
+ * <p>
+ * Our rule: entries are fetched from any member that has them. A view that makes no
+ * progress is abandoned for the next one, whose primary may have the entries.
  */
 class D11UnreachableLogTests {
 
 	/**
-	 * C crashes before it gives the entry. E has it too, and what it sends to B is lost.
+	 * C crashes before it sends the entry. E also has the entry, but its messages to B
+	 * are lost.
 	 */
 	@Test
 	void viewWhoseLogIsOutOfReachFails() {
@@ -38,7 +41,8 @@ class D11UnreachableLogTests {
 	}
 
 	/**
-	 * What C sends to B is lost, or else what E sends: one of them B asks first.
+	 * The responses to B from either C or E are lost. In one of the two cases, that is
+	 * the member that B asks first.
 	 */
 	@Test
 	void entriesAreFetchedFromWhoeverHasThem() {
@@ -72,7 +76,7 @@ class D11UnreachableLogTests {
 	}
 
 	/**
-	 * B, which is to be primary of view 1, and D lack a committed entry.
+	 * Start a story in which D and B, the next primary, lack a committed entry.
 	 */
 	private static Story entryThatCAndEHave() {
 		return Story.formed(5)

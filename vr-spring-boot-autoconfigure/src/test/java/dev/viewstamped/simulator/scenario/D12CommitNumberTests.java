@@ -16,15 +16,18 @@ import static dev.viewstamped.simulator.scenario.Members.E;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D12: a replica takes over a commit-number that it is told (§4.2 step 5). A new primary
- * may know of less than a backup that was not among those it asked, which would execute
- * again what it has executed; and a replica may be told of more than its log has. Our
- * rule: the commit-number never goes back, and never passes the log.
+ * D12: a replica adopts whatever commit-number it receives (§4.2 step 5). A new primary
+ * may have a lower commit-number than a backup outside its quorum, and that backup would
+ * then apply entries twice. A replica may also receive a commit-number beyond the end of
+ * its log.
+ * <p>
+ * Our rule: the commit-number never decreases and never exceeds the op-number.
  */
 class D12CommitNumberTests {
 
 	/**
-	 * A commits and tells E alone. The view change of the others knows of less.
+	 * A commits and notifies only E. The others start the next view with a lower
+	 * commit-number.
 	 */
 	@Test
 	void commitNumberDoesNotGoBack() {
@@ -47,7 +50,7 @@ class D12CommitNumberTests {
 	}
 
 	/**
-	 * C hears that an entry is committed which it has not got.
+	 * C learns of the commit of an entry that it does not have.
 	 */
 	@Test
 	void commitNumberDoesNotPassTheLog() {

@@ -11,22 +11,24 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D13: an acknowledgement is lost, and nobody repeats it (§4.2 step 5 and §4.3 do not say
- * who should). A command waits, perhaps one that a new primary has inherited, and all
- * that waits for it waits with it. Our rule: a backup acknowledges what it has, whether
- * it came by Prepare or with a view, and does so again whenever it hears the primary.
+ * D13: an acknowledgement is lost and never repeated (§4.2 step 5 and §4.3 do not say
+ * which replica should retry). A command stalls, possibly one that a new primary
+ * inherited, and so does everything that depends on it.
+ * <p>
+ * Our rule: a backup acknowledges its log whether the entries came in a Prepare or with a
+ * view, and repeats the acknowledgement whenever it hears from the primary.
  */
 class D13LostAcknowledgementTests {
 
 	private static final NaiveRule ONCE = NaiveRule
 		.replace("this.stateTransfer.fillGap(); } this.acknowledgementDue = true;", "this.stateTransfer.fillGap(); }");
 
-	/** Nor is anything acknowledged that did not come by Prepare. */
+	/** Additionally, never acknowledges entries that did not come in a Prepare. */
 	private static final NaiveRule ONLY_PREPARES = ONCE.and("this.acknowledgementDue = this.state.isBackup();",
 			"this.acknowledgementDue = false;");
 
 	/**
-	 * No further command comes after the one whose acknowledgements were lost.
+	 * No further command follows the one whose acknowledgements were lost.
 	 */
 	@Test
 	void commandIsCommittedThoughItsAcknowledgementsAreLost() {
@@ -43,8 +45,8 @@ class D13LostAcknowledgementTests {
 	}
 
 	/**
-	 * B begins view 1 with a command that is not committed, and C's acknowledgement of it
-	 * is lost. The client has died with A, so nobody asks for anything more.
+	 * B starts view 1 with an uncommitted command, and C's acknowledgement of it is lost.
+	 * The client died with A, so no further requests arrive.
 	 */
 	@Test
 	void commandOfAnEarlierViewIsCommittedThoughItsAcknowledgementIsLost() {
@@ -68,8 +70,8 @@ class D13LostAcknowledgementTests {
 	}
 
 	/**
-	 * The primary gives up, and the next view has the command acknowledged: nothing is
-	 * lost but time.
+	 * The primary steps down and the command is acknowledged in the next view, so only
+	 * time is lost.
 	 */
 	@Test
 	void acknowledgementThatIsNotRepeatedIsCaught() {

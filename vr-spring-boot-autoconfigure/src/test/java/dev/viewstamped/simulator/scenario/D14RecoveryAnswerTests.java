@@ -14,13 +14,15 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D14: which answer a replica recovers from. The paper wants the answer of the primary of
- * the latest view among the answers, and leaves open what to do when it is missing, when
- * an answer is to an earlier question, and when the latest view is one that the
- * recovering replica itself is primary of. Here it waits for that very answer and asks
- * again under a new random number; answers to earlier questions count no more; a replica
- * never recovers into a view of its own, and its backups leave such a view as soon as
- * they hear that their primary has lost its state.
+ * D14: which response a replica recovers from. The paper requires the response of the
+ * primary of the latest view among the responses. It does not say what to do if that
+ * response is missing, if a response belongs to an earlier request, or if the recovering
+ * replica is itself the primary of the latest view.
+ * <p>
+ * Our rule: the replica waits for exactly that response and retries with a new nonce,
+ * after which responses to earlier requests no longer count. A replica never recovers
+ * into a view of which it is the primary. Its backups leave that view as soon as they
+ * learn that their primary has lost its state.
  */
 class D14RecoveryAnswerTests {
 
@@ -48,8 +50,9 @@ class D14RecoveryAnswerTests {
 	private static final NaiveRule NOBODY_MINDS = NaiveRule.replace("this.suspectsPrimary = true;", "");
 
 	/**
-	 * A is still primary of view 0 and has lost the others. C acknowledges a command in
-	 * view 1 and crashes. The primary of view 1 does not answer it, and A does.
+	 * A is still the primary of view 0 and is partitioned from the others. C acknowledges
+	 * a command in view 1 and crashes. A responds to its recovery, but the primary of
+	 * view 1 does not.
 	 */
 	@Test
 	void stateOfAnEarlierViewIsNotTaken() {
@@ -78,9 +81,10 @@ class D14RecoveryAnswerTests {
 	}
 
 	/**
-	 * The answers to C's second life are held. It recovers with later ones, acknowledges
-	 * x, and crashes. When the first answers reach the third life, they must not make it
-	 * normal without x: it would begin view 1 with B, which lacks x too.
+	 * The responses to C's second incarnation are held. It recovers from later responses,
+	 * acknowledges x, and crashes. When the held responses reach the third incarnation,
+	 * they must not let it recover without x. Otherwise it would start view 1 with B,
+	 * which also lacks x.
 	 */
 	@Test
 	void answersToAnEarlierQuestionDoNotCount() {
@@ -113,8 +117,8 @@ class D14RecoveryAnswerTests {
 	}
 
 	/**
-	 * The primary of view 1 never hears C's question, until the links are repaired: then
-	 * C asks again.
+	 * C's request does not reach the primary of view 1 until the network is healed and C
+	 * retries.
 	 */
 	@Test
 	void questionIsRepeatedUntilThePrimaryAnswers() {
@@ -142,8 +146,8 @@ class D14RecoveryAnswerTests {
 	}
 
 	/**
-	 * The primary restarts before anybody misses it. It must not come back as primary of
-	 * the same view, and the others begin the next one without waiting.
+	 * The primary restarts before any backup suspects it. It must not return as primary
+	 * of the same view, and the others start the next view without waiting for a timeout.
 	 */
 	@Test
 	void primaryThatRestartsIsReplacedAtOnce() {
@@ -166,9 +170,9 @@ class D14RecoveryAnswerTests {
 	}
 
 	/**
-	 * A restarts, and the others would go on in view 0 for a while: none of them may give
-	 * A the state of a view that A is primary of. With backups that send their log too,
-	 * and do not mind the restart, A's next life would give viewstamps a second time.
+	 * A restarts while the others would stay in view 0 for a while. None of them may give
+	 * A the state of a view of which A is the primary. If backups also sent their log and
+	 * ignored the restart, A's next incarnation would assign the same viewstamps again.
 	 */
 	@Test
 	void primaryDoesNotComeBackInItsOwnView() {

@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D15: a replica that recovers takes part in nothing. If an old StartView made it normal,
- * or if it promised an empty log for a view change, it would have forgotten what it had
- * acknowledged before it crashed. While it recovers it hears answers to its own questions
- * and nothing else.
+ * D15: a recovering replica must not take part in the protocol. If an old StartView
+ * returned it to normal status, or if it sent a DoViewChange with an empty log, it would
+ * lose the entries that it acknowledged before its crash.
+ * <p>
+ * Our rule: a recovering replica ignores everything except the responses to its own
+ * requests.
  */
 class D15DeafRecoveryTests {
 
@@ -28,8 +30,8 @@ class D15DeafRecoveryTests {
 	private static final int C = 2;
 
 	/**
-	 * B and C commit x in view 1, A lacks it. C crashes, and a StartView from before x
-	 * reaches its next life, while B is out of reach: A and C must not begin view 2.
+	 * B and C commit x in view 1, and A lacks it. C crashes. A StartView from before x
+	 * reaches C's next incarnation while B is unreachable. A and C must not start view 2.
 	 */
 	@Test
 	void oldStartViewIsNotHeard() {
@@ -60,8 +62,9 @@ class D15DeafRecoveryTests {
 	}
 
 	/**
-	 * A and C commit x, B lacks it. C crashes and is recovering when A and B vote to
-	 * leave view 0. B has to wait for A's promise: C's would be an empty log.
+	 * A and C commit x, and B lacks it. C crashes and is still recovering when A and B
+	 * vote to leave view 0. B must wait for A's DoViewChange, because C's would contain
+	 * an empty log.
 	 */
 	@Test
 	void viewChangeIsNotJoined() {

@@ -9,12 +9,14 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D16: what is on a disk need not be what the group has agreed on. Of five, A and C have
- * x, and it is never committed; B, D and E begin view 1 and put y in its place. C comes
- * back with x on its disk; who asks only for what follows it, or executes it, has another
- * log than the others. Our rule: a restarted member has what it had acknowledged, and
- * knows no more of what is committed; where its log parts from that of the later view is
- * found by viewstamps.
+ * D16: the log on a disk may differ from the log that the group agreed on. In a group of
+ * five, A and C have x, which is never committed. B, D and E start view 1 and put y at
+ * the same op-number. C restarts with x on its disk. If it fetched only the entries after
+ * x, or applied x, it would diverge from the others.
+ * <p>
+ * Our rule: a restarted member retains the entries that it acknowledged, but does not
+ * assume that they are committed. It compares viewstamps to find where its log diverges
+ * from that of the later view.
  */
 class D16DiskTailTests {
 

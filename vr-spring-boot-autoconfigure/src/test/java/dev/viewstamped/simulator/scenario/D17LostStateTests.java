@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D17: more members restart without a disk than the group survives. The paper's recovery
- * then waits for ever, and each way out that somebody may invent loses what was
- * acknowledged, and does not say so. Here members say that the state is lost, and those
- * that have some go on answering stale reads only; a new group is formed only when no
- * member at all has state, and under a new identity, so that clients learn of the loss.
+ * D17: more members restart without a disk than the group tolerates. The paper's recovery
+ * then waits forever, and any workaround would silently lose acknowledged commands.
+ * <p>
+ * Our rule: members report that the state is lost, and those that still have state serve
+ * only stale reads. A new group is bootstrapped only when no member has any state. It
+ * gets a new ID, so that clients learn of the loss.
  */
 class D17LostStateTests {
 
@@ -45,7 +46,7 @@ class D17LostStateTests {
 	}
 
 	/**
-	 * In durable mode nothing is lost when all machines stop at once.
+	 * In durable mode, nothing is lost when all machines crash simultaneously.
 	 */
 	@Test
 	void allRestartWithTheirDisksAndHaveEverything() {
@@ -71,7 +72,7 @@ class D17LostStateTests {
 	}
 
 	/**
-	 * A new group under the old name would take requests of old sessions for its own.
+	 * A new group with the old ID would accept requests from the old group's sessions.
 	 */
 	@Test
 	void newGroupUnderTheOldNameIsCaught() {
@@ -101,8 +102,8 @@ class D17LostStateTests {
 	}
 
 	/**
-	 * B and C commit x in view 1 and restart. Who is left is A, which is still primary of
-	 * view 0.
+	 * B and C commit x in view 1 and restart. The only survivor is A, which is still the
+	 * primary of view 0.
 	 */
 	@Test
 	void stateOfTheLastSurvivorIsNotTaken() {
@@ -130,8 +131,8 @@ class D17LostStateTests {
 	}
 
 	/**
-	 * What is on the disks of a durable group cannot be read any more. There was a group,
-	 * so none is formed until somebody says that the data may go.
+	 * The disks of a durable group are unreadable. A group existed, so no new one is
+	 * bootstrapped until an operator confirms that the data may be discarded.
 	 */
 	@Test
 	void membersWithDamagedDisksFormNothing() {
@@ -185,7 +186,7 @@ class D17LostStateTests {
 	}
 
 	/**
-	 * Two restart, while the third one is out of their reach and has the state.
+	 * Two members restart while the third, which has the state, is unreachable.
 	 */
 	@Test
 	void majorityWithoutStateFormsNothing() {

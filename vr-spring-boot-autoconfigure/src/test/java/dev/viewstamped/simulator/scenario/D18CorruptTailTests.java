@@ -15,11 +15,12 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D18: an end of the journal that cannot be read is not an end that was never written. A
- * and B commit x. B's journal goes bad where x is; if B takes it for a write that was
- * under way when its machine stopped, and cuts it, B and C begin a view without x. Our
- * rule: how far the journal was synchronized is known; what is bad before that makes B a
- * member that has lost its state, which it takes from the others.
+ * D18: an unreadable journal tail is not the same as one that was never written. A and B
+ * commit x, and B's journal is then corrupted at x. If B mistook this for a write that
+ * was in progress during a crash and truncated it, B and C would start a view without x.
+ * <p>
+ * Our rule: the journal records how far it was synced. Corruption before that point means
+ * that B has lost its state and must recover it from the others.
  */
 class D18CorruptTailTests {
 

@@ -11,11 +11,12 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 
 /**
- * D19: checkpoints as §5.1 lists them hold the application's state only. A command is
- * executed and its reply lost; the others cut their logs, and C, which was away, takes a
- * checkpoint. When C is primary, the client asks again: C does not know the client, or
- * worse, executes the command a second time. Our rule: the client table with its replies
- * is part of the checkpoint.
+ * D19: in §5.1, a checkpoint holds only the application state. A command is executed and
+ * its reply is lost. The others truncate their logs, and C, which was unavailable,
+ * installs a checkpoint. When C becomes primary, the client retries. C then does not know
+ * the client or, worse, executes the command a second time.
+ * <p>
+ * Our rule: the checkpoint includes the client table and its replies.
  */
 class D19ClientTableTests {
 

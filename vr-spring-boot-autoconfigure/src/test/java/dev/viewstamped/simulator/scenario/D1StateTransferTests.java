@@ -16,13 +16,15 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D1: a replica that hears of a later view asks for its log and, as the paper's state
- * transfer has it (§5.2), takes the view and cuts its own log back to what it knows to be
- * committed. A and B have x, A commits it, and B has not heard so. C begins view 2 with
- * A's log and sends B a Prepare; B cuts x off, and the answer to its question is lost.
- * Now A's log of view 0 and B's of view 2 begin view 3, and B's empty one is the later:
- * x, executed and acknowledged, is gone. Our rule: asking changes nothing; log, view and
- * last normal view are replaced in one step, when all that was asked for is there.
+ * D1: in the paper's state transfer (§5.2), a replica that learns of a later view
+ * requests its log, adopts the view, and truncates its own log to its commit-number. A
+ * and B have x, and A commits it without B learning of the commit. C starts view 2 with
+ * A's log and sends B a Prepare. B truncates x, and the response to its request is lost.
+ * View 3 then starts from A's log of view 0 and B's log of view 2. B's empty log wins
+ * because its view is later, so x is lost although it was executed and acknowledged.
+ * <p>
+ * Our rule: requesting state changes nothing. The log, the view and the last normal view
+ * are replaced in one step, once all requested entries have arrived.
  */
 class D1StateTransferTests {
 

@@ -12,13 +12,14 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D20: a replica fetches a checkpoint, and while it does so the group takes later ones,
- * drops that one and the log after it: what the replica needs next is gone each time, and
- * under load it never catches up. Our rule: a checkpoint that is asked for stays while it
- * is asked for, and so does the log that follows it, as far as there is memory for it;
- * the two latest ones are kept with the log after the earlier; and if what a replica
- * fetches is gone nevertheless, it fetches the latest one instead and uses all that has
- * come.
+ * D20: while a replica fetches a checkpoint, the group takes later ones and discards that
+ * checkpoint and the log after it. The data that the replica needs next is always gone,
+ * so under load it never catches up.
+ * <p>
+ * Our rule: a checkpoint is retained for as long as it is being fetched, and so is the
+ * log after it, memory permitting. The two latest checkpoints are retained, along with
+ * the log after the older one. If the checkpoint is gone nevertheless, the replica
+ * switches to the latest one and reuses the pages that it already has.
  */
 class D20GarbageHorizonTests {
 
@@ -36,8 +37,7 @@ class D20GarbageHorizonTests {
 	}
 
 	/**
-	 * With each message of pages that arrives from B, the group takes one more
-	 * checkpoint.
+	 * The group takes another checkpoint for every page message that arrives from B.
 	 */
 	@Test
 	void checkpointThatIsFetchedStays() {
@@ -55,7 +55,7 @@ class D20GarbageHorizonTests {
 	}
 
 	/**
-	 * B, which gives the pages, is gone, and A has later checkpoints only.
+	 * B, which is serving the pages, crashes, and A has only later checkpoints.
 	 */
 	@Test
 	void checkpointThatIsGoneIsReplacedByALaterOne() {
@@ -94,7 +94,7 @@ class D20GarbageHorizonTests {
 	}
 
 	/**
-	 * C has nothing, and the log of the others begins later than that.
+	 * Start a story in which C has an empty log and the others have truncated theirs.
 	 */
 	private static Story behindTheLog() {
 		return Story.formedWithCheckpoints(3, INTERVAL_OPS, INTERVAL_OPS)

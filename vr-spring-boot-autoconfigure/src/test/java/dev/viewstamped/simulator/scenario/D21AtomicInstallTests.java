@@ -13,18 +13,20 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D21: a checkpoint is installed in parts, over what was there, or apart from the log
- * that follows it and from the view whose log that is; a crash or a view change in
- * between finds neither the one state nor the other. Our rule: a checkpoint is put
- * together aside; a backup takes it when it is whole, and a replica that is to become
- * normal in another view takes it together with the log and the view.
+ * D21: a checkpoint is installed piecemeal over the existing state, or separately from
+ * the log that follows it and that log's view. A crash or view change in between then
+ * finds neither the old state nor the new one.
+ * <p>
+ * Our rule: a checkpoint is assembled separately. A backup installs it once it is
+ * complete. A replica that is entering another view installs it together with the log and
+ * the view.
  */
 class D21AtomicInstallTests {
 
 	private static final int INTERVAL_OPS = 5;
 
 	/**
-	 * C has fetched a checkpoint of view 1, and not what follows it.
+	 * C has fetched a checkpoint of view 1, but not the entries after it.
 	 */
 	@Test
 	void checkpointIsTakenWithTheLogAndTheView() {
@@ -42,7 +44,8 @@ class D21AtomicInstallTests {
 	}
 
 	/**
-	 * Pages come one message at a time, and C crashes after each number of them.
+	 * Pages arrive one message at a time, and C crashes after one more message in each
+	 * round.
 	 */
 	@Test
 	void crashAmidATransferLeavesNothingBehind() {
@@ -69,7 +72,8 @@ class D21AtomicInstallTests {
 	}
 
 	/**
-	 * A is gone, and C has nothing of the log. The last entries are in no checkpoint.
+	 * Start a story in which A has crashed and C has an empty log. The last entries are
+	 * not in any checkpoint.
 	 */
 	private static Story farBehindInView1() {
 		return Story.formedWithCheckpoints(3, INTERVAL_OPS).isolate(C).writes(62).crash(A);

@@ -10,11 +10,13 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 
 /**
- * D21: a checkpoint of no moment at all. The state goes on changing while it is written,
- * or the parts of a checkpoint that comes from another member are taken one by one, over
- * a state that the log goes on to change. Our rule: maps are copied on write, and a
- * checkpoint that is fetched is kept aside until it is whole; then state, client table,
- * log and what is executed change in one step.
+ * D21: a checkpoint that does not represent any single point in time. Either the state
+ * keeps changing while the checkpoint is written, or the parts of a fetched checkpoint
+ * are installed one by one over a state that the log keeps changing.
+ * <p>
+ * Our rule: maps are copy-on-write, and a fetched checkpoint is buffered until it is
+ * complete. The state, the client table, the log and the applied op-number then change in
+ * one step.
  */
 class D21TornMomentTests {
 

@@ -10,10 +10,11 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D22: the paper's client table is changed when a request is appended, and nobody says
- * what becomes of that when a view change drops the entry, or brings one along. Here the
- * table changes only when an entry is executed; what is in flight is read from the log's
- * end each time the replica becomes normal in a view.
+ * D22: the paper updates the client table when a request is appended, and does not say
+ * what happens when a view change drops that entry or brings in another.
+ * <p>
+ * Our rule: the table changes only when an entry is applied. The requests in flight are
+ * rebuilt from the tail of the log whenever the replica enters normal status in a view.
  */
 class D22InFlightTests {
 
@@ -27,8 +28,8 @@ class D22InFlightTests {
 		.replace("this.inFlight.rebuild(this.state.log(), this.executedNumber);", "");
 
 	/**
-	 * A request gets into the log of a primary that is left behind, and out of it again.
-	 * When that member is primary of a later view, the request comes again.
+	 * An isolated primary appends a request, which a view change later removes from its
+	 * log. The client retries the request when that member is primary of a later view.
 	 */
 	@Test
 	void requestThatAViewChangeDroppedIsTakenAgain() {
@@ -58,8 +59,8 @@ class D22InFlightTests {
 	}
 
 	/**
-	 * The client hears nothing until it gives up: no check of the simulator knows that it
-	 * need not have.
+	 * The client gets no reply and times out. No simulator check can tell that the
+	 * timeout was unnecessary.
 	 */
 	@Test
 	void rememberingWhatWasDroppedIsCaught() {
@@ -67,8 +68,8 @@ class D22InFlightTests {
 	}
 
 	/**
-	 * A appends x, and it reaches B, which begins view 1 with it and cannot commit it at
-	 * once. The client asks again, for the first time since A has died.
+	 * A appends x and replicates it to B, which starts view 1 with x but cannot commit it
+	 * immediately. The client then retries for the first time since A crashed.
 	 */
 	@Test
 	void requestThatAViewChangeBroughtIsNotAppendedAgain() {

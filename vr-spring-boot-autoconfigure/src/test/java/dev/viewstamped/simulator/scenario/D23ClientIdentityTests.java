@@ -9,10 +9,12 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D23: a client that restarts goes on under its old identity, as the paper proposes, with
- * a number that it believes to be free. What its earlier life sent last may be on its way
- * yet, and has that number. Here an identity is random and never used again, and the
- * group gives it a session by an entry in the log.
+ * D23: as the paper proposes, a restarted client reuses its old ID with a request number
+ * that it believes to be unused. The last request of its previous incarnation may still
+ * be in flight with the same number.
+ * <p>
+ * Our rule: a client ID is random and never reused, and the group opens a session for it
+ * through a log entry.
  */
 class D23ClientIdentityTests {
 
@@ -23,8 +25,8 @@ class D23ClientIdentityTests {
 			"this.random = random; this.client = new UUID(7, 7);");
 
 	/**
-	 * The client's first command is late, and its process dies. The next process's first
-	 * command comes after it, and must not be answered with its result.
+	 * The client's first command is delayed, and its process dies. The first command of
+	 * the next process arrives after it and must not receive its result.
 	 */
 	@Test
 	void commandOfANewProcessIsNotTakenForAnOldOne() {
@@ -52,7 +54,7 @@ class D23ClientIdentityTests {
 	}
 
 	/**
-	 * The client in the process of a replica is another one after each restart.
+	 * The client in a replica's process gets a new ID after each restart.
 	 */
 	@Test
 	void commandAfterARestartOfTheReplicaIsExecuted() {

@@ -12,11 +12,13 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D24: the client table is bounded, so sessions are evicted, and what was remembered of
- * their requests is gone. Here eviction is part of execution and the same everywhere; a
- * request of a session that is gone is never executed, and its client is told that the
- * outcome is unknown; and a primary that may only be behind evicts nobody. Groups of
- * these tests have room for 16 sessions.
+ * D24: the client table is bounded, so sessions are evicted and the record of their
+ * requests is lost.
+ * <p>
+ * Our rule: eviction is part of applying an entry, so it is the same on all replicas. A
+ * request from an evicted session is never executed, and its client is notified that the
+ * outcome is unknown. A primary that may merely be lagging never reports a session as
+ * evicted. The groups in these tests have a capacity of 16 sessions.
  */
 class D24EvictionTests {
 
@@ -28,13 +30,12 @@ class D24EvictionTests {
 
 	private static final int C = 2;
 
-	/** More than B allows in flight. */
+	/** More requests than B allows in flight. */
 	private static final int MANY = 10;
 
 	/**
-	 * A client opens its session in view 1 and comes then to the primary of view 0, which
-	 * the group has left behind: it does not know the session, and must not say that it
-	 * was evicted.
+	 * A client opens its session in view 1 and then contacts the deposed primary of view
+	 * 0. That primary does not know the session, and must not report it as evicted.
 	 */
 	@Test
 	void primaryThatWasLeftBehindEvictsNobody() {
@@ -54,7 +55,7 @@ class D24EvictionTests {
 	}
 
 	/**
-	 * Nothing unsafe comes of it: the client gives up a command that it need not have.
+	 * This mutation is not unsafe. The client merely abandons a command unnecessarily.
 	 */
 	@Test
 	void evictingWhoeverIsNotKnownIsCaught() {
@@ -63,8 +64,8 @@ class D24EvictionTests {
 	}
 
 	/**
-	 * The settings of the members differ, as they do while they are being changed. A
-	 * client has more requests under way than one of the members would allow.
+	 * The members have different settings, as during a rolling configuration change. A
+	 * client has more requests in flight than one of the members would allow.
 	 */
 	@Test
 	void boundsOfASessionAreThoseOfItsPrimaryEverywhere() {
@@ -94,8 +95,8 @@ class D24EvictionTests {
 	}
 
 	/**
-	 * A command is executed and its reply is lost. Before the client asks again, others
-	 * take all the sessions.
+	 * A command is executed and its reply is lost. Before the client retries, other
+	 * clients take all the sessions.
 	 */
 	@Test
 	void requestOfAnEvictedSessionIsNotExecuted() {
@@ -132,8 +133,9 @@ class D24EvictionTests {
 	}
 
 	/**
-	 * The same, and the client's first REGISTER has been on its way all the time: it
-	 * opens a new session, which has nothing to do with the one that the request names.
+	 * The same scenario, except that the client's first REGISTER was in flight the whole
+	 * time. It opens a new session, which is unrelated to the session that the request
+	 * names.
 	 */
 	@Test
 	void requestOfAnEarlierSessionIsNotExecutedInALaterOne() {
@@ -166,8 +168,8 @@ class D24EvictionTests {
 	}
 
 	/**
-	 * The client whose session is the oldest in the log asks again and again, which only
-	 * the primary sees. Then somebody has to go.
+	 * The client whose session is the oldest in the log keeps retrying, which only the
+	 * primary sees. Then a session has to be evicted.
 	 */
 	@Test
 	void allReplicasEvictTheSameSession() {

@@ -11,11 +11,12 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D25: what a client makes of answers that are old, late or missing. Here each reply
- * names the client, the request and the place in the log, and a client drops what is not
- * for it; a command that was sent and not answered is not reported as failed, but as of
- * unknown outcome; and a client that does not reach the primary is heard through the
- * backups, which hand its requests on.
+ * D25: how a client handles replies that are stale, late or missing.
+ * <p>
+ * Our rule: each reply identifies the client, the request and the log position, and a
+ * client drops replies that are not meant for it. A command that was sent but got no
+ * reply is reported as having an unknown outcome, not as failed. A client that cannot
+ * reach the primary is served through the backups, which forward its requests.
  */
 class D25ReplyTests {
 
@@ -28,8 +29,8 @@ class D25ReplyTests {
 	private static final int MORE = 16;
 
 	/**
-	 * All members have the entry of a command, and none hears another one until the
-	 * client has given up.
+	 * All members have the entry of a command, but they cannot reach each other until the
+	 * client has timed out.
 	 */
 	@Test
 	void commandIsCommittedAfterItsClientGaveUp() {
@@ -56,8 +57,8 @@ class D25ReplyTests {
 	}
 
 	/**
-	 * The reply is lost; the request that is sent again is not executed again, and the
-	 * client gets the reply to the first one.
+	 * The reply is lost. The retried request is not executed again, and the client
+	 * receives the original reply.
 	 */
 	@Test
 	void replyThatWasLostIsSentAgain() {
@@ -83,9 +84,9 @@ class D25ReplyTests {
 	}
 
 	/**
-	 * The reply to a client's request 1 is late; the session is evicted meanwhile, and
-	 * the client has another identity when the reply comes, and waits for the reply to
-	 * its request 1.
+	 * The reply to a client's request 1 is delayed, and its session is evicted in the
+	 * meantime. When the reply arrives, the client has a new ID and is waiting for the
+	 * reply to its new request 1.
 	 */
 	@Test
 	void replyToAnEarlierIdentityIsDropped() {
@@ -113,7 +114,7 @@ class D25ReplyTests {
 	}
 
 	/**
-	 * The primary hears the backups, and not the client.
+	 * The primary receives messages from the backups but not from the client.
 	 */
 	@Test
 	void clientThatDoesNotReachThePrimaryIsServed() {

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D26: reads on a lease. Here whoever grants a lease promises nothing to a later view
- * until it has ended by its own clock, also in its next life; the primary counts from
- * when it asked, on clocks that may differ and stand still, and looks whether it has a
- * lease when a read has come.
+ * D26: reads under a lease.
+ * <p>
+ * Our rule: a member that grants a lease sends no DoViewChange until the lease has
+ * expired on its own clock, even after a restart. The primary measures the lease from the
+ * time that it requested it, and allows for clocks that differ or stop. It checks the
+ * lease after a read has arrived.
  */
 class D26LeaseTests {
 
@@ -32,8 +34,8 @@ class D26LeaseTests {
 		.replace("(this.granted && this.state.nowNanos() < this.untilNanos)", "false");
 
 	/**
-	 * A primary with a lease answers though nobody hears its questions; so does it when a
-	 * backup asks on behalf of a client.
+	 * A primary with a lease serves reads even though its ConfirmView messages are lost.
+	 * This also holds when a backup asks on behalf of a client.
 	 */
 	@Test
 	void leaseReadNeedsNoRound() {
@@ -51,7 +53,7 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * (a) B and C commit a command in view 1. A is still primary of view 0.
+	 * (a) B and C commit a command in view 1 while A is still the primary of view 0.
 	 */
 	@Test
 	void isolatedPrimaryHasNoLease() {
@@ -75,8 +77,8 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * The backups are told at once that A's process is gone, which is not so. They leave
-	 * its view, and promise nothing to the next one before its lease has ended.
+	 * The backups are immediately, and wrongly, notified that A's process is gone. They
+	 * leave its view, but send no DoViewChange until its lease has expired.
 	 */
 	@Test
 	void nextViewBeginsWhenTheLeaseHasEnded() {
@@ -105,8 +107,8 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * (b) What B and C have granted comes late: when they are free again, and have
-	 * committed a command in view 1.
+	 * (b) The grants from B and C arrive late, after the grants have expired and B and C
+	 * have committed a command in view 1.
 	 */
 	@Test
 	void leaseCountsFromWhenItWasAskedFor() {
@@ -134,7 +136,8 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * (b) A's machine is suspended. Its monotonic clock does not know when it goes on.
+	 * (b) A's machine is suspended. When it resumes, its monotonic clock does not show
+	 * the gap.
 	 */
 	@Test
 	void suspendedPrimaryHasNoLeaseWhenItGoesOn() {
@@ -159,8 +162,8 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * (c) Only C has granted A a lease. Its next process finds its state on disk, and
-	 * nothing of that.
+	 * (c) Only C has granted A a lease. C's next process finds its state on disk, but no
+	 * record of the grant.
 	 */
 	@Test
 	void restartedMemberLetsTheLeaseEnd() {
@@ -191,8 +194,9 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * (d) A commits a command, answers, and dies before the others know. B has a lease on
-	 * view 1 and cannot commit at once what it has inherited.
+	 * (d) A commits a command, replies, and crashes before the others learn of the
+	 * commit. B holds a lease for view 1 but cannot commit the inherited entry
+	 * immediately.
 	 */
 	@Test
 	void newPrimaryWithALeaseHasExecutedWhatItInherited() {
@@ -211,8 +215,8 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * (e) The group changes through B, and the new one commits a command, while A is cut
-	 * off and knows of neither.
+	 * (e) The group is reconfigured through B, and the new group commits a command. A is
+	 * isolated and knows of neither.
 	 */
 	@Test
 	void nextEpochBeginsWhenTheLeaseHasEnded() {
@@ -244,7 +248,8 @@ class D26LeaseTests {
 	}
 
 	/**
-	 * A primary that hands its role over has given up its lease: nobody waits for it.
+	 * A primary that transfers leadership releases its lease, so the other members do not
+	 * wait for it to expire.
 	 */
 	@Test
 	void handingOverEndsTheLease() {

@@ -12,12 +12,15 @@ import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * D26: reads that do not go through the log. A primary that answers from its own state
- * may have been replaced without knowing it; a new primary may not have executed yet what
- * its predecessor acknowledged. Here the primary has a quorum confirm its view, in a
- * round that begins after the read arrived, and answers when it has executed all that was
- * committed then and all that its view began with. Reads at backups promise less: a
- * causal one waits for what its client has seen. Leases are in {@link D26LeaseTests}.
+ * D26: reads that bypass the log. A primary that reads its own state may have been
+ * deposed without knowing it, and a new primary may not yet have applied the commands
+ * that its predecessor acknowledged.
+ * <p>
+ * Our rule: the primary has a quorum confirm its view, in a round that starts after the
+ * read arrived. It responds once it has applied everything that was committed at that
+ * time and everything that its view inherited. Reads at backups have weaker guarantees: a
+ * causal read waits for the state that its client has seen. See {@link D26LeaseTests} for
+ * leases.
  */
 class D26ReadTests {
 
@@ -31,7 +34,7 @@ class D26ReadTests {
 		.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().needed())", "if (true)");
 
 	/**
-	 * B and C commit a command in view 1. A is still primary of view 0.
+	 * B and C commit a command in view 1 while A is still the primary of view 0.
 	 */
 	@Test
 	void isolatedPrimaryAnswersStaleReadsOnly() {
@@ -56,7 +59,7 @@ class D26ReadTests {
 	}
 
 	/**
-	 * A's process does not run while B and C commit a command in view 1.
+	 * A's process is paused while B and C commit a command in view 1.
 	 */
 	@Test
 	void pausedPrimaryAnswersNoStaleReadWhenItGoesOn() {
@@ -78,8 +81,8 @@ class D26ReadTests {
 	}
 
 	/**
-	 * B and C confirm view 0 for a first read, and what they say is late. They commit a
-	 * command in view 1; then a second read comes to A.
+	 * B and C confirm view 0 for a first read, but their confirmations are delayed. They
+	 * commit a command in view 1, and then A receives a second read.
 	 */
 	@Test
 	void confirmationFromBeforeTheReadDoesNotCount() {
@@ -106,8 +109,8 @@ class D26ReadTests {
 	}
 
 	/**
-	 * A commits a command with both backups, answers, and dies before they know. B begins
-	 * view 1 and cannot commit at once what it has inherited.
+	 * A commits a command with both backups, replies, and crashes before they learn of
+	 * the commit. B starts view 1 but cannot commit the inherited entry immediately.
 	 */
 	@Test
 	void newPrimaryAnswersWhenItHasExecutedWhatItInherited() {
@@ -131,7 +134,8 @@ class D26ReadTests {
 	}
 
 	/**
-	 * C has not heard of the command that the client in its own process was answered.
+	 * The client in C's process has received the reply to a command that C has not
+	 * received.
 	 */
 	@Test
 	void causalReadSeesWhatItsClientHasSeen() {

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D27: what replicas must not each find out for themselves. The time that a command sees
- * is chosen once, by the primary that appends it, and is later than that of the entry
- * before even if that primary's clock is behind; a later primary keeps the time of what
- * it inherits. A command that cannot be executed stops the replica, and is not skipped.
+ * D27: values that replicas must not determine independently.
+ * <p>
+ * Our rule: the primary that appends a command chooses its timestamp once. The timestamp
+ * is later than that of the previous entry, even if the primary's clock is behind, and a
+ * later primary preserves the timestamps of inherited entries. A replica that cannot
+ * apply a command stops instead of skipping it.
  */
 class D27DeterminismTests {
 
@@ -61,8 +63,8 @@ class D27DeterminismTests {
 	}
 
 	/**
-	 * Every log refuses an entry whose time is not after that of the one before, so that
-	 * second defence goes with the first one.
+	 * The log itself also rejects an entry whose timestamp does not increase, so the
+	 * mutation removes that second safeguard too.
 	 */
 	@Test
 	void timeOfThePrimarysClockIsCaught() {
@@ -74,8 +76,8 @@ class D27DeterminismTests {
 	}
 
 	/**
-	 * The clock of the primary is ten thousand time-outs ahead for a moment, and later as
-	 * far behind: no command sees that, and the group's time goes on.
+	 * The primary's clock is briefly 10,000 timeouts ahead, and later equally far behind.
+	 * No command sees either value, and the group's time keeps advancing.
 	 */
 	@Test
 	void timeIsWhatTheClocksOfAQuorumSay() {
@@ -99,7 +101,7 @@ class D27DeterminismTests {
 	}
 
 	/**
-	 * All members were off for long, and a command has waited for them.
+	 * All members were down for a long time, and a command is waiting when they restart.
 	 */
 	@Test
 	@Tag("slow")
@@ -128,7 +130,7 @@ class D27DeterminismTests {
 	}
 
 	/**
-	 * B inherits an entry that A has executed, and whose time is of A's clock.
+	 * B inherits an entry that A has applied and that carries a timestamp from A's clock.
 	 */
 	@Test
 	void inheritedEntryKeepsItsTime() {
@@ -170,7 +172,7 @@ class D27DeterminismTests {
 	}
 
 	/**
-	 * C's service throws at a command that the others execute.
+	 * C's service throws an exception for a command that the others apply.
 	 */
 	@Test
 	void replicaThatCannotExecuteACommandStops() {

@@ -12,10 +12,13 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D28: which messages move a replica's view, where the paper contradicts itself. Here the
- * view moves up only: by the replica's own vote with a quorum, or by a message of a view
- * that a quorum has voted for. A promise counts for the very view that it names, and once
- * for each member, however often it arrives.
+ * D28: which messages change a replica's view. The paper contradicts itself on this
+ * point.
+ * <p>
+ * Our rule: the view only increases, either through a quorum of votes that includes the
+ * replica's own, or through a message from a view that a quorum has voted for. A
+ * DoViewChange counts only for the view that it names, and only once per member, however
+ * often it arrives.
  */
 class D28ViewNumberTests {
 
@@ -30,8 +33,8 @@ class D28ViewNumberTests {
 	private static final int E = 4;
 
 	/**
-	 * A commits x with C and D. B, which lacks x, is to be primary of view 1, and hears
-	 * E's promise again and again, and no other one.
+	 * A commits x with C and D. B lacks x and is about to become primary of view 1. It
+	 * receives E's DoViewChange repeatedly, and no other.
 	 */
 	@Test
 	void promiseThatIsRepeatedCountsOnce() {
@@ -65,8 +68,9 @@ class D28ViewNumberTests {
 	}
 
 	/**
-	 * C promises view 1, which fails. C is primary of view 2 and commits x with A. When B
-	 * is to be primary of view 4, the promise for view 1, without x, arrives.
+	 * C sends a DoViewChange for view 1, which fails. C becomes primary of view 2 and
+	 * commits x with A. The DoViewChange for view 1, which lacks x, arrives when B is
+	 * about to become primary of view 4.
 	 */
 	@Test
 	void promiseForAnEarlierViewDoesNotCount() {
@@ -106,7 +110,7 @@ class D28ViewNumberTests {
 	}
 
 	/**
-	 * The log of view 1 arrives again when C is in view 2.
+	 * The StartView of view 1 arrives again when C is in view 2.
 	 */
 	@Test
 	void viewDoesNotGoBack() {
@@ -134,7 +138,8 @@ class D28ViewNumberTests {
 	}
 
 	/**
-	 * The state refuses to go back too, so that defence goes with the first one.
+	 * The replica state also rejects a lower view, so the mutation removes that safeguard
+	 * too.
 	 */
 	@Test
 	void takingTheLogOfAnEarlierViewIsCaught() {

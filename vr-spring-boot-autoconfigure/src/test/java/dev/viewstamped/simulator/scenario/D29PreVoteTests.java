@@ -6,10 +6,11 @@ import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * D29: a replica that is heard and does not hear suspects every primary, and by the
- * paper's rule all others follow it into every next view. Here a suspicion is a vote that
- * changes nothing: a quorum of votes, all of them of late and one of them its own, is
- * what moves a replica to the next view.
+ * D29: a replica that can send but not receive suspects every primary. Under the paper's
+ * rule, all other replicas follow it into each new view.
+ * <p>
+ * Our rule: a suspicion is only a vote and changes no state. A replica moves to the next
+ * view only with a quorum of recent votes that includes its own.
  */
 class D29PreVoteTests {
 
@@ -39,7 +40,8 @@ class D29PreVoteTests {
 	}
 
 	/**
-	 * The others hear their primary, so they do not count the votes of one that does not.
+	 * The other members still hear from their primary, so they ignore the votes of a
+	 * member that does not.
 	 */
 	@Test
 	void followingWhoeverVotesIsCaught() {
@@ -50,7 +52,7 @@ class D29PreVoteTests {
 	}
 
 	/**
-	 * C did not hear the primary for a while, and long after that B did not.
+	 * C loses contact with the primary for a while, and B does so much later.
 	 */
 	@Test
 	void suspicionThatHasPassedDoesNotCount() {
@@ -80,7 +82,7 @@ class D29PreVoteTests {
 	}
 
 	/**
-	 * B is told wrongly that the primary's process is gone.
+	 * B is wrongly notified that the primary's process is gone.
 	 */
 	@Test
 	void backupThatIsMistakenDoesNotDisturb() {

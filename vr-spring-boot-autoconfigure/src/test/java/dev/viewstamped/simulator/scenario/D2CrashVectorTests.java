@@ -18,12 +18,15 @@ import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D2: the paper's recovery without a disk (§4.3, §8.2) forgets promises, with never more
- * than one replica down. B is in view 1, says so, crashes, and recovers in view 0. What
- * it said reaches C, which follows into view 1 and promises it to B; C crashes and
- * recovers in view 0 as well. A commits x with C. Now C's old promise reaches B: with its
- * own it is a quorum, and view 1 begins without x. Our rule: each life of a member has a
- * number, and what a life says that is known to be over is dropped.
+ * D2: the paper's diskless recovery (§4.3, §8.2) forgets that a replica joined a view
+ * change, even if at most one replica is down at a time. B enters view 1, announces this,
+ * crashes, and recovers in view 0. Its announcement reaches C, which follows it into view
+ * 1 and sends B a DoViewChange. C crashes and also recovers in view 0. A commits x with
+ * C. Then C's old DoViewChange reaches B and completes a quorum with B's own, so view 1
+ * starts without x.
+ * <p>
+ * Our rule: each incarnation of a member has a number, and messages from an incarnation
+ * that is known to be dead are dropped.
  */
 class D2CrashVectorTests {
 
@@ -55,8 +58,8 @@ class D2CrashVectorTests {
 	}
 
 	/**
-	 * Incarnations are looked at when a message arrives and when a quorum is counted: the
-	 * paper does neither.
+	 * The real code checks incarnations both when a message arrives and when a quorum is
+	 * counted. The paper does neither.
 	 */
 	@Test
 	void recoveryWithoutCrashVectorsIsCaught() {
@@ -67,7 +70,7 @@ class D2CrashVectorTests {
 	}
 
 	/**
-	 * B's votes are held, and B has recovered in view 0.
+	 * Start a story in which B's votes are held and B has recovered in view 0.
 	 */
 	private static Story withOldVoteOfB() {
 		Story story = Story.formed(3)

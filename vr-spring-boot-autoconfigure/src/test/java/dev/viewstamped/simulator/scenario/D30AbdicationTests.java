@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D30: a primary that is heard, and gets nothing done: its backups hear it and wait for
- * ever. Here a primary that does not hear a quorum, or has waited too long for one to
- * commit something or to confirm its view, says no more and votes against itself. Where
- * members are connected in part only, views go round until one has a primary that reaches
- * a quorum.
+ * D30: a primary can still send but makes no progress. Its backups keep receiving its
+ * heartbeats and wait forever.
+ * <p>
+ * Our rule: a primary goes silent and votes against itself if it does not hear from a
+ * quorum, or if it has waited too long for a quorum to commit an entry or confirm its
+ * view. If the members are only partly connected, views rotate until the primary can
+ * reach a quorum.
  */
 class D30AbdicationTests {
 
@@ -52,8 +54,8 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * The primary is heard and hears nobody, neither members nor clients, so nothing
-	 * waits to be committed or confirmed. The others must not wait for it for ever.
+	 * The primary can send but receives nothing from members or clients, so nothing is
+	 * waiting to be committed or confirmed. The others must not wait for it forever.
 	 */
 	@Test
 	void primaryThatHearsNobodyFallsSilent() {
@@ -67,8 +69,8 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * Two backups do not confirm the view of the primary, another one has crashed, and
-	 * there are only queries: nothing waits to be committed.
+	 * Two backups do not confirm the primary's view, and a third has crashed. There are
+	 * only queries, so nothing is waiting to be committed.
 	 */
 	@Test
 	void primaryThatCannotConfirmItsViewAbdicates() {
@@ -98,8 +100,8 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * The disk of the primary hangs. The others commit what it sends, but it could not
-	 * come back with any of it.
+	 * The primary's disk hangs. The others commit the entries that it sends, but it would
+	 * have none of them after a restart.
 	 */
 	@Test
 	void primaryWhoseDiskHangsAbdicates() {
@@ -124,8 +126,8 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * A backup cannot hand anything over. What waits for its disk does not become more
-	 * for ever.
+	 * A backup cannot step down. It stops instead, so that its pending writes do not grow
+	 * without bound.
 	 */
 	@Test
 	void memberWhoseDiskHangsForLongStops() {
@@ -152,7 +154,7 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * A and C do not reach each other; B reaches both.
+	 * A and C cannot reach each other, but B reaches both.
 	 */
 	@Test
 	void bridgeOfThreeServesInItsFirstView() {
@@ -168,7 +170,7 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * Only E reaches the others. Views go round until it is its turn.
+	 * Only E can reach the others. Views rotate until E is the primary.
 	 */
 	@Test
 	void starOfFiveFindsItsCentre() {
@@ -189,7 +191,7 @@ class D30AbdicationTests {
 	}
 
 	/**
-	 * A primary that has fallen silent finds its quorum again before anybody acts.
+	 * A primary that went silent regains its quorum before any other member acts.
 	 */
 	@Test
 	void primaryThatFindsTheQuorumAgainGoesOn() {

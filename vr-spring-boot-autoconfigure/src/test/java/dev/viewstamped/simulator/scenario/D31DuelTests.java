@@ -12,10 +12,11 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D31: view changes that keep each other from ending. Here the time that a view gets
- * doubles with each one that failed, and a view that makes progress is not left; a
- * replica that was left in a view change asks until it has the view's log; and one that
- * is ahead of the others brings them along.
+ * D31: competing view changes prevent each other from completing.
+ * <p>
+ * Our rule: the timeout doubles with each failed view, and a view that is making progress
+ * is not abandoned. A replica that was left behind in a view change keeps asking until it
+ * has the view's log. A replica that is ahead of the others pulls them into its view.
  */
 class D31DuelTests {
 
@@ -30,7 +31,7 @@ class D31DuelTests {
 	private static final int E = 4;
 
 	/**
-	 * Messages take longer than the time after which a view is given up.
+	 * The message latency exceeds the view-change timeout.
 	 */
 	@Test
 	void viewChangeEndsOnASlowNetwork() {
@@ -47,7 +48,8 @@ class D31DuelTests {
 	}
 
 	/**
-	 * That a view is left by votes only makes up for much of it, so that goes too.
+	 * Requiring votes to leave a view masks much of the problem, so the mutation removes
+	 * that rule too.
 	 */
 	@Test
 	void sameTimeForEachViewIsCaught() {
@@ -60,7 +62,7 @@ class D31DuelTests {
 	}
 
 	/**
-	 * The primary stands still. What keeps view changes apart must not delay the first.
+	 * The primary hangs. The backoff between view changes must not delay the first one.
 	 */
 	@Test
 	void silentPrimaryIsReplacedInTime() {
@@ -85,7 +87,7 @@ class D31DuelTests {
 	}
 
 	/**
-	 * The primary and the next one die together.
+	 * The primary and its successor crash together.
 	 */
 	@Test
 	void viewWhosePrimaryIsDeadIsLeft() {
@@ -99,7 +101,7 @@ class D31DuelTests {
 	}
 
 	/**
-	 * The log of view 1 does not reach E, and the others go on.
+	 * The StartView of view 1 does not reach E, and the others continue.
 	 */
 	@Test
 	void replicaThatMissedTheLogOfItsViewGetsIt() {
@@ -132,8 +134,9 @@ class D31DuelTests {
 	}
 
 	/**
-	 * C enters view 1 with B's vote, is cut off at once, and B goes on in view 0. When C
-	 * comes back it does not keep the clients waiting, and is not left alone in its view.
+	 * C enters view 1 with B's vote and is immediately partitioned, while B continues in
+	 * view 0. When C reconnects, it neither delays the clients nor remains alone in its
+	 * view.
 	 */
 	@Test
 	void replicaThatIsAheadBringsTheOthersAlong() {

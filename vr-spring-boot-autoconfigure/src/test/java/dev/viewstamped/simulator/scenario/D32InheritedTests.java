@@ -12,9 +12,11 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D32: what a new primary may do before the entries that it has inherited are committed.
- * They are in its log, and in perhaps no other one. Here it appends new requests behind
- * them, commits all by the acknowledgements of its own view, and answers in their order.
+ * D32: what a new primary may do before its inherited entries are committed. Those
+ * entries are in its log, but possibly in no other.
+ * <p>
+ * Our rule: the primary appends new requests after the inherited entries, commits all of
+ * them with acknowledgements from its own view, and replies in log order.
  */
 class D32InheritedTests {
 
@@ -29,8 +31,8 @@ class D32InheritedTests {
 	private static final int E = 4;
 
 	/**
-	 * A and B have x. B begins view 1 with it, and nobody hears of that: C, D and E begin
-	 * view 2 without x.
+	 * A and B have x. B starts view 1 with x, but no other member learns of that view. C,
+	 * D and E start view 2 without x.
 	 */
 	@Test
 	void inheritedEntryIsNotCommittedByTheViewChange() {
@@ -65,7 +67,7 @@ class D32InheritedTests {
 	}
 
 	/**
-	 * B inherits x and appends y behind it. C's acknowledgement of both is late.
+	 * B inherits x and appends y after it. C's acknowledgement of both is delayed.
 	 */
 	@Test
 	void newRequestIsAnsweredAfterTheInherited() {
@@ -91,7 +93,7 @@ class D32InheritedTests {
 	}
 
 	/**
-	 * Acknowledgements that skip what was inherited would commit y with a hole before it.
+	 * Skipping the inherited entries would leave a gap before y.
 	 */
 	@Test
 	void executingOnlyWhatTheViewAppendedIsCaught() {

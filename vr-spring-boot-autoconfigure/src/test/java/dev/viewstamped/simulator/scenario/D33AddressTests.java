@@ -6,10 +6,11 @@ import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * D33: the paper numbers members by their addresses. A process that starts where another
- * member has moved in the meantime counts them in another order, and takes another one
- * for the primary of a view. Here a member has a number of its own, and the address is
- * where it happens to be.
+ * D33: the paper numbers members by their addresses. A process that starts after another
+ * member has moved orders the members differently, and so disagrees about the primary of
+ * a view.
+ * <p>
+ * Our rule: each member has its own ID, and its address is only an attribute.
  */
 class D33AddressTests {
 
@@ -18,8 +19,8 @@ class D33AddressTests {
 	private static final int C = 2;
 
 	/**
-	 * A moves to an address that comes after all others. C restarts and learns of that,
-	 * the others keep the old addresses.
+	 * A moves to an address that sorts after all others. C restarts and learns the new
+	 * address, while the others still use the old one.
 	 */
 	@Test
 	void memberThatMovesKeepsItsNumber() {

@@ -9,16 +9,19 @@ import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * D34: state is asked for between epochs, and by §5.2 only a normal replica in the same
- * view may answer. All members are replaced, and one of the new ones lacks the last
- * entries: whoever has them is in transition or already in the next epoch. Here questions
- * for state are answered whatever the status and the epoch, for they change nothing.
+ * D34: state is requested between epochs, but §5.2 allows only a normal replica in the
+ * same view to respond. All members are replaced, and one of the new members lacks the
+ * last entries. Every replica that has them is either transitioning or already in the
+ * next epoch.
+ * <p>
+ * Our rule: state requests are served in any status and epoch, because they change
+ * nothing.
  */
 class D34HandoverTransferTests {
 
 	/**
-	 * Standby 5 does not get the last entries of epoch 0, and 3 and 4 are cut off from it
-	 * in the next one. It has them from the old members.
+	 * Standby 5 misses the last entries of epoch 0, and is partitioned from 3 and 4 in
+	 * the next epoch. It fetches the entries from the old members.
 	 */
 	@Test
 	void newMemberFetchesFromTheOldOnes() {

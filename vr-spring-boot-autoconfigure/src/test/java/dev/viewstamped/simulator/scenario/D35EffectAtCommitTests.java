@@ -10,8 +10,9 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
  * D35: a reconfiguration takes effect when it is committed, not when it is appended. A
- * appends one that nobody else gets, and is cut off. In view 1 something else takes its
- * place: who had gone to the new epoch would be in one that the group never had.
+ * appends a reconfiguration that no other member receives, and is then isolated. View 1
+ * puts a different entry at that op-number. A replica that had already moved to the new
+ * epoch would be in an epoch that the group never had.
  */
 class D35EffectAtCommitTests {
 
@@ -42,7 +43,8 @@ class D35EffectAtCommitTests {
 	}
 
 	/**
-	 * What the primary has appended counts as committed.
+	 * The mutation treats a reconfiguration as committed as soon as the primary appends
+	 * it.
 	 */
 	@Test
 	void effectWhenAppendedIsCaught() {

@@ -11,10 +11,12 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * D36: members that were replaced leave. If they leave when f'+1 of the new ones have
- * said once that they have begun, one that has crashed since may be among these, and the
- * last copies are gone. Here they stay until a quorum of living ones has begun and the
- * new group has shown by CHECKEPOCH that it can commit.
+ * D36: when replaced members may leave. If they left as soon as f'+1 new members had
+ * reported starting the epoch, one of those might have crashed since, and the last
+ * replicas with the state would be gone.
+ * <p>
+ * Our rule: replaced members stay until a quorum of live new members has started the
+ * epoch and the new group has proved with CHECKEPOCH that it can commit.
  */
 class D36OldGroupTests {
 
@@ -46,8 +48,8 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * Member 2 was cut off when the others left. It comes back to a group that it knows
-	 * nobody of, and is told so.
+	 * Member 2 was isolated when the others left. It returns to a group whose members it
+	 * does not know, and is notified of the change.
 	 */
 	@Test
 	void memberThatMissedTheChangeIsTold() {
@@ -67,10 +69,11 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * The machine of member 2 stood still since the group was formed. It has the first
-	 * entries, but not the reconfiguration, when it hears that it was replaced: the first
-	 * configuration is still the one that it began with. If it took the new one for it,
-	 * the new group would have nothing to show any more.
+	 * The machine of member 2 has been suspended since bootstrap. When it learns that it
+	 * was replaced, it has the first entries but not the reconfiguration. It must still
+	 * treat the configuration that it started with as the initial one. If it mistook the
+	 * new configuration for the initial one, it would not wait for the new group to prove
+	 * itself.
 	 */
 	@Test
 	void memberThatHasExecutedNothingWaitsForTheNewGroupToo() {
@@ -102,8 +105,8 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * Member 2 is away while all that it knows are replaced. Its disk says nothing of
-	 * those who are there now, and they are the ones who dial it.
+	 * Member 2 is down while all the members that it knows are replaced. Its disk has no
+	 * record of the current members, so they are the ones that connect to it.
 	 */
 	@Test
 	void memberThatKnowsNobodyOfTheGroupHearsThoseWhoKnowIt() {
@@ -129,7 +132,8 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * Standby 3 fetches the log of an epoch whose members are replaced before it has it.
+	 * Standby 3 is fetching the log of an epoch whose members are replaced before the
+	 * transfer completes.
 	 */
 	@Test
 	void standbyOnItsWayHearsThoseWhoCameAfter() {
@@ -163,7 +167,8 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * A client that was told of the first members only finds the group by them (§7.4).
+	 * A client that is configured with only the initial members finds the group through
+	 * them (§7.4).
 	 */
 	@Test
 	void clientThatKnowsNobodyElseIsToldWhereTheGroupIs() {
@@ -180,9 +185,10 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * Member 0 comes back without state, and only a standby that missed the change tells
-	 * it where the group is. Nobody answers what it asks in the old epoch, whose only
-	 * member it was; so it asks those who talk to it in the new one.
+	 * Member 0 restarts without state, and learns the group's location only from a
+	 * standby that missed the reconfiguration. It was the only member of the old epoch,
+	 * so its requests there get no response. It therefore asks the replicas that contact
+	 * it from the new epoch.
 	 */
 	@Test
 	void memberThatIsToldOfTheOldEpochAsksThoseOfTheNewOne() {
@@ -210,7 +216,8 @@ class D36OldGroupTests {
 	}
 
 	/**
-	 * 3 has said that it has begun, and crashes; its next life does not count by that.
+	 * Member 3 reports that it has started the epoch and then crashes. That report does
+	 * not count for its next incarnation.
 	 */
 	@Test
 	void crashedMembersDoNotCountAsBegun() {

@@ -11,9 +11,9 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * D37: that a reconfiguration is complete is known from CHECKEPOCH only, which the new
- * group has to commit; and who asks for a group that cannot be is told so, where §7.1
- * says nothing.
+ * D37: a reconfiguration is known to be complete only once the new group has committed
+ * CHECKEPOCH. A request for an invalid configuration is rejected explicitly, whereas §7.1
+ * drops it silently.
  */
 class D37CheckEpochTests {
 
@@ -40,9 +40,9 @@ class D37CheckEpochTests {
 	}
 
 	/**
-	 * 2 enters epoch 1 as the primary of its first view, which the others have left long
-	 * ago, and hears none of them. What it knows of the epoch is no reason to refuse the
-	 * next change.
+	 * Member 2 enters epoch 1 as the primary of its first view, which the others left
+	 * long ago, and cannot reach any of them. It must not refuse the next reconfiguration
+	 * based on its outdated knowledge of the epoch.
 	 */
 	@Test
 	void primaryWithoutAQuorumRefusesNoChange() {
@@ -90,7 +90,7 @@ class D37CheckEpochTests {
 	}
 
 	/**
-	 * Another reconfiguration has come meanwhile: nothing is missing for the first one.
+	 * A further reconfiguration follows, which does not leave the earlier one incomplete.
 	 */
 	@Test
 	void epochsFollowOneAnother() {

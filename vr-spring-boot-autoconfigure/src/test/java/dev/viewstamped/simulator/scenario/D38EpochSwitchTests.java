@@ -9,16 +9,16 @@ import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * D38: a replica goes to an epoch with all that was committed before, and begins there in
- * view 0, in one step. If it keeps the number of its last normal view, its log outranks
- * those of the new epoch; if it takes part before it has the log, it votes for an empty
+ * D38: a replica enters an epoch in a single step, with all previously committed entries
+ * and in view 0. If it kept its last normal view number, its log would outrank the logs
+ * of the new epoch. If it took part before it had the log, it would vote with an empty
  * one.
  */
 class D38EpochSwitchTests {
 
 	/**
-	 * The old group has come to view 1 when it is changed, and the new one changes its
-	 * view while member 2, which was cut off, lacks what was committed in epoch 1.
+	 * The old group is in view 1 when it is reconfigured. The new group then changes its
+	 * view while member 2, which was partitioned, lacks the entries committed in epoch 1.
 	 */
 	@Test
 	void viewsBeginAgain() {
@@ -54,7 +54,8 @@ class D38EpochSwitchTests {
 	}
 
 	/**
-	 * 2 is cut off while the group changes, and gets all that it lacks before it speaks.
+	 * Member 2 is isolated during the reconfiguration, and fetches all missing entries
+	 * before it takes part.
 	 */
 	@Test
 	void memberThatLagsFetchesTheLogFirst() {
@@ -92,9 +93,9 @@ class D38EpochSwitchTests {
 	}
 
 	/**
-	 * 2 is cut off while the group changes, and comes back when the log is not kept from
-	 * the epoch's begin on any more, and the primary is gone. The others need its vote,
-	 * so it takes their checkpoint, and is what a backup of that view is.
+	 * Member 2 is isolated during the reconfiguration. When it returns, the log has been
+	 * truncated past the start of the epoch and the primary is gone. The others need its
+	 * vote, so it installs their checkpoint and acts as a backup of that view.
 	 */
 	@Test
 	void memberThatLagsTakesACheckpointOfTheNewEpoch() {
@@ -125,9 +126,9 @@ class D38EpochSwitchTests {
 	}
 
 	/**
-	 * 2 comes back to the new epoch in view 1, of whose log its primary alone has the
-	 * last entry, and then nobody. The others need the vote of 2, for which the begin of
-	 * the epoch is enough.
+	 * Member 2 returns when the new epoch is in view 1. Only the primary has the last
+	 * entry of that view's log, and the primary then crashes. The others need the vote of
+	 * member 2, for which the log up to the start of the epoch is sufficient.
 	 */
 	@Test
 	void memberThatWaitsForALostLogTakesTheBegin() {

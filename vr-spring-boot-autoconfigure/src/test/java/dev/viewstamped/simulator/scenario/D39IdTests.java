@@ -8,9 +8,11 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * D39: a member that was removed comes back with its old disk and takes part as if it was
- * one still, or somebody else gets its id. Here ids are never given again, and what an
- * old disk says is of an epoch that is over.
+ * D39: a removed member returns with its old disk and acts as if it were still a member,
+ * or another process is given its ID.
+ * <p>
+ * Our rule: IDs are never reused, and the state on an old disk belongs to an epoch that
+ * has ended.
  */
 class D39IdTests {
 

@@ -14,10 +14,12 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D3: a process without state believes that it boots for the first time. A and B commit
- * x; B restarts, calls itself normal in view 0, and is the primary of view 1 with C: x is
- * gone. Our rule: a process without state recovers, or forms a group if all members agree
- * that there is none.
+ * D3: a process without state assumes that it is starting for the first time. A and B
+ * commit x. B restarts, enters normal status in view 0, and becomes primary of view 1
+ * with C, so x is lost.
+ * <p>
+ * Our rule: a process without state recovers. It bootstraps a group only if all members
+ * agree that none exists.
  */
 class D3FirstBootTests {
 
@@ -36,8 +38,8 @@ class D3FirstBootTests {
 	}
 
 	/**
-	 * In durable mode too: a member whose disk is lost is not new, although the others
-	 * have restarted as well.
+	 * The same holds in durable mode. A member that lost its disk is not new, even if the
+	 * others have also restarted.
 	 */
 	@Test
 	void memberWhoseDiskIsLostIsNotNew() {

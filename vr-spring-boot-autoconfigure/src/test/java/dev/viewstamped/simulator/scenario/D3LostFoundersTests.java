@@ -15,15 +15,17 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * D3, where the group has grown: the members of the first configuration are all lost, and
- * come back as they were started the first time. They know nobody but each other, have no
- * state, and would form a second group. Our rule: they listen first, hear whoever dials
- * them, and give those time to say where the group is.
+ * D3, for a group that has grown: all members of the initial configuration are lost and
+ * restart with their original settings. They have no state and know only each other, so
+ * they would bootstrap a second group.
+ * <p>
+ * Our rule: they listen first, accept any peer that connects to them, and give those
+ * peers time to report where the group is.
  */
 class D3LostFoundersTests {
 
 	/**
-	 * Three of seven, as many as the group survives.
+	 * Three of seven members are lost, which is the most that the group tolerates.
 	 */
 	@Test
 	void foundersAreToldOfTheGroup() {
@@ -55,7 +57,7 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * The only other member that it was told of was replaced and switched off.
+	 * The only other member in its configuration was replaced and shut down.
 	 */
 	@Test
 	void founderThatKnowsNobodyWhoIsLeftIsToldOfTheGroup() {
@@ -74,7 +76,8 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * Those who took their places have nothing more to say to them, and are asked.
+	 * Their replacements no longer send them anything, so the initial members have to
+	 * ask.
 	 */
 	@Test
 	void foundersWhoWereReplacedAreToldOfTheGroup() {
@@ -102,8 +105,8 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * Member 0 is cut off from those who know, and has waited for long. The others have
-	 * just started.
+	 * Member 0 is partitioned from the members that know the group, and has already
+	 * waited for a long time. The other initial members have just started.
 	 */
 	@Test
 	void eachFounderListens() {
@@ -133,7 +136,8 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * Those who dial the founders take a while to say where the group is.
+	 * The peers that connect to the initial members are slow to report where the group
+	 * is.
 	 */
 	@Test
 	void foundersWaitForThoseWhoDialThem() {
@@ -157,7 +161,7 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * The proposer is dialled while the last consent is on its way.
+	 * A peer connects to the proposer while the last consent is in flight.
 	 */
 	@Test
 	void proposerThatIsDialledDoesNotFormTheGroup() {
@@ -188,8 +192,8 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * Member 1 has consented to a group that nobody forms any more, since the proposer
-	 * has crashed.
+	 * Member 1 has consented to a group that will never be bootstrapped, because the
+	 * proposer has crashed.
 	 */
 	@Test
 	void founderThatHasConsentedIsToldOfTheGroup() {
@@ -216,8 +220,9 @@ class D3LostFoundersTests {
 	}
 
 	/**
-	 * Three of five are lost, which is more than the group survives. The others are
-	 * heard, so no new group is formed, and nothing can be recovered.
+	 * Three of five members are lost, which is more than the group tolerates. The others
+	 * are reachable, so no new group is bootstrapped, but the state cannot be recovered
+	 * either.
 	 */
 	@Test
 	void foundersSayWhenTheGroupHasLostItsState() {
@@ -244,12 +249,18 @@ class D3LostFoundersTests {
 			.eventuallyChecked(1);
 	}
 
-	/** Until the links are healed, the founders reach only each other. */
+	/**
+	 * Start a story in which the initial members have crashed and can reach only each
+	 * other until the network is healed.
+	 */
 	private static Story lostAndCutOff() {
 		return ofSeven().crash(0, 1, 2).disconnect(0, 3, 4, 5, 6).disconnect(1, 3, 4, 5, 6).disconnect(2, 3, 4, 5, 6);
 	}
 
-	/** As the first time, not as an operator would who knows of the change. */
+	/**
+	 * Start the members with their original settings, not as an operator who knows of the
+	 * reconfiguration would.
+	 */
 	private static Consumer<Cluster> start(int... founders) {
 		return (cluster) -> Arrays.stream(founders).mapToObj(cluster::replica).forEach(SimulatedReplica::start);
 	}

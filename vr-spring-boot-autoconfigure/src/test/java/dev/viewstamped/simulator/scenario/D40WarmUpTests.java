@@ -9,9 +9,11 @@ import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * D40: a reconfiguration whose new members have nothing yet stops the group until they
- * have all. Here the group goes on until they are nearly up to date, and only then is the
- * reconfiguration appended.
+ * D40: a reconfiguration whose new members have no state blocks the group until they have
+ * fetched all of it.
+ * <p>
+ * Our rule: the group keeps serving until the new members have nearly caught up, and only
+ * then appends the reconfiguration.
  */
 class D40WarmUpTests {
 

@@ -16,10 +16,11 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D4: the log is durable and the view is not. C promises B to take part in view 1, and
- * restarts; its disk knows view 0, so it acknowledges x to A, which commits it. B has C's
- * promise, which knows nothing of x, and begins view 1 without it. Our rule: the view is
- * on the disk before the promise is sent, and the restarted C is in view 1.
+ * D4: the log is durable but the view is not. C sends B a DoViewChange for view 1 and
+ * restarts. Its disk records view 0, so it acknowledges x to A, which commits it. B holds
+ * C's DoViewChange, which lacks x, and starts view 1 without x.
+ * <p>
+ * Our rule: the view is on disk before the DoViewChange is sent, so C restarts in view 1.
  */
 class D4DurableViewTests {
 

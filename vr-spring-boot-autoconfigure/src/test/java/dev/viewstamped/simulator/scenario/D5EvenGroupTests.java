@@ -16,10 +16,11 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static dev.viewstamped.simulator.scenario.Members.D;
 
 /**
- * D5: the paper waits for f others to commit and for f + 1 members to begin a view, which
- * is right for groups of 2f + 1 only. Of four members f is one: A and B commit x while C
- * and D begin a view without it. Our rule: a quorum is more than half of the members,
- * whatever their number.
+ * D5: the paper waits for f other members to commit and for f + 1 members to start a
+ * view, which is correct only for groups of 2f + 1. With four members, f is 1, so A and B
+ * can commit x while C and D start a view without it.
+ * <p>
+ * Our rule: a quorum is more than half of the members, whatever the group size.
  */
 class D5EvenGroupTests {
 
@@ -27,14 +28,15 @@ class D5EvenGroupTests {
 			"return (this.size - 1) / 2 + 1;");
 
 	/**
-	 * A replica tells in its report how many it waits for, and would give itself away: it
-	 * tells the right number here, so that one sees what the wrong one does.
+	 * A replica's report includes its quorum size, which would expose the mutation
+	 * immediately. This variant reports the correct size, so that the effect of the wrong
+	 * one becomes visible.
 	 */
 	private static final NaiveRule HIDDEN = F_AND_ONE.and("new QuorumReport(this.state.quorums().needed(),",
 			"new QuorumReport(this.state.configuration().size() / 2 + 1,");
 
 	/**
-	 * Half of the members is no quorum, neither to commit nor to begin a view.
+	 * Half of the members do not form a quorum, either to commit or to start a view.
 	 */
 	@Test
 	void halfOfAGroupDoesNothing() {
@@ -45,7 +47,7 @@ class D5EvenGroupTests {
 	}
 
 	/**
-	 * Of two members f is none, and each would be a quorum.
+	 * With two members, f is 0, so each member would be a quorum on its own.
 	 */
 	@Test
 	void oneOfTwoDoesNothing() {
@@ -60,8 +62,8 @@ class D5EvenGroupTests {
 	}
 
 	/**
-	 * Half of the members has the state, and with it the primary: the others recover, and
-	 * until then nobody says that the state is lost.
+	 * Half of the members, including the primary, have the state. The others recover, and
+	 * no member reports lost state in the meantime.
 	 */
 	@Test
 	void halfWithThePrimaryIsEnoughToRecoverFrom() {
@@ -83,8 +85,8 @@ class D5EvenGroupTests {
 	}
 
 	/**
-	 * Half of the members has the state, and is too few to begin a view with another
-	 * primary than the one that has lost it.
+	 * Half of the members have the state, but the primary is not among them. They are too
+	 * few to start a view with a new primary.
 	 */
 	@Test
 	void halfWithoutThePrimaryHasLostTheState() {

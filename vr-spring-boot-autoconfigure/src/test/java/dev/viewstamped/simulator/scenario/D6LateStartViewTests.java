@@ -12,10 +12,11 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D6: a StartView comes late or twice, and a replica that is in its view already replaces
- * its log once more (§4.2 step 5 says no more than to replace it). B begins view 1 and
- * commits x with C; a copy of its StartView reaches C and takes x away again. Our rule: a
- * StartView is taken only on the way into its view.
+ * D6: a StartView arrives late or twice, and a replica that is already in that view
+ * replaces its log again (§4.2 step 5 simply says to replace it). B starts view 1 and
+ * commits x with C. A duplicate of its StartView then reaches C and removes x.
+ * <p>
+ * Our rule: a replica accepts a StartView only when it is entering that view.
  */
 class D6LateStartViewTests {
 
@@ -25,7 +26,7 @@ class D6LateStartViewTests {
 				"if (view == this.state.view() && this.state.primary() != this.state.self()) { extendDeadline();");
 
 	/**
-	 * C has acknowledged x and does not know that it is committed.
+	 * C has acknowledged x but does not know that it is committed.
 	 */
 	@Test
 	void lateStartViewDoesNotReplaceTheLog() {
@@ -72,7 +73,7 @@ class D6LateStartViewTests {
 	}
 
 	/**
-	 * A replica stops rather than drop what it knows to be committed.
+	 * A replica stops rather than drop an entry that it knows to be committed.
 	 */
 	@Test
 	void replicaThatWouldDropWhatIsCommittedStops() {

@@ -15,11 +15,13 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D7: a Prepare of a later view follows the last op-number of a replica's log, so the
- * replica takes it, and the view with it. But A has x where view 1 has y: A appends what
- * follows y and, told that all before is committed, executes x. Our rule: a replica comes
- * into a view only with that view's log; and it appends an entry only if the one before
- * is the one that the primary has there.
+ * D7: a Prepare from a later view directly follows the last op-number in a replica's log,
+ * so the replica accepts both the entry and the view. However, A has x where view 1 has
+ * y. A appends the entry after y, learns that all earlier entries are committed, and
+ * applies x.
+ * <p>
+ * Our rule: a replica enters a view only with that view's log. It appends an entry only
+ * if the preceding entry matches the primary's.
  */
 class D7ViewJumpTests {
 
@@ -27,7 +29,7 @@ class D7ViewJumpTests {
 			"if (view > this.state.view() && this.state.isNormal()) { this.transitions.becomeNormal(view, () -> { }); }");
 
 	/**
-	 * The Prepare of the next command of view 1 is the first that A hears of that view.
+	 * The first message that A receives from view 1 is the Prepare for the next command.
 	 */
 	@Test
 	void prepareOfALaterViewIsNotAppended() {
@@ -43,7 +45,7 @@ class D7ViewJumpTests {
 	}
 
 	/**
-	 * No Prepare reaches A at all: a Commit is the first that it hears.
+	 * No Prepare reaches A at all. The first message that it receives is a Commit.
 	 */
 	@Test
 	void commitOfALaterViewCommitsNothing() {
@@ -62,7 +64,7 @@ class D7ViewJumpTests {
 	}
 
 	/**
-	 * It is seen that the entries before are not the same, and the replica stops.
+	 * The replica detects that the preceding entries differ, and stops.
 	 */
 	@Test
 	void viewThatIsTakenWithoutItsLogIsCaught() {
@@ -70,7 +72,7 @@ class D7ViewJumpTests {
 	}
 
 	/**
-	 * Nobody looks at what comes before, as in the paper.
+	 * As in the paper, the preceding entry is not checked.
 	 */
 	@Test
 	void prepareThatIsAppendedByItsOpNumberIsCaught() {
@@ -79,8 +81,8 @@ class D7ViewJumpTests {
 	}
 
 	/**
-	 * A has x, which is not committed, where view 1 has y, which is. What view 1 has sent
-	 * to A so far is lost.
+	 * Start a story in which A has the uncommitted entry x where view 1 has the committed
+	 * entry y. All messages from view 1 to A have been lost so far.
 	 */
 	private static Story viewOneHasY() {
 		return Story.formed(3)

@@ -18,12 +18,14 @@ import static dev.viewstamped.simulator.scenario.Members.E;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D8: an acknowledgement of an earlier view counts in a later one. B acknowledges x in
- * view 0, and drops it in view 2, where C alone has w. A begins view 5 with x; D
- * acknowledges, and with B's old acknowledgement A takes two copies for three and commits
- * x. The next view may begin with B, C and E, of which C's log is the latest: x is gone.
- * Our rule: an acknowledgement counts in the view that it was made in, and a primary
- * begins each view with none.
+ * D8: an acknowledgement from an earlier view is counted in a later one. B acknowledges x
+ * in view 0 and drops it in view 2, in which only C has w. A starts view 5 with x, and D
+ * acknowledges it. With B's old acknowledgement, A counts three replicas instead of two
+ * and commits x. The next view can start with B, C and E. C's log is the latest of these,
+ * so x is lost.
+ * <p>
+ * Our rule: an acknowledgement counts only in the view in which it was sent, and a
+ * primary starts each view with none.
  */
 class D8StaleAcknowledgementTests {
 

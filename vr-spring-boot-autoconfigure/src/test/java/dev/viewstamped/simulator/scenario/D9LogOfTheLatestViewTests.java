@@ -16,10 +16,12 @@ import static dev.viewstamped.simulator.scenario.Members.E;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * D9: logs are ranked otherwise than by the last view in which their owner was normal. A
- * log may be long because nobody else had a say in it; and its last entry may be of an
- * early view though a later view has taken it over and committed it. Our rule: the last
- * normal view first, the length only among logs of one view.
+ * D9: logs are ranked by something other than the last normal view of their owner. A log
+ * may be long only because no other member accepted its entries. Its last entry may also
+ * be from an early view, even though a later view adopted and committed it.
+ * <p>
+ * Our rule: logs are ranked by last normal view first, and by length only within the same
+ * view.
  */
 class D9LogOfTheLatestViewTests {
 
@@ -27,7 +29,8 @@ class D9LogOfTheLatestViewTests {
 			+ " return candidate.lastNormalView() > best.lastNormalView(); }";
 
 	/**
-	 * B and C commit y in view 1. A has more entries of view 0, which are not committed.
+	 * B and C commit y in view 1. A has more entries, but they are from view 0 and
+	 * uncommitted.
 	 */
 	@Test
 	void logOfTheLatestNormalViewIsTakenNotTheLongest() {
@@ -52,9 +55,9 @@ class D9LogOfTheLatestViewTests {
 	}
 
 	/**
-	 * A alone has x, of view 0, and B alone has z, of view 1. View 2 takes x over and
-	 * commits it. Then B is back, and D and E begin a view with it: its last entry is
-	 * later than x, and its log is not.
+	 * Only A has x, from view 0, and only B has z, from view 1. View 2 adopts x and
+	 * commits it. Then B returns and starts a view with D and E. B's last entry is from a
+	 * later view than x, but its last normal view is older.
 	 */
 	@Test
 	void logOfTheLatestNormalViewIsTakenNotThatOfTheLatestEntry() {
@@ -90,7 +93,7 @@ class D9LogOfTheLatestViewTests {
 	}
 
 	/**
-	 * The ranking of Raft, which is sound only with Raft's rule when to commit.
+	 * This is Raft's ranking, which is sound only together with Raft's commit rule.
 	 */
 	@Test
 	void rankingByTheViewOfTheLastEntryIsCaught() {
@@ -104,8 +107,9 @@ class D9LogOfTheLatestViewTests {
 	}
 
 	/**
-	 * A replica that knows an entry to be committed stops rather than take a log without
-	 * it. That helps only where such a replica takes part, so it does not stop here.
+	 * Create a mutation of the ranking. A replica stops rather than adopt a log that
+	 * lacks an entry that it knows to be committed. That safeguard helps only if such a
+	 * replica takes part, so the mutation disables it.
 	 */
 	private static NaiveRule ranking(String naive) {
 		return NaiveRule.replace(RANKING, naive).and("if (this.common < this.state.commitNumber()) {", "if (false) {");

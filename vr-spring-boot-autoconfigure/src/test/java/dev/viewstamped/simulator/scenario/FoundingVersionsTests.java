@@ -13,7 +13,8 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * A new group starts with the newest versions that all its founders support.
+ * Tests that a new group starts with the newest versions that all its initial members
+ * support.
  */
 class FoundingVersionsTests {
 

@@ -9,10 +9,12 @@ import static dev.viewstamped.simulator.scenario.Members.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The log since the older of two checkpoints cannot be dropped. Where checkpoints take
- * long, fewer are taken, and with large commands such a log would take all memory, at all
- * members together. Our rule: none is left out while the log is large, and nothing is
- * appended to a full log while a checkpoint is made that will let some of it go.
+ * The log since the older of the two checkpoints cannot be truncated. If checkpoints are
+ * slow, fewer are taken, and with large commands that log would exhaust the memory of all
+ * members at the same time.
+ * <p>
+ * Our rule: no checkpoint is skipped while the log is large. Nothing is appended to a
+ * full log while a checkpoint that will allow truncation is in progress.
  */
 class FullLogTests {
 
@@ -31,7 +33,8 @@ class FullLogTests {
 	}
 
 	/**
-	 * With so small a log, the bound of the pages that are in memory twice holds it too.
+	 * With a log this small, the limit on pages that are in memory twice also bounds the
+	 * log, so the mutation removes that limit too.
 	 */
 	@Test
 	void leavingOutCheckpointsWithALargeLogIsCaught() {
@@ -41,7 +44,7 @@ class FullLogTests {
 	}
 
 	/**
-	 * The log is always too large.
+	 * The log always exceeds its limit.
 	 */
 	@Test
 	void commandsWaitForACheckpointOnly() {

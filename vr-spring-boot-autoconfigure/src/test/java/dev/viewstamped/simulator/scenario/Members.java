@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 /**
- * The members as the protocol's notes name them.
+ * The names of the members in the scenarios.
  */
 final class Members {
 

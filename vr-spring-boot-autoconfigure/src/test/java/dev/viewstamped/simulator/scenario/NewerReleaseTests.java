@@ -6,8 +6,8 @@ import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 
 /**
- * The primary's role goes to a member of a newer release of the application, and back to
- * an older one only while there is no other.
+ * Tests that leadership moves to a member that runs a newer release of the application,
+ * and returns to an older release only while no newer member is available.
  */
 class NewerReleaseTests {
 

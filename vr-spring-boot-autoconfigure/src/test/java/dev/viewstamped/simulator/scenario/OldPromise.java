@@ -14,8 +14,8 @@ import static dev.viewstamped.simulator.scenario.Members.D;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the scenarios of promises have in common that a life made and that arrive when it
- * is over.
+ * Shared steps for the scenarios in which a DoViewChange arrives after the incarnation
+ * that sent it has died.
  */
 final class OldPromise {
 
@@ -23,15 +23,15 @@ final class OldPromise {
 	}
 
 	/**
-	 * C promises view 1 to B and crashes; the promise is held.
+	 * Let C send B a DoViewChange for view 1 and crash. The message is held.
 	 */
 	static Story ofC(int replicas) {
 		return ofC(Story.formed(replicas).write().answered(), replicas);
 	}
 
 	/**
-	 * C votes, is in view 1, and sends its promise to B. All that is held; C crashes, and
-	 * the others go on in view 0.
+	 * Let C vote, enter view 1, and send B its DoViewChange. All these messages are held.
+	 * C then crashes, and the others continue in view 0.
 	 */
 	static Story ofC(Story story, int replicas) {
 		for (int member = 0; member < replicas; member++) {
@@ -56,7 +56,7 @@ final class OldPromise {
 	}
 
 	/**
-	 * A commits a command that some members do not get.
+	 * Let A commit a command that the given members do not receive.
 	 */
 	static Story commitWithout(Story story, int... members) {
 		for (int member : members) {
@@ -66,7 +66,8 @@ final class OldPromise {
 	}
 
 	/**
-	 * The two are heard by nobody else, so that nobody else joins their view.
+	 * Drop all messages from two members to the others, so that no other member joins
+	 * their view.
 	 */
 	static Story unheard(Story story, int first, int second, int... others) {
 		for (int other : others) {
@@ -76,7 +77,8 @@ final class OldPromise {
 	}
 
 	/**
-	 * Two members are in view 1, and have had time to do there what they can.
+	 * Wait until two members are in view 1 and have had time to make what progress they
+	 * can.
 	 */
 	static Story inViewOne(Story story, int first, int second) {
 		return story

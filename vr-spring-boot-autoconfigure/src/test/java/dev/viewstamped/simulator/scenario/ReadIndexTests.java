@@ -22,14 +22,15 @@ import static dev.viewstamped.simulator.scenario.Members.D;
 import static dev.viewstamped.simulator.scenario.Members.E;
 
 /**
- * Queries at a backup that see all that was acknowledged (§6.3 has the primary answer
- * them): the backup answers them itself once it has executed what the primary tells. With
- * its question it confirms to the primary that the view still stood after they had come.
+ * Tests for linearizable queries at a backup. In §6.3, the primary serves them. Here the
+ * backup serves them itself, once it has applied the log up to the read index from the
+ * primary. Its request for the read index also confirms to the primary that the view was
+ * still current after the queries arrived.
  */
 class ReadIndexTests {
 
 	/**
-	 * Neither is the query handed on, nor is the third member needed.
+	 * The query is not forwarded, and the third member is not needed.
 	 */
 	@Test
 	void backupAnswersItself() {
@@ -51,7 +52,7 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * B lacks a command that was acknowledged.
+	 * B lacks an acknowledged command.
 	 */
 	@Test
 	void backupWaitsForWhatThePrimaryTells() {
@@ -76,7 +77,7 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * B has the command, and has not heard that it is committed.
+	 * B has the command but has not learned that it is committed.
 	 */
 	@Test
 	void backupHearsAtOnceWhatIsCommitted() {
@@ -94,8 +95,8 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * C, D and E commit a command in view 2. A and B are still in view 0, and cannot
-	 * tell.
+	 * C, D and E commit a command in view 2. A and B are still in view 0 and cannot
+	 * detect this.
 	 */
 	@Test
 	void twoOfFiveDoNotConfirmAView() {
@@ -120,8 +121,8 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * Others confirm view 0 for a query at A, and what they say is late. C, D and E
-	 * commit a command in view 2. Then a query comes to B.
+	 * Other members confirm view 0 for a query at A, but their confirmations are delayed.
+	 * C, D and E commit a command in view 2, and then B receives a query.
 	 */
 	@Test
 	void roundThatIsUnderWayIsNotForLaterQuestions() {
@@ -153,7 +154,7 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * A has a lease, and nobody hears its questions.
+	 * A holds a lease, and its ConfirmView messages are lost.
 	 */
 	@Test
 	void onlyLeaseReadsTrustTheLease() {
@@ -179,7 +180,8 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * What B asked in view 0 comes to A late: B and C have committed a command in view 1.
+	 * C's request from view 0 reaches A late, after B and C have committed a command in
+	 * view 1.
 	 */
 	@Test
 	void answerInAnEarlierViewDoesNotCount() {
@@ -203,8 +205,8 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * A has told B's last process how far to read. The next one asks its first question
-	 * too, and lacks a command that was acknowledged since.
+	 * A sent a read index to B's previous process. The next process also sends its first
+	 * request, and lacks a command that was acknowledged in the meantime.
 	 */
 	@Test
 	void answerToAnEarlierProcessDoesNotCount() {
@@ -231,7 +233,8 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * A waits for others to confirm its view for a question of B's last process.
+	 * A is waiting for a view confirmation on behalf of a request from B's previous
+	 * process.
 	 */
 	@Test
 	void questionOfAnEarlierProcessIsAnotherOne() {
@@ -284,7 +287,7 @@ class ReadIndexTests {
 	}
 
 	/**
-	 * A dies before it has answered B's question.
+	 * A crashes before its response reaches B.
 	 */
 	@Test
 	void queryGoesOnInTheNextView() {

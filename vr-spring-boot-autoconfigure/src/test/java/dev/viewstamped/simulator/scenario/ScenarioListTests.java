@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds that each entry of the notes on the protocol has its scenarios here.
+ * Verifies that each of the scenarios CE1 to CE7 and D1 to D40 in docs/protocol.md has a
+ * test class in this package.
  */
 class ScenarioListTests {
 

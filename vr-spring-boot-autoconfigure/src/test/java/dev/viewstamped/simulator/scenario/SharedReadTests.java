@@ -24,7 +24,7 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 class SharedReadTests {
 
 	/**
-	 * B lacks a command that was acknowledged.
+	 * B lacks an acknowledged command.
 	 */
 	@Test
 	void callersWaitForWhatWasAcknowledged() {
@@ -49,8 +49,8 @@ class SharedReadTests {
 	}
 
 	/**
-	 * Those who come while others wait are served after them, without anybody who wakes
-	 * the loop.
+	 * Callers that arrive while others are waiting are served next, without any further
+	 * event to wake the loop.
 	 */
 	@Test
 	void callersWhoComeMeanwhileAreNext() {
@@ -69,7 +69,7 @@ class SharedReadTests {
 	}
 
 	/**
-	 * A dies before it has told B how far to read.
+	 * A crashes before it sends B the read index.
 	 */
 	@Test
 	void callersAskTheNextPrimary() {
@@ -89,7 +89,7 @@ class SharedReadTests {
 	}
 
 	/**
-	 * Nobody hears B's question, and no view begins.
+	 * B's request is lost, and no view change occurs.
 	 */
 	@Test
 	void callersDoNotWaitForEver() {
@@ -103,7 +103,7 @@ class SharedReadTests {
 	}
 
 	/**
-	 * Nobody hears A, and B and C go on without it.
+	 * A is isolated, and B and C continue without it.
 	 */
 	@Test
 	void callersAtAPrimaryThatIsLeftBehindSeeNothing() {
@@ -129,7 +129,8 @@ class SharedReadTests {
 	}
 
 	/**
-	 * C's service throws at a command that C needs for the answer.
+	 * C's service throws an exception for a command that C must apply before it can serve
+	 * the read.
 	 */
 	@Test
 	void callersDoNotWaitForAReplicaThatHasStopped() {

@@ -5,9 +5,9 @@ import dev.viewstamped.simulator.Story;
 import org.junit.jupiter.api.Test;
 
 /**
- * A primary whose {@code vr.client.window} is smaller than that of a client, as while the
- * setting is changed one copy at a time: it takes what is beyond its window once the
- * client has finished with what is before.
+ * Tests for a primary whose {@code vr.client.window} is smaller than a client's, as
+ * during a rolling change of that setting. The primary accepts requests beyond its window
+ * once the client has completed the earlier ones.
  */
 class SmallerWindowTests {
 

@@ -8,8 +8,8 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 
 /**
- * A group whose members are replaced by those of a newer release, one after the other,
- * goes on to newer versions when all can, and not before.
+ * Tests for rolling upgrades. A group upgrades to newer versions once all its members
+ * support them, and not before.
  */
 class UpgradeTests {
 

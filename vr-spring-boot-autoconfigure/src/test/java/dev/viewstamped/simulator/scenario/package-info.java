@@ -1,9 +1,9 @@
 /**
- * Known ways to get the protocol wrong, one class for each. The names are those of the
- * protocol's notes: CE1 to CE7 are counter-examples to simpler rules for members that
- * restart without their state, D1 to D33 are defects and gaps of the paper and of
- * programs after it. Each class tells the schedule, shows that our rule survives it, and
- * that the naive rule does not.
+ * Known ways to get the protocol wrong, with one class for each. The names match
+ * docs/protocol.md. CE1 to CE7 are counterexamples to simpler rules for members that
+ * restart without their state. D1 to D40 are defects and gaps in the paper and in
+ * implementations of it. Each class scripts the schedule, and shows that our rule
+ * survives it and that a mutation with the naive rule does not.
  */
 @NullMarked
 package dev.viewstamped.simulator.scenario;

@@ -1,29 +1,32 @@
 package dev.viewstamped.simulator.search;
 
 /**
- * How far a world is searched. Losses and duplicates need no bound: a message stays on
- * its way for ever, so it may arrive never or any number of times.
+ * The bounds of a search. Message loss and duplication need no bound, because a message
+ * stays in flight forever and can be delivered any number of times, or never.
  *
- * @param members size of the group
- * @param requests commands that the client has
- * @param submissions how often the client hands any of them to a replica
- * @param anywhere whether to any member, or else to one that is primary
- * @param restarts how often a process dies and another one takes its place
- * @param heartbeats how often a clock goes on by two heartbeat intervals, so that what is
- * repeated often is repeated
- * @param timeouts how often a clock goes on so far that all time-outs have passed
- * @param together whether the clocks of all members go on at once, or each on its own
- * @param lastView worlds in which a replica has entered a later view are not looked at
- * @param identities worlds in which a process has taken more of them are not looked at:
- * nonces of its questions, tokens of its answers and names of groups
- * @param worlds worlds after which the search gives up
+ * @param members the group size
+ * @param requests the number of distinct client commands
+ * @param submissions the total number of times that the client submits a command
+ * @param anywhere whether the client may submit to any member, rather than only to a
+ * primary
+ * @param restarts the number of process restarts
+ * @param heartbeats how many times a clock advances by two heartbeat intervals, which
+ * triggers the frequent retransmissions
+ * @param timeouts how many times a clock advances past all timeouts
+ * @param together whether the clocks of all members advance together, rather than
+ * independently
+ * @param lastView the highest view to explore; worlds in which a replica has entered a
+ * later view are skipped
+ * @param identities the maximum number of random IDs (request nonces, response tokens and
+ * group IDs) per process; worlds with more are skipped
+ * @param worlds the number of worlds after which the search stops
  */
 record Bounds(int members, int requests, int submissions, boolean anywhere, int restarts, int heartbeats, int timeouts,
 		boolean together, long lastView, int identities, int worlds) {
 
 	/**
-	 * Nothing but messages, in view 0 of a group of three.
-	 * @param worlds worlds after which the search gives up
+	 * Return bounds that allow only message deliveries, in view 0 of a group of three.
+	 * @param worlds the number of worlds after which the search stops
 	 */
 	static Bounds of(int worlds) {
 		return new Bounds(3, 0, 0, false, 0, 0, 0, false, 0, Integer.MAX_VALUE, worlds);

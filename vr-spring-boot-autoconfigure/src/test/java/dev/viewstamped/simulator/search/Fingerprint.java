@@ -30,23 +30,26 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All fields of an object and of what it refers to, as a text that is the same for
- * objects that behave the same. It reads private fields, so a new field of the replica is
- * part of it without being named here.
+ * Renders all fields of an object graph as a string that is equal for objects that behave
+ * identically. It reads private fields reflectively, so a new field of the replica is
+ * included automatically.
  * <p>
- * Times of the monotonic clock are told as distances from now, and those longer ago than
- * any time-out of the replica are told alike. It does not see: the ports, the settings,
- * when a member was last heard as one without state (only the texts of conditions depend
- * on it), when members lived last (only standbys depend on it), when a replica was
- * started (likewise), since when it has listened (nobody waits for strangers in these
- * worlds), when the last Ping was sent (Pings are not in these worlds), the counts of
- * view changes, which are only reported, the header that is kept ready, and the lambda of
- * a state transfer's target, which follows from the target's view. Nor does it see, in a
- * replica that has state, how it came by it: a group is formed, or a state recovered,
- * once in a life. When a member was last heard is seen only where it matters: a primary
- * looks at it after a heartbeat, a time-out makes all of it old, and a few heartbeats
- * none of it. What is about changes of the group is not seen either, nor are callers in
- * its processes: there are none in these worlds.
+ * Monotonic times are rendered relative to the current time, and all times older than the
+ * replica's longest timeout are rendered alike. The time when a member was last heard
+ * from is included only where it matters: a primary checks it after a heartbeat, a
+ * timeout expires all such times, and a few heartbeats expire none.
+ * <p>
+ * The following are omitted because they do not affect these worlds: the ports and the
+ * settings; when a member was last seen without state (used only in condition messages);
+ * when members were last alive and when the replica started (used only for standbys); how
+ * long the replica has listened (no replica waits for unknown peers here); when the last
+ * Ping was sent (there are no Pings here); the view change counts (only reported); the
+ * cached header; and the lambda of a state transfer's target (determined by the target's
+ * view).
+ * <p>
+ * Once a replica has state, its bootstrap and recovery state is omitted too, because each
+ * happens at most once per incarnation. So is everything related to reconfiguration and
+ * to local callers, since these worlds have neither.
  */
 final class Fingerprint {
 
@@ -56,16 +59,16 @@ final class Fingerprint {
 			"BootstrapConsent.tickedNanos", "BootstrapConsent.leftNanos", "NormalCase.primaryOpNumber");
 
 	/**
-	 * What is about changes of the group or of releases, and callers in its processes.
+	 * The classes for reconfiguration, upgrades and local callers.
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
 			"ReconfigurationProgress", "Upgrade", "UpgradeSuccession");
 
-	/** What a replica that has state never looks at again. */
+	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");
 
-	/** Times that say the same whether they are long ago or never were. */
+	/** Timestamps for which "long ago" and "never" are equivalent. */
 	private static final Set<String> SINCE = Set.of("Votes.votedNanos", "Peer.heardNanos");
 
 	private static final long NEVER = Long.MIN_VALUE;
@@ -102,20 +105,20 @@ final class Fingerprint {
 	}
 
 	/**
-	 * The text of a message.
+	 * Return the fingerprint of a message.
 	 * @param message the message
-	 * @return the text
+	 * @return the fingerprint
 	 */
 	static String of(PeerMessage message) {
 		return of(message, 0, Set.of());
 	}
 
 	/**
-	 * The text of a replica.
+	 * Return the fingerprint of a replica.
 	 * @param replica the replica
-	 * @param nowNanos what its monotonic clock shows
-	 * @param contacts whether it matters when other members were heard
-	 * @return the text
+	 * @param nowNanos the time on its monotonic clock
+	 * @param contacts whether to include when other members were last heard from
+	 * @return the fingerprint
 	 */
 	static String of(Replica replica, long nowNanos, boolean contacts) {
 		Set<String> unseen = new HashSet<>(NOT_IN_THESE_WORLDS);
@@ -132,8 +135,8 @@ final class Fingerprint {
 	}
 
 	/**
-	 * The names of main that are written here: of classes, and of fields with their
-	 * class.
+	 * Return the production class names and qualified field names that this class refers
+	 * to.
 	 */
 	static Set<String> namesOfMain() {
 		return Stream.of(UNSEEN, NOT_IN_THESE_WORLDS, WITHOUT_STATE, SINCE)
@@ -208,7 +211,7 @@ final class Fingerprint {
 		this.text.append(']');
 	}
 
-	/** The chunks of the log are long and mostly empty. */
+	/** Add only the non-null elements, because log chunks are long and mostly empty. */
 	private void addArray(Object array) {
 		int length = Array.getLength(array);
 		this.text.append('[');
@@ -267,7 +270,7 @@ final class Fingerprint {
 		this.text.append('}');
 	}
 
-	/** What is known of a class, since asking each object takes long. */
+	/** Cached metadata of a class, since inspecting every object would be slow. */
 	private record Shape(Kind kind, String name, NamedField[] fields) {
 
 	}

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link Fingerprint}.
+ * Tests for {@link Fingerprint}.
  */
 class FingerprintTests {
 
 	/**
-	 * After a renaming, worlds that are the same would differ without a word.
+	 * Otherwise a rename would silently make equivalent worlds differ.
 	 */
 	@Test
 	@Tag("slow")

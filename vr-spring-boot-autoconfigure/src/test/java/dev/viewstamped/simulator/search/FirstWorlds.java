@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.search.Step.Kind;
 
 /**
- * Worlds to begin a search with.
+ * The initial worlds for a search.
  */
 final class FirstWorlds {
 

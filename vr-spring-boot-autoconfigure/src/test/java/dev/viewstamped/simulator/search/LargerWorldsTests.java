@@ -8,7 +8,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Worlds too large for each build: only the profile {@code simulate} searches them.
+ * Searches that are too large for every build. They run only in the {@code simulate}
+ * profile.
  */
 @Tag("slow")
 @EnabledIfSystemProperty(named = "seeds", matches = ".+")

@@ -7,17 +7,18 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state of one replica, and one way to reach it.
+ * A state of one replica, and one path that reaches it.
  *
- * @param number its number
- * @param memberId the replica
- * @param life which of its processes, from 1
- * @param before the state before the last step, {@code null} in a process just started
- * @param step the last step, if there is a state before it
- * @param report what the replica reports
- * @param applied the commands that it has executed
- * @param identities how many identities it has taken
- * @param transitions what steps do to it, as far as it was worked out
+ * @param number the number of the state
+ * @param memberId the member ID of the replica
+ * @param life the sequence number of its process, starting at 1
+ * @param before the state before the last step, or {@code null} for a newly started
+ * process
+ * @param step the last step, or {@code null} if there is no previous state
+ * @param report the replica's report
+ * @param applied the commands that it has applied
+ * @param identities the number of random IDs that it has used
+ * @param transitions the transitions from this state that have been computed so far
  */
 record LocalState(int number, int memberId, int life, @Nullable LocalState before, @Nullable Step step,
 		ReplicaReport report, List<String> applied, int identities, Transitions transitions) {

@@ -25,10 +25,10 @@ import dev.viewstamped.simulator.search.Step.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All states that single replicas were seen in, all messages, and what each step does to
- * each state. A replica shares nothing with the others but messages, so a world is a
- * state of each replica and a bag of messages, and a step is worked out once for all
- * worlds: by a new replica to which the inputs that lead to the state are given again.
+ * All observed states of individual replicas, all messages, and the transitions between
+ * the states. Replicas share nothing but messages, so a world consists of one state per
+ * replica and a set of messages. Each transition is computed only once for all worlds, by
+ * replaying the inputs that lead to its state on a new replica.
  */
 final class LocalStates {
 
@@ -48,7 +48,7 @@ final class LocalStates {
 
 	private final Map<Step, Transition> starts = new HashMap<>();
 
-	/** Replicas that are in some of the states, the latest ones. */
+	/** A cache of live replicas in the most recently reached states. */
 	private final Map<LocalState, ReplicaRun> runs = new LinkedHashMap<>() {
 
 		@Override
@@ -63,8 +63,10 @@ final class LocalStates {
 	private UUID groupId = new UUID(0, 0);
 
 	/**
-	 * @param members size of the group
-	 * @param contacts whether it matters when members were heard
+	 * Create an empty instance.
+	 *
+	 * @param members the group size
+	 * @param contacts whether states include when other members were last heard from
 	 */
 	LocalStates(int members, boolean contacts) {
 		this.members = members;
@@ -72,7 +74,7 @@ final class LocalStates {
 	}
 
 	/**
-	 * Two numbers that differ where texts differ.
+	 * A 128-bit hash of a fingerprint.
 	 */
 	private record Digest(long high, long low) {
 
@@ -90,9 +92,9 @@ final class LocalStates {
 	}
 
 	/**
-	 * The group is formed.
-	 * @param id the group
-	 * @param lost messages that are always lost from now on
+	 * Record that the group is bootstrapped.
+	 * @param id the group ID
+	 * @param lost selects the messages to drop from now on
 	 */
 	void formed(UUID id, Predicate<PeerMessage> lost) {
 		this.groupId = id;
@@ -112,7 +114,7 @@ final class LocalStates {
 	}
 
 	/**
-	 * Names of the types of all messages.
+	 * Return the type names of all messages.
 	 */
 	Set<String> types() {
 		Set<String> types = new TreeSet<>();
@@ -125,10 +127,10 @@ final class LocalStates {
 	}
 
 	/**
-	 * A process that has just been started, and what it sent.
+	 * Return the state and the sent messages of a newly started process.
 	 * @param memberId the member
-	 * @param life which of its processes
-	 * @return the state
+	 * @param life the sequence number of the process
+	 * @return the transition to the initial state
 	 */
 	Transition start(int memberId, int life) {
 		Step start = new Step(Kind.RESTART, memberId, life);
@@ -141,10 +143,10 @@ final class LocalStates {
 	}
 
 	/**
-	 * What a step does to a replica.
-	 * @param from the state before
+	 * Return the effect of a step on a replica.
+	 * @param from the state before the step
 	 * @param step the step
-	 * @return the state after, and what was sent
+	 * @return the resulting state and the sent messages
 	 */
 	Transition step(LocalState from, Step step) {
 		if (step.kind() == Kind.RESTART) {
@@ -163,21 +165,24 @@ final class LocalStates {
 	}
 
 	/**
-	 * What the delivery of a message does to a replica.
+	 * Return the effect of delivering a message to a replica.
 	 */
 	Transition delivery(LocalState from, int message) {
 		Transition known = from.transitions().delivery(message);
 		return (known != null) ? known : step(from, new Step(Kind.DELIVER, from.memberId(), message));
 	}
 
-	/** Most steps change nothing, so the replica that took one may take the next. */
+	/**
+	 * Return a replica in the given state. Most steps change nothing, so a cached replica
+	 * can often be reused.
+	 */
 	private ReplicaRun take(LocalState state) {
 		ReplicaRun run = this.runs.remove(state);
 		return (run != null) ? run : replay(state);
 	}
 
 	/**
-	 * A replica that has come to a state by the way that is known.
+	 * Create a replica in the given state by replaying the known path to it.
 	 */
 	ReplicaRun replay(LocalState state) {
 		Deque<Step> steps = new ArrayDeque<>();
@@ -194,7 +199,7 @@ final class LocalStates {
 	}
 
 	/**
-	 * A replica that has just been started.
+	 * Create and start a replica.
 	 */
 	ReplicaRun started(int memberId, int life) {
 		ReplicaRun run = new ReplicaRun(this.members, memberId, life, this.contacts);
@@ -203,7 +208,7 @@ final class LocalStates {
 	}
 
 	/**
-	 * Let a step, other than a restart, happen to a replica.
+	 * Apply a step other than a restart to a replica.
 	 */
 	void play(ReplicaRun run, Step step) {
 		switch (step.kind()) {
@@ -222,7 +227,7 @@ final class LocalStates {
 	}
 
 	/**
-	 * What has come of a step.
+	 * Capture the outcome of a step.
 	 */
 	Transition transition(ReplicaRun run, int memberId, int life, @Nullable LocalState from, @Nullable Step step) {
 		Digest digest = Digest.of(memberId + " " + life + " " + run.fingerprint());
@@ -248,9 +253,9 @@ final class LocalStates {
 	}
 
 	/**
-	 * A step as a reader wants it.
+	 * Describe a step for display.
 	 * @param step the step
-	 * @return one line
+	 * @return a one-line description
 	 */
 	String describe(Step step) {
 		String member = "member " + step.memberId();

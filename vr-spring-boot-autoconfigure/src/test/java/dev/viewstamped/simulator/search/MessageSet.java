@@ -3,7 +3,7 @@ package dev.viewstamped.simulator.search;
 import java.util.Arrays;
 
 /**
- * Numbers of messages. Not modified once made.
+ * An immutable set of message numbers.
  */
 final class MessageSet {
 
@@ -44,8 +44,8 @@ final class MessageSet {
 	}
 
 	/**
-	 * The least number from another one on.
-	 * @param from where to begin
+	 * Return the smallest number that is at least {@code from}.
+	 * @param from the lower bound, inclusive
 	 * @return the number, or -1 if there is none
 	 */
 	int next(int from) {

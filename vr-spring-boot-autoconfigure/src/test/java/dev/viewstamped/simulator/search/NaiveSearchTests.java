@@ -7,8 +7,8 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import dev.viewstamped.simulator.naive.NaiveRule;
 
 /**
- * With naive rules the search finds by itself how a command is lost, and replicas that
- * walk the way that it names lose it.
+ * Tests that, given a mutation, the search finds a schedule that loses a command, and
+ * that replaying the schedule on real replicas reproduces the loss.
  */
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")

@@ -5,8 +5,8 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Searches for the loss of a command that was executed. They find none, but are short, to
- * be run with naive rules.
+ * Short searches for the loss of an applied command, intended to be run with mutations.
+ * With the real code, they find nothing.
  */
 final class NaiveSearches {
 

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A way through the worlds, walked by replicas that go on from step to step, each with
- * the past that it really had, and beside them what the search believes of them: a
- * replica of the search is in a state that others may have come to by other ways.
+ * Replays a schedule on live replicas, each with its actual history, and compares them
+ * with the states that the search predicts. This is needed because the search merges
+ * states that were reached by different paths.
  */
 final class Replay {
 
@@ -22,8 +22,10 @@ final class Replay {
 	private Witness witness;
 
 	/**
-	 * @param states what the search knows
-	 * @param first where to begin
+	 * Create a replay.
+	 *
+	 * @param states the states that the search has computed
+	 * @param first the initial world
 	 */
 	Replay(LocalStates states, World first) {
 		this.states = states;
@@ -34,7 +36,7 @@ final class Replay {
 	}
 
 	/**
-	 * The deliveries that do something here.
+	 * Return the deliveries that change a replica in the current world.
 	 */
 	List<Step> deliveries() {
 		List<Step> steps = new ArrayList<>();
@@ -50,11 +52,11 @@ final class Replay {
 	}
 
 	/**
-	 * Take a step and what follows of it by itself.
+	 * Take a step, and then deliver all messages that only trigger responses.
 	 * @param step the step
 	 * @throws Violation if a property does not hold afterwards
-	 * @throws IllegalStateException if the replica does something else than the search
-	 * believes
+	 * @throws IllegalStateException if the replica behaves differently than the search
+	 * predicts
 	 */
 	void take(Step step) {
 		if (step.kind() == Step.Kind.DELIVER && !this.messages.contains(step.argument())) {
@@ -77,8 +79,8 @@ final class Replay {
 	}
 
 	/**
-	 * Take the step that breaks something.
-	 * @return what it breaks, an empty text if nothing
+	 * Take a step that is expected to violate a property.
+	 * @return the violation, or an empty string if there is none
 	 */
 	String violationOf(Step step) {
 		try {

@@ -30,12 +30,12 @@ import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 
 /**
- * One life of a replica of production, and the ports that make it a function of its
- * inputs: a clock that stands still between inputs, a random source that counts, and a
- * network that writes down what is sent.
+ * One incarnation of a production replica, with ports that make it a pure function of its
+ * inputs: a clock that only advances on request, a counter as the random source, and a
+ * network that records the sent messages.
  * <p>
- * Pings and Pongs are not sent at all. The wall clock stands still, so the times of
- * entries follow from the log.
+ * Pings and Pongs are never sent. The wall clock is frozen, so the timestamps of entries
+ * are determined by the log.
  */
 final class ReplicaRun {
 
@@ -45,11 +45,11 @@ final class ReplicaRun {
 
 	static final long TIMEOUT_NANOS = 100;
 
-	/** Longer than any time-out, doubled as often as it may be. */
+	/** Longer than any timeout, even with maximum backoff. */
 	static final long LONGEST_NANOS = 20 * TIMEOUT_NANOS;
 
 	/**
-	 * What a replica sent.
+	 * A message that a replica sent.
 	 *
 	 * @param to the receiver
 	 * @param message the message
@@ -73,11 +73,12 @@ final class ReplicaRun {
 	private long nowNanos = CLOCK_ORIGIN_NANOS;
 
 	/**
-	 * Create a process that was not started yet.
-	 * @param size size of the group
-	 * @param memberId its member
-	 * @param life which process of the member
-	 * @param contacts whether it matters when other members were heard
+	 * Create a process without starting it.
+	 * @param size the group size
+	 * @param memberId the member ID
+	 * @param life the sequence number of the process
+	 * @param contacts whether the fingerprint includes when other members were last heard
+	 * from
 	 */
 	ReplicaRun(int size, int memberId, int life, boolean contacts) {
 		this.contacts = contacts;
@@ -106,8 +107,8 @@ final class ReplicaRun {
 	}
 
 	/**
-	 * The clock goes on.
-	 * @param nanos how far
+	 * Advance the clock.
+	 * @param nanos the amount of time
 	 */
 	void pass(long nanos) {
 		this.nowNanos += nanos;
@@ -133,7 +134,7 @@ final class ReplicaRun {
 	}
 
 	/**
-	 * How many identities this process has taken and shown.
+	 * Return the number of random IDs that this process has sent to others.
 	 */
 	int identities() {
 		return (int) (this.random.shown / 2);
@@ -189,8 +190,8 @@ final class ReplicaRun {
 	}
 
 	/**
-	 * Identities that others were shown are never the same twice, in any life of any
-	 * member. One that was never shown is as good as the next.
+	 * A deterministic source of IDs. An ID that was sent to others is unique across all
+	 * incarnations of all members. An ID that was never sent may be reused.
 	 */
 	private static final class Counter implements RandomGenerator {
 
@@ -223,8 +224,8 @@ final class ReplicaRun {
 	}
 
 	/**
-	 * A service that executes commands at the primary: what an entry carries is right
-	 * only after as many others as there were in the log.
+	 * A service that executes commands on the primary. Each entry records how many
+	 * commands preceded it, and can be applied only after exactly that many.
 	 */
 	private static final class History implements EchoService {
 

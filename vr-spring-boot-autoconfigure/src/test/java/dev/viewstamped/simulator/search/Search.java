@@ -18,24 +18,29 @@ import dev.viewstamped.simulator.search.Step.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits all worlds that can come of a first one, nearest first, and looks at each of
- * them once, however it came about.
+ * A breadth-first search of all worlds (global states) that are reachable from an initial
+ * world. Each world is checked once, regardless of how it was reached.
  * <p>
- * Orders that come to the same are searched once: what two replicas do apart from each
- * other leads to one world in either order; equal messages are one choice; a message that
- * its receiver would ignore is not delivered, for it may as well be lost; and an answer
- * that changes nothing in who gives it is given at once, for it need not arrive
- * (schedules do not tell of it). Loss is no step of its own: whatever can happen without
- * a message can happen while it is still on its way. Nor is a crash: a member that is
- * down is one to which nothing happens until it starts again. As long as nobody leaves
- * view 0, members 1 and 2 are alike, so the first of them that starts again is member 1.
+ * Equivalent schedules are explored only once. Independent steps of two replicas lead to
+ * the same world in either order, and equal messages count as one choice. A message that
+ * its receiver would ignore is not delivered, since it might as well be lost. A response
+ * that does not change its sender is sent immediately, since it need not arrive, and
+ * schedules do not list that step.
  * <p>
- * What these worlds do not have: batches of inputs between two flushes, Ping and Pong,
- * clocks that go on by other amounts than two, jitter, queries, and closed links.
+ * Message loss is not a separate step, because anything that can happen without a message
+ * can also happen while it is in flight. Neither is a crash, because a member that is
+ * down simply takes no steps until it restarts. As long as no replica leaves view 0,
+ * members 1 and 2 are symmetric, so member 1 is always the first of them to restart.
+ * <p>
+ * These worlds do not model batches of inputs between flushes, Ping and Pong, clock
+ * advances other than the two fixed amounts, jitter, queries or closed connections.
  */
 final class Search {
 
-	/** So many heartbeats pass before anybody is silent for too long. */
+	/**
+	 * The number of heartbeat steps that can pass before any member has been silent for
+	 * too long.
+	 */
 	private static final int FEW = 4;
 
 	private final String name;
@@ -69,7 +74,9 @@ final class Search {
 	private int recovered;
 
 	/**
-	 * @param name name of the world
+	 * Create a search.
+	 *
+	 * @param name the name of the search
 	 * @param bounds its bounds
 	 */
 	Search(String name, Bounds bounds) {
@@ -80,10 +87,10 @@ final class Search {
 	}
 
 	/**
-	 * Look for the loss of one property: worlds in which another one is lost are not
-	 * followed.
-	 * @param name name of the property
-	 * @return this
+	 * Search for violations of one property only. Worlds that violate another property
+	 * are not explored further.
+	 * @param name the name of the property
+	 * @return this search
 	 */
 	Search lookingFor(String name) {
 		this.property = name;
@@ -91,7 +98,7 @@ final class Search {
 	}
 
 	/**
-	 * Walk through the worlds once more, after the search.
+	 * Return a replay that starts from the initial world of the completed search.
 	 */
 	Replay replay() {
 		return new Replay(this.states, Objects.requireNonNull(this.first));
@@ -102,27 +109,27 @@ final class Search {
 	}
 
 	/**
-	 * Search what comes of processes that have just been started.
-	 * @return what was found
+	 * Search from newly started processes.
+	 * @return the result
 	 */
 	SearchResult fromStart() {
 		return search(new FirstWorlds(this.states, this.bounds).started());
 	}
 
 	/**
-	 * Search what comes of a formed group in which a client has a session and all is
-	 * quiet. What was said since the group was formed may be heard again. Questions of
-	 * the first boot are lost: all members but a recovering one have state.
-	 * @return what was found
+	 * Search from an idle, bootstrapped group in which a client has a session. Any
+	 * message sent since bootstrap may be delivered again. Bootstrap messages are
+	 * dropped, because every member except a recovering one has state.
+	 * @return the result
 	 */
 	SearchResult fromFormed() {
 		return search(new FirstWorlds(this.states, this.bounds).formed());
 	}
 
 	/**
-	 * Search what comes of a formed group in which the primary has executed command 1,
-	 * which member 1 has acknowledged and member 2 has not heard of.
-	 * @return what was found
+	 * Search from a bootstrapped group in which the primary has applied command 1. Member
+	 * 1 has acknowledged the command, and member 2 has not received it.
+	 * @return the result
 	 */
 	SearchResult fromExecuted() {
 		return search(new FirstWorlds(this.states, this.bounds).executed());
@@ -180,7 +187,7 @@ final class Search {
 		pass(world, World.TIMEOUTS, Kind.TIMEOUT);
 	}
 
-	/** Whether the same happens elsewhere, with members 1 and 2 exchanged. */
+	/** Return whether the search covers the same case with members 1 and 2 swapped. */
 	private boolean isMirrored(World world, int memberId) {
 		return this.bounds.lastView() == 0 && memberId == 2 && world.members()[1].life() == 1;
 	}
@@ -316,7 +323,10 @@ final class Search {
 		}
 	}
 
-	/** The last step that was written down is the one that broke something. */
+	/**
+	 * Return the schedule that leads to the last recorded step, which is the one that
+	 * caused the violation.
+	 */
 	private List<Step> schedule() {
 		List<Step> schedule = new ArrayList<>();
 		for (int node = this.steps.size() - 1; node >= 0; node = this.parents.get(node)) {

@@ -4,25 +4,25 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a search has found.
+ * The result of a search.
  *
- * @param world name of the world
+ * @param world the name of the search
  * @param bounds its bounds
- * @param worlds how many worlds were visited
- * @param joint how many of them differ in more than what may still happen
- * @param steps how many steps were taken between them
- * @param localStates in how many states single replicas were seen
- * @param messages how many messages were sent
- * @param types their types
- * @param exhausted whether no world within the bounds is left
- * @param depth steps from the start to the farthest world
- * @param maxExecuted most commands executed by a replica in any world
- * @param lastView latest view in which a primary was seen
- * @param recovered worlds in which a later life of a member is normal
- * @param seconds how long it took
- * @param violation the property that does not hold in some world, or an empty text
- * @param shortest the shortest way there
- * @param schedule the same as a reader wants it
+ * @param worlds the number of worlds visited
+ * @param joint the number of distinct worlds when the remaining budgets are ignored
+ * @param steps the number of steps taken between worlds
+ * @param localStates the number of distinct states of individual replicas
+ * @param messages the number of distinct messages sent
+ * @param types the types of those messages
+ * @param exhausted whether all worlds within the bounds were visited
+ * @param depth the number of steps from the initial world to the farthest one
+ * @param maxExecuted the highest number of commands that a replica applied in any world
+ * @param lastView the latest view in which a primary was seen
+ * @param recovered the number of worlds in which a restarted member is in normal status
+ * @param seconds the duration of the search
+ * @param violation the property that some world violates, or an empty string
+ * @param shortest the shortest schedule that leads to the violation
+ * @param schedule the same schedule in readable form
  */
 record SearchResult(String world, Bounds bounds, int worlds, int joint, long steps, int localStates, int messages,
 		Set<String> types, boolean exhausted, int depth, int maxExecuted, long lastView, int recovered, double seconds,

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests of {@link Search} and of what it holds for the same.
+ * Tests for {@link Search} and for the states that it treats as equivalent.
  */
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")

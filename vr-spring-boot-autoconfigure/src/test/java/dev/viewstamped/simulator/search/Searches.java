@@ -3,8 +3,8 @@ package dev.viewstamped.simulator.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The worlds that are searched, each printed with its bounds and what was found. A
- * property that does not hold is a failure that tells the way to it.
+ * The searches that the tests run. Each one prints its bounds and its result. A violated
+ * property fails the test with the schedule that leads to it.
  */
 final class Searches {
 

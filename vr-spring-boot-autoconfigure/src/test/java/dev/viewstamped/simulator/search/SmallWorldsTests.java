@@ -7,7 +7,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Worlds small enough to be searched whole in a build.
+ * Searches that are small enough to run exhaustively in a regular build.
  */
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")

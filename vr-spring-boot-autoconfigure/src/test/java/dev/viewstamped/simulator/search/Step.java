@@ -1,11 +1,11 @@
 package dev.viewstamped.simulator.search;
 
 /**
- * One thing that happens in a world.
+ * A single event in a world.
  *
- * @param kind what kind of thing
- * @param memberId the replica that it happens to
- * @param argument number of the message or of the command
+ * @param kind the kind of event
+ * @param memberId the affected replica
+ * @param argument the number of the message or command
  */
 record Step(Kind kind, int memberId, int argument) {
 

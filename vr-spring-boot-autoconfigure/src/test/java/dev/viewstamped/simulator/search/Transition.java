@@ -6,11 +6,11 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step does to a replica.
+ * The effect of a step on a replica.
  *
- * @param next the state after it
- * @param sent numbers of the messages that it sends
- * @param replies what it tells the client
+ * @param next the resulting state
+ * @param sent the numbers of the messages that the replica sends
+ * @param replies its replies to the client
  */
 record Transition(LocalState next, int[] sent, List<Reply> replies) {
 
@@ -19,13 +19,13 @@ record Transition(LocalState next, int[] sent, List<Reply> replies) {
 	}
 
 	/**
-	 * Whether the replica only answers, and stays as it is.
+	 * Return whether the replica only sends messages, without changing its state.
 	 */
 	boolean onlySends(LocalState from) {
 		return this.next == from && this.sent.length > 0;
 	}
 
-	/** An array is no value. */
+	/** Compare by identity, because an array component has no value equality. */
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return this == other;

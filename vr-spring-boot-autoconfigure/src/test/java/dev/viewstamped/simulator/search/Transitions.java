@@ -9,8 +9,8 @@ import dev.viewstamped.simulator.search.Step.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What steps do to one state of a replica, as far as it was worked out. It is asked for
- * deliveries very often.
+ * The transitions from one replica state that have been computed so far. Deliveries are
+ * looked up very frequently.
  */
 final class Transitions {
 

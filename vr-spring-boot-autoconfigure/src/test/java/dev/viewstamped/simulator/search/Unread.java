@@ -15,8 +15,8 @@ import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 
 /**
- * Makes blank what no receiver reads, so that messages that come to the same are the
- * same.
+ * Clears the message fields that no receiver reads, so that equivalent messages become
+ * equal.
  */
 final class Unread {
 
@@ -26,10 +26,11 @@ final class Unread {
 	}
 
 	/**
-	 * A message as its receiver reads it.
+	 * Clear the fields of a message that its receiver does not read.
 	 * @param to the receiver
 	 * @param message the message
-	 * @return the same for messages that make no difference to the receiver
+	 * @return a message that is equal for all messages that the receiver cannot
+	 * distinguish
 	 */
 	static PeerMessage blank(int to, PeerMessage message) {
 		Header header = message.header();
@@ -52,8 +53,9 @@ final class Unread {
 	}
 
 	/**
-	 * Only the coordinator reads who answered and what the token is, and only of those
-	 * that have no state. Nobody tells a blank member from one that has consented.
+	 * Only the coordinator reads the process ID and the token, and only from members
+	 * without state. No receiver distinguishes a blank member from one that has
+	 * consented.
 	 */
 	private static HelloResponse blank(int to, HelloResponse response) {
 		boolean formed = response.standing() == BootstrapStatus.FORMED;
@@ -64,7 +66,7 @@ final class Unread {
 	}
 
 	/**
-	 * The identity that a message shows for the first time, if its sender made it up.
+	 * Return the random ID that the sender generated for this message, if any.
 	 */
 	static UUID identity(PeerMessage message) {
 		if (message instanceof Hello hello) {

@@ -3,7 +3,7 @@ package dev.viewstamped.simulator.search;
 import java.util.function.Supplier;
 
 /**
- * A property of the protocol does not hold.
+ * Thrown when a property of the protocol does not hold.
  */
 @SuppressWarnings("serial")
 final class Violation extends RuntimeException {

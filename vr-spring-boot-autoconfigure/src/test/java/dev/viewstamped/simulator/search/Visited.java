@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The worlds that were visited. A world need not be visited if one was that differs from
- * it in nothing but that more may still happen there: whatever can come of the one can
- * come of the other.
+ * The visited worlds. A world is skipped if it is subsumed by a visited one that differs
+ * only in allowing more future steps, because everything reachable from the skipped world
+ * is also reachable from the other.
  */
 final class Visited {
 
@@ -18,10 +18,10 @@ final class Visited {
 	private int size;
 
 	/**
-	 * What may still happen in a world.
+	 * The steps that are still possible in a world.
 	 *
-	 * @param messages the messages that may arrive
-	 * @param left what the bounds leave
+	 * @param messages the messages that may be delivered
+	 * @param left the remaining budgets
 	 */
 	private record Rest(MessageSet messages, int[] left) {
 
@@ -43,7 +43,7 @@ final class Visited {
 	/**
 	 * Add a world.
 	 * @param world the world
-	 * @return whether it must be visited
+	 * @return whether the world must be visited
 	 */
 	boolean add(World world) {
 		Rest rest = new Rest(world.messages(), world.left());
@@ -60,10 +60,10 @@ final class Visited {
 	}
 
 	/**
-	 * Whether a world that was added still has to be visited: none that includes it was
-	 * added later.
+	 * Return whether a previously added world must still be visited, which is the case
+	 * unless a world added later subsumes it.
 	 * @param world the world
-	 * @return {@code true} if it has to
+	 * @return {@code true} if it must be visited
 	 */
 	boolean isNeeded(World world) {
 		Rest rest = new Rest(world.messages(), world.left());
@@ -74,7 +74,9 @@ final class Visited {
 		return this.size;
 	}
 
-	/** How many there are apart from what may still happen in them. */
+	/**
+	 * Return the number of distinct worlds when their possible future steps are ignored.
+	 */
 	int keys() {
 		return this.worlds.size();
 	}

@@ -13,21 +13,22 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
- * What has happened on the way to a world and must never be taken back.
+ * The facts established on the path to a world, which must never be contradicted.
  *
- * @param executed the commands that any replica has executed, in order, by group
- * @param views the view of the replica that was the first to execute each of them
- * @param primaries which process was primary, by group and view
+ * @param executed the commands that any replica has applied, in order, by group
+ * @param views for each command, the view of the replica that first applied it
+ * @param primaries the process that was primary, by group and view
  */
 record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Map<String, String> primaries) {
 
 	static final Witness NOTHING = new Witness(Map.of(), Map.of(), Map.of());
 
 	/**
-	 * Look at a replica after a step.
-	 * @param before its state before, the same as after it if the process is new
-	 * @param transition what the step did
-	 * @return the witness from now on
+	 * Check a replica after a step.
+	 * @param before its state before the step, or its state after the step if the process
+	 * is new
+	 * @param transition the effect of the step
+	 * @return the updated witness
 	 * @throws Violation if a property does not hold
 	 */
 	Witness after(LocalState before, Transition transition) {
@@ -105,8 +106,9 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 	}
 
 	/**
-	 * The primary of a view has all that was executed in that view or an earlier one.
-	 * Views in between may have begun without it, if it was committed only later.
+	 * Check that the primary of a view holds every command that was applied in that view
+	 * or an earlier one. A view may start without a command that is committed only in a
+	 * later view.
 	 */
 	void checkNothingLost(LocalState[] members) {
 		for (LocalState member : members) {

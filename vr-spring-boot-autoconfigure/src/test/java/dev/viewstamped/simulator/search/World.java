@@ -5,16 +5,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state of each replica, the messages that may arrive, what may still happen, and what
- * was seen so far.
+ * A global state of the search: the state of each replica, the deliverable messages, the
+ * remaining budgets, and the facts observed so far.
  *
- * @param members the replicas
- * @param messages the messages
- * @param left how many submissions, restarts, heartbeats and time-outs are left
- * @param witness what must not be taken back
- * @param witnessNumber the same number for the same witness
- * @param depth steps from the start
- * @param node where the way to this world is written down
+ * @param members the states of the replicas
+ * @param messages the deliverable messages
+ * @param left the remaining numbers of submissions, restarts, heartbeats and timeouts
+ * @param witness the facts that must never be contradicted
+ * @param witnessNumber a number that is equal for equal witnesses
+ * @param depth the number of steps from the initial world
+ * @param node the index of the last recorded step on the path to this world
  */
 record World(LocalState[] members, MessageSet messages, int[] left, Witness witness, int witnessNumber, int depth,
 		int node) {
@@ -28,7 +28,7 @@ record World(LocalState[] members, MessageSet messages, int[] left, Witness witn
 	static final int TIMEOUTS = 3;
 
 	/**
-	 * What may still be spent when one of a kind was.
+	 * Return the remaining budgets after one step of the given kind.
 	 */
 	int[] leftAfter(int kind) {
 		int[] result = this.left.clone();
@@ -37,7 +37,7 @@ record World(LocalState[] members, MessageSet messages, int[] left, Witness witn
 	}
 
 	/**
-	 * The world without what may still happen in it.
+	 * Return the key of this world, which excludes its messages and remaining budgets.
 	 */
 	Key key() {
 		int[] members = new int[this.members.length];
@@ -46,7 +46,7 @@ return new Key(members, this.witnessNumber);
 	}
 
 	/**
-	 * Differs where worlds differ in their replicas or in what was seen.
+	 * Identifies a world by the states of its replicas and by its witness.
 	 */
 	record Key(int[] members, int witness) {
 

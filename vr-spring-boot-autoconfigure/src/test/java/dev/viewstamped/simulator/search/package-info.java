@@ -1,6 +1,6 @@
 /**
- * Small worlds searched whole: every order of deliveries, losses, duplicates, restarts
- * and timeouts of a tiny group of the very replicas of production.
+ * Exhaustive model checking of a tiny group of production replicas, covering every order
+ * of deliveries, losses, duplicates, restarts and timeouts within small bounds.
  */
 @NullMarked
 package dev.viewstamped.simulator.search;

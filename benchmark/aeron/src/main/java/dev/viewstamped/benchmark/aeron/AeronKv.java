@@ -21,8 +21,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * One session with a media driver of its own; a single thread offers requests and polls
- * the replies.
+ * An Aeron Cluster client with one session and its own media driver. A single thread
+ * offers requests and polls for replies.
  */
 public final class AeronKv implements Kv, EgressListener {
 
@@ -45,7 +45,7 @@ public final class AeronKv implements Kv, EgressListener {
 	private long nextId;
 
 	/**
-	 * Create a client that is not connected.
+	 * Create an unconnected client.
 	 * @param lanes the number of lanes
 	 */
 	public AeronKv(int lanes) {

@@ -17,8 +17,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
 /**
- * Media driver, archive, consensus module and service of one Aeron Cluster member.
- * Nothing is forced to the disk.
+ * The media driver, archive, consensus module and service of one Aeron Cluster member.
+ * Nothing is synced to disk.
  */
 public final class AeronReplica {
 
@@ -31,7 +31,7 @@ public final class AeronReplica {
 
 	/**
 	 * Start a member.
-	 * @param args its id
+	 * @param args the member ID
 	 */
 	public static void main(String[] args) {
 		Parent.follow();

@@ -10,8 +10,8 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Where members are, and how their agents idle. All of them back off, because agents that
- * spin do not fit on few cores.
+ * The endpoints of the members and the idle strategy of their agents. All agents back
+ * off, because busy-spinning agents need more cores than are available.
  */
 final class Endpoints {
 
@@ -45,7 +45,8 @@ final class Endpoints {
 	}
 
 	/**
-	 * The members with their endpoints for ingress, consensus, log, catch-up and archive.
+	 * Return the members with their ingress, consensus, log, catch-up and archive
+	 * endpoints.
 	 */
 	static String members() {
 		return IntStream.range(0, Settings.replicas())

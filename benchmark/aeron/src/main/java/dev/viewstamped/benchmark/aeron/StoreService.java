@@ -14,8 +14,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The map as a clustered service. A request is an id and the command, a reply the id and
- * a number.
+ * The map as a clustered service. A request consists of an ID and the command, and a
+ * reply consists of the ID and a version number.
  */
 final class StoreService implements ClusteredService {
 

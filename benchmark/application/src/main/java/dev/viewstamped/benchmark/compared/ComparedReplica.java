@@ -11,15 +11,15 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * A replica of any version, with the Actuator's endpoints.
+ * A replica of either version under comparison, with the Actuator endpoints exposed.
  */
 @SpringBootApplication(scanBasePackageClasses = { ComparedReplica.class, OperationsKv.class })
 public class ComparedReplica {
 
 	/**
 	 * Start a replica.
-	 * @param args the member id, and properties as Spring Boot takes them
-	 * @throws IOException if the benchmark's lines cannot be read
+	 * @param args the member ID, followed by Spring Boot command-line properties
+	 * @throws IOException if the benchmark's instructions cannot be read
 	 */
 	public static void main(String[] args) throws IOException {
 		System.setProperty("management.endpoints.web.exposure.include", "health,vr");

@@ -14,8 +14,8 @@ import dev.viewstamped.ReplicatedState;
 import org.springframework.stereotype.Component;
 
 /**
- * A map of many entries with keys of 16 characters and values of 128. The number of an
- * entry says what they are.
+ * A large map with 16-character keys and 128-character values, both derived from the
+ * number of the entry.
  */
 @Component
 class Entries {
@@ -56,11 +56,11 @@ class Entries {
 	}
 
 	/**
-	 * Puts entries.
+	 * Command that puts a series of entries.
 	 *
-	 * @param first number of the first one
-	 * @param step from each number to the next
-	 * @param values all values, one after the other
+	 * @param first the number of the first entry
+	 * @param step the increment between entry numbers
+	 * @param values the concatenated values
 	 */
 	record PutEntries(long first, long step, String values) implements Command<Long> {
 
@@ -74,17 +74,17 @@ class Entries {
 	}
 
 	/**
-	 * Counts the entries in a range that have the right value.
+	 * Query that counts the entries in a range that have the expected value.
 	 *
-	 * @param first number of the first one
-	 * @param count how many numbers the range has
+	 * @param first the number of the first entry
+	 * @param count the size of the range
 	 */
 	record ScanEntries(long first, int count) implements Query<Long> {
 
 	}
 
 	/**
-	 * Counts all entries.
+	 * Query that counts all entries.
 	 */
 	record CountEntries() implements Query<Long> {
 

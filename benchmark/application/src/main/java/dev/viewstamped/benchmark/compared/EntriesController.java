@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * What the comparison does at a replica, each with a number as the answer.
+ * The endpoints that the comparison calls on a replica. Each returns a number.
  */
 @RestController
 class EntriesController {

@@ -10,8 +10,8 @@ import dev.viewstamped.benchmark.compared.Entries.PutEntries;
 import dev.viewstamped.benchmark.compared.Entries.ScanEntries;
 
 /**
- * Reads ranges of entries. Each is right if it has all of them, which counts as the one
- * put that the load has made.
+ * Scans ranges of entries. A scan that finds all its entries returns 1, which matches the
+ * single put that the load made for each key.
  */
 final class ScanKv implements Kv {
 
@@ -24,9 +24,10 @@ final class ScanKv implements Kv {
 	private final int range;
 
 	/**
-	 * Create a store.
-	 * @param operations the group
-	 * @param name ends with {@code -all} to read all entries, else 1,000 at a time
+	 * Create an instance.
+	 * @param operations the operations of the group
+	 * @param name the row name; with the suffix {@code -all} a scan reads all entries,
+	 * and otherwise 1,000
 	 */
 	ScanKv(VrOperations operations, String name) {
 		this.operations = operations;

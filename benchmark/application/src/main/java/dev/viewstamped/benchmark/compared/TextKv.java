@@ -9,8 +9,8 @@ import dev.viewstamped.benchmark.compared.Texts.PutText;
 import dev.viewstamped.benchmark.ours.ClientKv;
 
 /**
- * Changes ten characters of large texts, from an application without a replica. Each
- * command carries the whole text.
+ * Changes ten characters in large strings, from a client application. Each command
+ * carries the entire string.
  */
 public class TextKv extends ClientKv {
 
@@ -38,7 +38,7 @@ public class TextKv extends ClientKv {
 	}
 
 	/**
-	 * The same with commands that carry the change only, once the text is there.
+	 * A variant whose commands carry only the change once the string has been stored.
 	 */
 	public static final class Edits extends TextKv {
 

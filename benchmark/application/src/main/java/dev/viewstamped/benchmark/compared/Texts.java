@@ -8,7 +8,7 @@ import dev.viewstamped.ReplicatedState;
 import org.springframework.stereotype.Component;
 
 /**
- * Large texts with a number of ten digits in the middle of each.
+ * A map of large strings, each with a ten-digit number in the middle.
  */
 @Component
 class Texts {
@@ -46,9 +46,9 @@ class Texts {
 	}
 
 	/**
-	 * Changes the number in a text.
+	 * Command that changes the number in a string.
 	 *
-	 * @param key key of the text
+	 * @param key the key of the string
 	 * @param number the new number
 	 */
 	record EditText(String key, long number) implements Command<Long> {
@@ -56,10 +56,10 @@ class Texts {
 	}
 
 	/**
-	 * Stores a text.
+	 * Command that stores a string.
 	 *
-	 * @param key key of the text
-	 * @param text the text
+	 * @param key the key
+	 * @param text the string
 	 */
 	record PutText(String key, String text) implements Command<Long> {
 

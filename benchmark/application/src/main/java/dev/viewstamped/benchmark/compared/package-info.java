@@ -1,4 +1,4 @@
 /**
- * What two versions of this system are compared with.
+ * Workloads for comparing two versions of this system.
  */
 package dev.viewstamped.benchmark.compared;

@@ -15,7 +15,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * This system from an application without a replica: one client for all lanes.
+ * Accesses this system from a client application without a replica. All lanes share one
+ * client.
  */
 public class ClientKv implements Kv {
 
@@ -36,8 +37,8 @@ public class ClientKv implements Kv {
 	}
 
 	/**
-	 * Start a client that is used in another way.
-	 * @param use how to use it
+	 * Start a client with a custom workload.
+	 * @param use creates the workload from the client's operations
 	 */
 	protected ClientKv(Function<VrOperations, Kv> use) {
 		this.application = new SpringApplicationBuilder(Client.class).web(WebApplicationType.NONE)
@@ -66,7 +67,7 @@ public class ClientKv implements Kv {
 
 	}
 
-	/** With lease reads. */
+	/** A variant with lease reads. */
 	public static final class Lease extends ClientKv {
 
 		/**
@@ -79,7 +80,7 @@ public class ClientKv implements Kv {
 
 	}
 
-	/** With causal reads. */
+	/** A variant with causal reads. */
 	public static final class Causal extends ClientKv {
 
 		/**
@@ -92,7 +93,7 @@ public class ClientKv implements Kv {
 
 	}
 
-	/** With stale reads. */
+	/** A variant with stale reads. */
 	public static final class Stale extends ClientKv {
 
 		/**

@@ -3,7 +3,7 @@ package dev.viewstamped.benchmark.ours;
 import dev.viewstamped.Query;
 
 /**
- * Asks for the entry of a key.
+ * Query for the value of a key.
  *
  * @param key the key
  */

@@ -24,16 +24,16 @@ public final class GroupMember {
 
 	/**
 	 * Start a replica.
-	 * @param application the class of the application
-	 * @param args the member id, and properties as Spring Boot takes them
-	 * @return the application
+	 * @param application the application class
+	 * @param args the member ID, followed by Spring Boot command-line properties
+	 * @return the application context
 	 */
 	public static ConfigurableApplicationContext start(Class<?> application, String[] args) {
 		int id = Integer.parseInt(args[0]);
 		System.setProperty("server.port", Integer.toString(Settings.port(id)));
 		System.setProperty("server.address", "127.0.0.1");
 		System.setProperty("server.tomcat.max-keep-alive-requests", "-1");
-		// Java has them from version 21 on
+		// Virtual threads take effect on Java 21 and later
 		System.setProperty("spring.threads.virtual.enabled", "true");
 		System.setProperty("spring.main.banner-mode", "off");
 		System.setProperty("vr.group", GROUP);
@@ -44,9 +44,9 @@ public final class GroupMember {
 	}
 
 	/**
-	 * The role of the replica in an application.
-	 * @param application the application
-	 * @return the role in upper case
+	 * Return the role of an application's replica.
+	 * @param application the application context
+	 * @return the role, in upper case
 	 */
 	public static String role(ConfigurableApplicationContext application) {
 		// This class also runs with earlier builds, which have no GroupMonitor

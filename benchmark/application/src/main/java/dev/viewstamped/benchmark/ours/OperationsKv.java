@@ -12,7 +12,7 @@ import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
 /**
- * This system through {@link VrOperations}.
+ * Accesses this system through {@link VrOperations}.
  */
 public class OperationsKv implements Kv {
 
@@ -20,13 +20,13 @@ public class OperationsKv implements Kv {
 
 	private final Consistency consistency;
 
-	/** The tokens of each lane's last answer, for causal reads. */
+	/** The token of each lane's last response, for causal reads. */
 	private final Map<Integer, String> tokens = new ConcurrentHashMap<>();
 
 	/**
-	 * Create it.
-	 * @param operations the system
-	 * @param consistency the kind of reads
+	 * Create an instance.
+	 * @param operations the operations of the group
+	 * @param consistency the read consistency
 	 */
 	public OperationsKv(VrOperations operations, Consistency consistency) {
 		this.operations = operations;
@@ -34,9 +34,10 @@ public class OperationsKv implements Kv {
 	}
 
 	/**
-	 * The kind of reads in the name of a row.
-	 * @param name the name, which ends with the kind in lower case if there are reads
-	 * @return the kind
+	 * Parse the read consistency from the name of a row.
+	 * @param name the row name, which ends with the consistency in lower case if the row
+	 * measures reads
+	 * @return the consistency
 	 */
 	public static Consistency consistency(String name) {
 		for (Consistency consistency : Consistency.values()) {

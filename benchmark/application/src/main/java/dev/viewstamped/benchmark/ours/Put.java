@@ -3,7 +3,7 @@ package dev.viewstamped.benchmark.ours;
 import dev.viewstamped.Command;
 
 /**
- * Stores a value.
+ * Command that stores a value.
  *
  * @param key the key
  * @param value the value

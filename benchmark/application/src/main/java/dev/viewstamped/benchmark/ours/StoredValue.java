@@ -1,9 +1,9 @@
 package dev.viewstamped.benchmark.ours;
 
 /**
- * A value and the number of puts of its key.
+ * A value and its version.
  *
- * @param version the number
+ * @param version the number of puts of the key
  * @param value the value
  */
 public record StoredValue(long version, String value) {

@@ -23,7 +23,7 @@ import io.netty.handler.codec.FixedLengthFrameDecoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
 
 /**
- * Client of {@link EdgeServer}. Each time it connects, it does so to the next replica.
+ * A client of {@link EdgeServer}. Each connection attempt targets the next replica.
  */
 public final class EdgeKv implements Kv {
 
@@ -38,7 +38,7 @@ public final class EdgeKv implements Kv {
 	private int replica = -1;
 
 	/**
-	 * Create a client that is not connected.
+	 * Create an unconnected client.
 	 * @param lanes the number of lanes
 	 */
 	public EdgeKv(int lanes) {

@@ -20,9 +20,9 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
 
 /**
- * A TCP server for systems that have no remote client. A request is a length of four
- * bytes, an id of eight, and the command; a reply is the id and a number, which is
- * {@value #CANNOT_SERVE} if this replica cannot serve.
+ * A TCP server for systems that have no remote client. A request consists of a four-byte
+ * length, an eight-byte ID and the command. A reply consists of the ID and a version
+ * number, which is {@value #CANNOT_SERVE} if this replica cannot serve the request.
  */
 public final class EdgeServer {
 
@@ -41,7 +41,7 @@ public final class EdgeServer {
 	}
 
 	/**
-	 * A map without replication behind the server: what the edge itself costs.
+	 * Serve an unreplicated map, to measure the overhead of the server itself.
 	 * @param args not used
 	 */
 	public static void main(String[] args) {
@@ -52,8 +52,8 @@ public final class EdgeServer {
 
 	/**
 	 * Start a server.
-	 * @param port where to listen
-	 * @param service answers commands
+	 * @param port the port to listen on
+	 * @param service executes the commands
 	 */
 	public static void start(int port, Function<byte[], CompletableFuture<Long>> service) {
 		new ServerBootstrap().group(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()))

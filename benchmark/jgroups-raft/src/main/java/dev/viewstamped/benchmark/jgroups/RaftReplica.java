@@ -10,7 +10,7 @@ import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
 
 /**
- * A jgroups-raft member behind the TCP edge.
+ * A jgroups-raft member behind an {@link EdgeServer}.
  */
 public final class RaftReplica {
 
@@ -21,8 +21,8 @@ public final class RaftReplica {
 
 	/**
 	 * Start a member.
-	 * @param args its id
-	 * @throws Exception if it cannot join the others
+	 * @param args the member ID
+	 * @throws Exception if it cannot join the cluster
 	 */
 	public static void main(String[] args) throws Exception {
 		Parent.follow();

@@ -8,7 +8,7 @@ import dev.viewstamped.benchmark.Store;
 import org.jgroups.raft.StateMachine;
 
 /**
- * The map as jgroups-raft's state machine.
+ * The map as a jgroups-raft state machine.
  */
 final class StoreMachine implements StateMachine {
 

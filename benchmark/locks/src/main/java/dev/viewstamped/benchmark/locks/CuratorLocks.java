@@ -41,11 +41,11 @@ final class CuratorLocks implements Locks {
 		this.client.close();
 	}
 
-	/** With names that are free. */
+	/** The uncontended workload. */
 	public static final class Free extends FreeLocks {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Free(int lanes) {
@@ -54,11 +54,11 @@ final class CuratorLocks implements Locks {
 
 	}
 
-	/** With a name that others wait for. */
+	/** The contended workload. */
 	public static final class Passed extends PassedLock {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Passed(int lanes) {

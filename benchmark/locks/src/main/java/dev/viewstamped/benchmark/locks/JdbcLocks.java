@@ -16,8 +16,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /**
- * The lock registry of Spring Integration on a table of H2, in the memory of this
- * process.
+ * Spring Integration's lock registry on an in-process, in-memory H2 database.
  */
 final class JdbcLocks implements Locks {
 
@@ -56,11 +55,11 @@ final class JdbcLocks implements Locks {
 		this.repository.close();
 	}
 
-	/** With names that are free. */
+	/** The uncontended workload. */
 	public static final class Free extends FreeLocks {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Free(int lanes) {
@@ -69,11 +68,11 @@ final class JdbcLocks implements Locks {
 
 	}
 
-	/** With a name that others wait for. */
+	/** The contended workload. */
 	public static final class Passed extends PassedLock {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Passed(int lanes) {

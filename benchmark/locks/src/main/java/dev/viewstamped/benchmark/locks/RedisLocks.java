@@ -12,7 +12,7 @@ import org.springframework.integration.redis.util.RedisLockRegistry;
 import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
 
 /**
- * The lock registry of Spring Integration on a Redis server.
+ * Spring Integration's lock registry on a Redis server.
  */
 final class RedisLocks implements Locks {
 
@@ -40,11 +40,11 @@ final class RedisLocks implements Locks {
 		this.connections.destroy();
 	}
 
-	/** With names that are free. */
+	/** The uncontended workload. */
 	public static final class Free extends FreeLocks {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Free(int lanes) {
@@ -53,11 +53,14 @@ final class RedisLocks implements Locks {
 
 	}
 
-	/** With a name that others wait for: they are told, which is not the default. */
+	/**
+	 * The contended workload. Waiters are notified through pub/sub, which is not the
+	 * default.
+	 */
 	public static final class Passed extends PassedLock {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Passed(int lanes) {

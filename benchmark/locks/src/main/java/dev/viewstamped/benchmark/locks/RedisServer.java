@@ -6,11 +6,11 @@ import dev.viewstamped.benchmark.Parent;
 import dev.viewstamped.benchmark.Settings;
 
 /**
- * The {@code redis-server} of this machine, without persistence.
+ * Runs the locally installed {@code redis-server}, without persistence.
  */
 public final class RedisServer {
 
-	/** A shell that ends the server when this process does, however that ends. */
+	/** A shell script that stops the server when this process exits for any reason. */
 	private static final String SCRIPT = "redis-server \"$@\" <&- & cat; kill $!";
 
 	private RedisServer() {

@@ -12,7 +12,7 @@ import dev.viewstamped.benchmark.Settings;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /**
- * A ZooKeeper server of an ensemble.
+ * One server of a ZooKeeper ensemble.
  */
 public final class ZooKeeperReplica {
 
@@ -21,7 +21,7 @@ public final class ZooKeeperReplica {
 
 	/**
 	 * Start a server.
-	 * @param args its id
+	 * @param args the server ID
 	 * @throws IOException if its files cannot be written
 	 */
 	public static void main(String[] args) throws IOException {

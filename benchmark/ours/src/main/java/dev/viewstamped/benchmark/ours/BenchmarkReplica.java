@@ -10,15 +10,15 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * A replica, which also makes load inside of itself when it is told to.
+ * A replica that can also generate load in its own process on request.
  */
 @SpringBootApplication
 public class BenchmarkReplica {
 
 	/**
 	 * Start a replica.
-	 * @param args the member id, and properties as Spring Boot takes them
-	 * @throws IOException if the benchmark's lines cannot be read
+	 * @param args the member ID, followed by Spring Boot command-line properties
+	 * @throws IOException if the benchmark's instructions cannot be read
 	 */
 	public static void main(String[] args) throws IOException {
 		ConfigurableApplicationContext application = GroupMember.start(BenchmarkReplica.class, args);

@@ -14,8 +14,8 @@ import org.springframework.web.socket.handler.BinaryWebSocketHandler;
 import org.springframework.web.socket.server.standard.ServletServerContainerFactoryBean;
 
 /**
- * Two endpoints that send back what they get: a WebSocket of Tomcat, and a connection
- * like those of the group's links.
+ * Two echo endpoints: a standard Tomcat WebSocket, and one that uses the same kind of
+ * connection as the replicas.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocket

@@ -8,7 +8,8 @@ import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
 /**
- * WebSocket round trips for each put: the ceiling of a connection without batches.
+ * Performs WebSocket round trips for each put, which gives the upper limit for a
+ * connection without batching.
  */
 public class EchoKv implements Kv {
 
@@ -21,7 +22,7 @@ public class EchoKv implements Kv {
 	private Kv counted;
 
 	/**
-	 * Create a client that is not connected.
+	 * Create an unconnected client.
 	 * @param lanes the number of lanes
 	 */
 	public EchoKv(int lanes) {
@@ -60,12 +61,12 @@ public class EchoKv implements Kv {
 	}
 
 	/**
-	 * Two round trips, one after the other: what a client, a primary and a backup need.
+	 * Two sequential round trips, the minimum for a client, a primary and a backup.
 	 */
 	public static final class Floor extends EchoKv {
 
 		/**
-		 * Create a client that is not connected.
+		 * Create an unconnected client.
 		 * @param lanes the number of lanes
 		 */
 		public Floor(int lanes) {
@@ -75,12 +76,12 @@ public class EchoKv implements Kv {
 	}
 
 	/**
-	 * One round trip on a connection like a link's.
+	 * One round trip on the kind of connection that replicas use.
 	 */
 	public static final class Link extends EchoKv {
 
 		/**
-		 * Create a client that is not connected.
+		 * Create an unconnected client.
 		 * @param lanes the number of lanes
 		 */
 		public Link(int lanes) {
@@ -90,12 +91,12 @@ public class EchoKv implements Kv {
 	}
 
 	/**
-	 * Two round trips on a connection like a link's.
+	 * Two round trips on the kind of connection that replicas use.
 	 */
 	public static final class LinkFloor extends EchoKv {
 
 		/**
-		 * Create a client that is not connected.
+		 * Create an unconnected client.
 		 * @param lanes the number of lanes
 		 */
 		public LinkFloor(int lanes) {

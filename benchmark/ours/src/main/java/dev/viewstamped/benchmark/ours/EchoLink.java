@@ -14,8 +14,8 @@ import dev.viewstamped.benchmark.Settings;
 import dev.viewstamped.internal.io.transport.EchoSocket;
 
 /**
- * Round trips of key and value over one WebSocket connection, one message in each frame.
- * Nothing is stored, and each reply is 0.
+ * Echoes the key and value over one WebSocket connection, with one message per frame.
+ * Nothing is stored, and every reply is 0.
  */
 final class EchoLink implements Kv {
 

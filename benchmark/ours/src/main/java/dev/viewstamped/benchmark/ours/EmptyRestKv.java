@@ -8,7 +8,7 @@ import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
 /**
- * An endpoint that does nothing, on the same servers.
+ * Calls a no-op endpoint on the same servers.
  */
 public class EmptyRestKv implements Kv {
 
@@ -17,7 +17,7 @@ public class EmptyRestKv implements Kv {
 	/**
 	 * Create a client.
 	 * @param lanes the number of lanes
-	 * @throws IOException if there can be no client
+	 * @throws IOException if the client cannot be created
 	 */
 	public EmptyRestKv(int lanes) throws IOException {
 		this(lanes, "/empty/");
@@ -38,14 +38,14 @@ public class EmptyRestKv implements Kv {
 	}
 
 	/**
-	 * An endpoint that does nothing but wait until another thread has done nothing.
+	 * Calls an endpoint that only waits for a no-op on another thread.
 	 */
 	public static final class Blocking extends EmptyRestKv {
 
 		/**
 		 * Create a client.
 		 * @param lanes the number of lanes
-		 * @throws IOException if there can be no client
+		 * @throws IOException if the client cannot be created
 		 */
 		public Blocking(int lanes) throws IOException {
 			super(lanes, "/empty-blocking/");

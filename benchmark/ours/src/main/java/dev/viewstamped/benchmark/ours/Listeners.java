@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * Listeners to each change of the replicated map, quick ones and one that is slow.
+ * Listeners for every change to the replicated map: several fast ones and a slow one.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty("benchmark.listeners")
@@ -22,7 +22,7 @@ import org.springframework.core.env.Environment;
 class Listeners {
 
 	/**
-	 * Registers as many quick ones as the property says.
+	 * Registers the configured number of fast listeners, and the slow listener.
 	 */
 	static final class Registrar implements BeanRegistrar {
 

@@ -19,7 +19,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Locks of this system in an application of their own.
+ * This library's locks, running in a dedicated application.
  */
 final class OurLocks implements Locks {
 
@@ -43,10 +43,10 @@ final class OurLocks implements Locks {
 	}
 
 	/**
-	 * The locks of an application that is there.
+	 * Return the locks of a running application.
 	 * @param application the application
-	 * @param kept whether it keeps released locks until another process wants them. It
-	 * does not if they have a lease of their own
+	 * @param kept whether released locks are cached until another process requests them.
+	 * Locks with an explicit lease are not cached
 	 */
 	static Locks of(ConfigurableApplicationContext application, boolean kept) {
 		ReplicatedLocks locks = application.getBean(ReplicatedLocks.class);
@@ -54,8 +54,8 @@ final class OurLocks implements Locks {
 	}
 
 	/**
-	 * Locks that take no name twice, so that to keep them is of no use.
-	 * @param locks takes them
+	 * Return locks that never use the same name twice, so that caching has no benefit.
+	 * @param locks the locks to delegate to
 	 */
 	static Locks withNewNames(Locks locks) {
 		return (name) -> locks.lock(name + NAMES.incrementAndGet());
@@ -93,11 +93,11 @@ final class OurLocks implements Locks {
 
 	}
 
-	/** With names that are free, from a process without a replica. */
+	/** Acquires uncontended locks from a client process. */
 	public static final class Free extends FreeLocks {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Free(int lanes) {
@@ -106,11 +106,11 @@ final class OurLocks implements Locks {
 
 	}
 
-	/** The same with a new name each time. */
+	/** Acquires uncontended locks from a client process, with a new name each time. */
 	public static final class Uncached extends FreeLocks {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Uncached(int lanes) {
@@ -119,11 +119,11 @@ final class OurLocks implements Locks {
 
 	}
 
-	/** With a name that others wait for, from one replica to the other. */
+	/** Passes a contended lock between replicas. */
 	public static final class Passed extends PassedLock {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public Passed(int lanes) {
@@ -136,11 +136,11 @@ final class OurLocks implements Locks {
 
 	}
 
-	/** The same from one process without a replica to the other. */
+	/** Passes a contended lock between client applications. */
 	public static final class PassedByClients extends PassedLock {
 
 		/**
-		 * Begin.
+		 * Create the workload.
 		 * @param lanes the number of lanes
 		 */
 		public PassedByClients(int lanes) {

@@ -6,14 +6,14 @@ import dev.viewstamped.benchmark.HttpKv;
 import dev.viewstamped.benchmark.Settings;
 
 /**
- * This system over REST, with connections to all replicas alike.
+ * Accesses this library over REST, with connections spread evenly over all replicas.
  */
 public class RestKv extends HttpKv {
 
 	/**
 	 * Create a client.
 	 * @param lanes the number of lanes
-	 * @throws IOException if there can be no client
+	 * @throws IOException if the client cannot be created
 	 */
 	public RestKv(int lanes) throws IOException {
 		this(lanes, "/values/");
@@ -24,14 +24,14 @@ public class RestKv extends HttpKv {
 	}
 
 	/**
-	 * The same with a controller that returns a future.
+	 * A variant that calls a controller method that returns a future.
 	 */
 	public static final class Future extends RestKv {
 
 		/**
 		 * Create a client.
 		 * @param lanes the number of lanes
-		 * @throws IOException if there can be no client
+		 * @throws IOException if the client cannot be created
 		 */
 		public Future(int lanes) throws IOException {
 			super(lanes, "/values-future/");
@@ -40,14 +40,14 @@ public class RestKv extends HttpKv {
 	}
 
 	/**
-	 * The same with a controller that waits.
+	 * A variant that calls a blocking controller method.
 	 */
 	public static final class Blocking extends RestKv {
 
 		/**
 		 * Create a client.
 		 * @param lanes the number of lanes
-		 * @throws IOException if there can be no client
+		 * @throws IOException if the client cannot be created
 		 */
 		public Blocking(int lanes) throws IOException {
 			super(lanes, "/values-blocking/");

@@ -23,8 +23,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The store over REST, in the three ways to write such a controller, and an endpoint that
- * does nothing. In the blocking ones a thread of the web server waits for another thread.
+ * Exposes the store over REST in three controller styles, plus no-op endpoints. In the
+ * blocking variants, a web server thread waits for another thread.
  */
 @RestController
 class ValueController implements DisposableBean {
@@ -42,15 +42,15 @@ class ValueController implements DisposableBean {
 	}
 
 	/**
-	 * Writes the answer itself. Spring MVC would have the web server go through its
-	 * filters, and through MVC, once more for that.
+	 * Write the response directly. Returning a future would make Spring MVC dispatch the
+	 * request a second time, through the filters and through MVC.
 	 */
 	@PutMapping("/values/{key}")
 	void put(@PathVariable String key, @RequestBody String value, HttpServletRequest request,
 			HttpServletResponse response) {
 		CompletableFuture<Long> previous = putLater(key, value);
 		AsyncContext exchange = request.startAsync(request, response);
-		// The future ends by itself
+		// The future has its own timeout
 		exchange.setTimeout(0);
 		previous.whenComplete((number, failure) -> {
 			try {
@@ -98,7 +98,7 @@ class ValueController implements DisposableBean {
 			response.getOutputStream().write(body);
 		}
 		catch (IOException ex) {
-			// The client has gone, and counts an error
+			// The client disconnected and records the error itself
 			logger.debug("Failed to write a response", ex);
 		}
 	}

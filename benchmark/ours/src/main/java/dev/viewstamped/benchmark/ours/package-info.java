@@ -1,4 +1,5 @@
 /**
- * This system under load, and the floor and ceilings of its transport.
+ * Benchmarks for this library, and for the latency floor and throughput ceilings of its
+ * transport.
  */
 package dev.viewstamped.benchmark.ours;

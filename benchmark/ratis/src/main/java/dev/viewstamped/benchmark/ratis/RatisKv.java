@@ -14,8 +14,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Ordered asynchronous clients of Ratis, one gRPC stream each, with the lanes spread over
- * them.
+ * Ordered asynchronous Ratis clients with one gRPC stream each. The lanes are spread over
+ * the clients.
  */
 public final class RatisKv implements Kv {
 

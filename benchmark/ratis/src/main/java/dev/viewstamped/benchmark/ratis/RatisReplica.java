@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * A Ratis server over gRPC, with the log in memory.
+ * A Ratis server that uses gRPC and an in-memory log.
  */
 public final class RatisReplica {
 
@@ -42,8 +42,8 @@ public final class RatisReplica {
 
 	/**
 	 * Start a server.
-	 * @param args its id
-	 * @throws IOException if it cannot start
+	 * @param args the server ID
+	 * @throws IOException if the server cannot start
 	 */
 	public static void main(String[] args) throws IOException {
 		Parent.follow();

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.benchmark.LoadResult;
 
 /**
- * Measures rows in turns, each time with processes that were just started, and prints the
- * medians.
+ * Measures the rows in alternating rounds, each time with freshly started processes, and
+ * prints the medians.
  */
 public final class Benchmark {
 
@@ -37,8 +37,8 @@ public final class Benchmark {
 
 	/**
 	 * Run the benchmark.
-	 * @param args not used: see {@link Options}
-	 * @throws Exception if it cannot run
+	 * @param args ignored; see {@link Options}
+	 * @throws Exception if the benchmark cannot run
 	 */
 	public static void main(String[] args) throws Exception {
 		Benchmark benchmark = new Benchmark(Options.fromSystemProperties());

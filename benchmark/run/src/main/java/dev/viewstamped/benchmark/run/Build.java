@@ -3,14 +3,14 @@ package dev.viewstamped.benchmark.run;
 import java.util.Locale;
 
 /**
- * One of the builds that are compared.
+ * One of the two builds being compared.
  */
 enum Build {
 
-	/** That of the earlier commit. */
+	/** The build of the earlier commit. */
 	BEFORE,
 
-	/** That of the present sources. */
+	/** The build of the current sources. */
 	AFTER;
 
 	String label() {

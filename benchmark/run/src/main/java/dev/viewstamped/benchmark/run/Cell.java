@@ -5,7 +5,7 @@ import java.util.List;
 import dev.viewstamped.benchmark.LoadResult;
 
 /**
- * A row with one number of clients, as the rounds have measured it.
+ * The measurements of one row with one number of clients, across all rounds.
  */
 final class Cell {
 
@@ -49,7 +49,7 @@ final class Cell {
 	}
 
 	/**
-	 * The texts of the table, one for each heading.
+	 * Return the table cells, one per heading.
 	 */
 	List<String> texts() {
 		return List.of(this.row, Integer.toString(this.clients), this.throughput.toString(), this.median.toString(),

@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.benchmark.LoadAgent;
 
 /**
- * A process of the benchmark. It ends with this one, since it reads its standard input.
- * Signals are sent through its handle, which leaves its output to be read to the end.
+ * A child process of the benchmark. It reads its standard input, so it exits when this
+ * process does. Signals are sent through its process handle, so that its output can still
+ * be read to the end.
  */
 final class Child implements AutoCloseable {
 
@@ -34,9 +35,9 @@ final class Child implements AutoCloseable {
 
 	/**
 	 * Start a process.
-	 * @param command its command line
-	 * @param log where to write what is not for the benchmark
-	 * @throws IOException if it cannot be started
+	 * @param command the command line
+	 * @param log the file for any output that is not addressed to the benchmark
+	 * @throws IOException if the process cannot be started
 	 */
 	Child(List<String> command, Path log) throws IOException {
 		this.log = log;
@@ -87,8 +88,8 @@ final class Child implements AutoCloseable {
 	}
 
 	/**
-	 * Wait for a line. That the process is ready need not be waited for.
-	 * @param word what the line begins with
+	 * Wait for a line of output, skipping the ready line unless that is the expected one.
+	 * @param word the expected start of the line
 	 * @param timeoutSeconds how long to wait
 	 * @return the rest of the line
 	 */
@@ -109,7 +110,7 @@ final class Child implements AutoCloseable {
 	}
 
 	/**
-	 * Have the process stand still, on systems that have SIGSTOP.
+	 * Suspend the process. Requires a system that supports SIGSTOP.
 	 */
 	void freeze() throws InterruptedException {
 		try {

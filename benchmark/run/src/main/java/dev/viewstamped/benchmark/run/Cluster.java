@@ -15,13 +15,13 @@ import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.LoadSpec;
 
 /**
- * The processes of one row: replicas that were just started, and what makes the load.
+ * The processes of one row: freshly started replicas and the load generators.
  */
 final class Cluster implements AutoCloseable {
 
 	/**
-	 * What all JVMs get: the same heap, and large pages for it, without which reading
-	 * memory takes several times as long on some virtual machines.
+	 * Flags for all JVMs: the same heap size, backed by huge pages. Without huge pages,
+	 * memory reads are several times slower on some virtual machines.
 	 */
 	private static final List<String> FLAGS = List.of("-Xmx1g", "-XX:+UseTransparentHugePages");
 
@@ -35,7 +35,7 @@ final class Cluster implements AutoCloseable {
 
 	private static final int MOST_BURN_INS = 20;
 
-	/** The part of a processor that compilers take as long as there is much to do. */
+	/** The CPU share above which the JIT compilers count as busy. */
 	private static final double COMPILING = 0.05;
 
 	private Row row;
@@ -92,8 +92,8 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start a replica whose process has ended, with the same directory.
-	 * @param id its id
+	 * Restart a terminated replica with the same directory.
+	 * @param id the replica ID
 	 * @return the new process, which is not ready yet
 	 */
 	Child restart(int id) throws IOException {
@@ -108,15 +108,15 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Make sure that no process has ended by itself.
+	 * Verify that no process has exited unexpectedly.
 	 */
 	void checkAlive() {
 		Stream.concat(this.replicas.stream(), this.loads.stream()).forEach(Child::checkAlive);
 	}
 
 	/**
-	 * A new directory for what the replicas write: in memory if there is such a thing,
-	 * since all rows but the durable ones are without fsync.
+	 * Create a data directory for the replicas. It is on a memory file system if one is
+	 * available, because only the durable rows use fsync.
 	 */
 	private static Path directory(Row row, Options options) throws IOException {
 		return Files.createTempDirectory(row.isOnDisk() ? options.output() : options.data(), "vr-benchmark-");
@@ -142,20 +142,20 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Have the same processes loaded in another way from now on.
-	 * @param other says how
+	 * Switch the running processes to a different workload.
+	 * @param other the row that defines the workload
 	 */
 	void use(Row other) {
 		this.row = other;
 	}
 
 	/**
-	 * Make load until the compilers of the JVMs have little left to do. Several loads,
-	 * since what a client does when it comes or goes would otherwise be new to compiled
-	 * code when the measurement begins, and be the end of it. In turns they have few
-	 * clients and as many as there will be, for what a batch of many needs is not what
-	 * one of few does. All have the same keys, so that large values fit into the memory
-	 * of the replicas; what they say of wrong answers means nothing for that reason.
+	 * Generate load until the JIT compilers are mostly idle. The burn-in consists of
+	 * several runs, because otherwise clients that connect and disconnect would
+	 * deoptimize the compiled code when the measurement starts. The runs alternate
+	 * between a few clients and the maximum number, because large and small batches take
+	 * different code paths. All runs use the same keys so that large values fit in the
+	 * replicas' memory, which makes their counts of wrong results meaningless.
 	 */
 	void burnIn() throws IOException, InterruptedException {
 		int seconds = this.options.burnInSeconds() / LEAST_BURN_INS;
@@ -173,11 +173,11 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Make load with keys of its own, and measure.
+	 * Generate load on a fresh set of keys and measure it.
 	 * @param clients the number of closed-loop clients
-	 * @param warmupSeconds load before the measurement
-	 * @param seconds how long to measure
-	 * @param meanwhile what to do once the measurement has begun
+	 * @param warmupSeconds the duration of the warm-up
+	 * @param seconds the duration of the measurement
+	 * @param meanwhile an action to run once the measurement has started
 	 */
 	LoadResult load(int clients, int warmupSeconds, int seconds, Meanwhile meanwhile) throws InterruptedException {
 		this.runs++;
@@ -208,15 +208,16 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * The processes whose CPU time a load reports. Of loads inside of replicas, the first
-	 * one reports that of all.
+	 * Return the processes whose CPU time a load generator reports. If the generators run
+	 * inside the replicas, the first one reports for all.
 	 */
 	private List<Long> pids(int load) {
 		return (load == 0) ? this.replicas.stream().map(Child::pid).toList() : List.of();
 	}
 
 	/**
-	 * A replica with a role, as soon as there is one. Only replicas of this system tell.
+	 * Wait for a replica with the given role and return it. Only this library's replicas
+	 * report their role.
 	 * @param role primary or backup
 	 */
 	Child find(Place role) throws InterruptedException {
@@ -244,7 +245,7 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * What happens during a measurement.
+	 * An action that runs during a measurement.
 	 */
 	@FunctionalInterface
 	interface Meanwhile {

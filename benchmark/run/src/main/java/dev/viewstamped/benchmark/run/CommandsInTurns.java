@@ -11,9 +11,10 @@ import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.run.Trial.Figures;
 
 /**
- * Paired measurement of commands: the groups of both builds run at the same time, and
- * take turns under load for a few seconds each. A shared machine changes its speed by a
- * third within minutes, which would decide between groups that run one after the other.
+ * A paired measurement of commands. The groups of both builds run simultaneously and take
+ * turns under load for a few seconds each. The speed of a shared machine varies by a
+ * third within minutes, which would dominate the result if the groups ran one after the
+ * other.
  */
 final class CommandsInTurns {
 
@@ -33,9 +34,9 @@ final class CommandsInTurns {
 	}
 
 	/**
-	 * Start the groups, and measure each number of clients in each turn.
-	 * @param builds where the builds are, and how to measure
-	 * @param figures where the figures of each build go
+	 * Start the groups and measure every number of clients in every turn.
+	 * @param builds the location and measurement options of each build
+	 * @param figures the result collector of each build
 	 */
 	static void measure(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
 		CommandsInTurns turns = new CommandsInTurns();

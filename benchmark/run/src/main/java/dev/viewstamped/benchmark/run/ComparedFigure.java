@@ -3,7 +3,7 @@ package dev.viewstamped.benchmark.run;
 import java.util.List;
 
 /**
- * One figure of two builds, of which one may have none.
+ * One metric for both builds. One of the builds may have no value.
  */
 final class ComparedFigure {
 
@@ -19,10 +19,10 @@ final class ComparedFigure {
 
 	private final Figure after = new Figure();
 
-	/** Of measurements that were made next to each other. */
+	/** The ratios of adjacent measurements. */
 	private final Figure ratios = new Figure();
 
-	/** The first of two such measurements. */
+	/** The first measurement of a pair that is not complete yet. */
 	private double unpaired = Double.NaN;
 
 	ComparedFigure(String row, String name, Limit limit) {
@@ -47,7 +47,7 @@ final class ComparedFigure {
 	}
 
 	/**
-	 * The texts of the table, one for each heading.
+	 * Return the table cells, one per heading.
 	 */
 	List<String> texts() {
 		boolean both = !this.before.isEmpty() && !this.after.isEmpty();

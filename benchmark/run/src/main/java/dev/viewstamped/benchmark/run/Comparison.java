@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures two builds of this system in turns, and prints them side by side.
+ * Measures two builds of this library in alternation and prints the results side by side.
  */
 public final class Comparison {
 
@@ -31,11 +31,11 @@ public final class Comparison {
 
 	/**
 	 * Run the comparison.
-	 * @param args not used: see {@link Options}
-	 * @throws Exception if it cannot run
+	 * @param args ignored; see {@link Options}
+	 * @throws Exception if the comparison cannot run
 	 */
 	public static void main(String[] args) throws Exception {
-		// Whoever ends this process removes the data of the others next
+		// The caller deletes the child processes' data as soon as this process exits
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> ProcessHandle.current().children().forEach((child) -> {
 			child.destroyForcibly();
 			child.onExit().join();
@@ -77,7 +77,7 @@ public final class Comparison {
 			}
 		}
 		catch (Exception ex) {
-			// What other rounds have measured would look like a result
+			// Values from the other rounds would look like a valid result
 			this.figures.values().removeIf((figure) -> figure.row().equals(name));
 			this.failures.add("**`%s` failed**: %s. The logs are in %s".formatted(name, ex, this.options.output()));
 			ex.printStackTrace(System.out);

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The just-in-time compilers of some JVMs. What they have to do waits in a queue, and
- * they get on slowly while load keeps the processors busy. Seen where Linux keeps
- * statistics of its scheduler; elsewhere they always seem to be idle.
+ * Monitors the JIT compilers of a set of JVMs. Compilation tasks are queued and progress
+ * slowly while the load keeps the CPUs busy. Relies on Linux scheduler statistics; on
+ * other systems the compilers always appear idle.
  */
 final class Compilers {
 
@@ -24,20 +24,20 @@ final class Compilers {
 
 	private final List<Long> pids;
 
-	/** For each thread, since threads that have ended take their time along. */
+	/** Tracked per thread, because a thread's CPU time disappears when it exits. */
 	private Map<Path, Long> cpuNanos = Map.of();
 
 	/**
-	 * Watch compilers.
-	 * @param pids the processes of the JVMs
+	 * Create a monitor.
+	 * @param pids the process IDs of the JVMs
 	 */
 	Compilers(List<Long> pids) {
 		this.pids = pids;
 	}
 
 	/**
-	 * The CPU time that they have taken since the last call.
-	 * @return seconds
+	 * Return the CPU time that the compilers used since the last call.
+	 * @return the CPU time in seconds
 	 */
 	double takenSeconds() throws IOException {
 		Map<Path, Long> before = this.cpuNanos;

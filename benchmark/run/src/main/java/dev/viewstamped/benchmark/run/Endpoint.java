@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A replica as its callers and operators see it over HTTP.
+ * The HTTP interface of a replica, as callers and operators use it.
  */
 record Endpoint(int port) {
 
@@ -21,15 +21,15 @@ record Endpoint(int port) {
 	private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	/**
-	 * Whether it says that it is ready and its status is normal.
+	 * Return whether the replica reports that it is ready and has normal status.
 	 */
 	boolean isReady() throws IOException, InterruptedException {
 		return call("GET", "/actuator/health/readiness").statusCode() == 200 && field("status").equals("normal");
 	}
 
 	/**
-	 * What the endpoint {@code vr} says of the replica.
-	 * @param name name of a field that is at the top
+	 * Return a field from the replica's {@code vr} endpoint.
+	 * @param name the name of a top-level field
 	 */
 	String field(String name) throws IOException, InterruptedException {
 		String body = call("GET", "/actuator/vr").body();
@@ -46,7 +46,7 @@ record Endpoint(int port) {
 	}
 
 	/**
-	 * Post, and wait for an answer, whatever it is.
+	 * Send a POST request and wait for the response, ignoring its status.
 	 */
 	void answers(String path) throws IOException, InterruptedException {
 		call("POST", path);

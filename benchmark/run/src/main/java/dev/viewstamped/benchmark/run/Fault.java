@@ -1,20 +1,20 @@
 package dev.viewstamped.benchmark.run;
 
 /**
- * What happens to the primary during a measurement.
+ * The fault injected into the primary during a measurement.
  */
 enum Fault {
 
-	/** Nothing. */
+	/** No fault. */
 	NONE,
 
-	/** It is killed, and says nothing any more. */
+	/** The primary is killed without warning. */
 	KILL,
 
-	/** It stands still, while its links stay as they are. */
+	/** The primary is suspended, and its connections stay open. */
 	FREEZE,
 
-	/** It is asked to end. */
+	/** The primary is asked to shut down gracefully. */
 	TERMINATE
 
 }

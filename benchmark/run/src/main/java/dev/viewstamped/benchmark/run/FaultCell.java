@@ -5,7 +5,7 @@ import java.util.List;
 import dev.viewstamped.benchmark.LoadResult;
 
 /**
- * A row in which the primary fails, as the rounds have measured it.
+ * The measurements of a row in which the primary fails, across all rounds.
  */
 final class FaultCell {
 
@@ -35,8 +35,8 @@ final class FaultCell {
 
 	/**
 	 * Add a measurement.
-	 * @param result what was measured
-	 * @param faultMicros when the fault happened, microseconds of the Unix epoch
+	 * @param result the measured result
+	 * @param faultMicros the time of the fault, in microseconds since the Unix epoch
 	 */
 	void add(LoadResult result, long faultMicros) {
 		this.recovery.add(Math.max(0, result.gap().endMicros() - faultMicros) / MICROS_PER_MILLI);
@@ -47,7 +47,7 @@ final class FaultCell {
 	}
 
 	/**
-	 * The texts of the table, one for each heading.
+	 * Return the table cells, one per heading.
 	 */
 	List<String> texts() {
 		return List.of(this.row, Integer.toString(this.clients), this.recovery.toString(), this.gap.toString(),

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One figure as the rounds have measured it.
+ * The values of one metric across all rounds.
  */
 final class Figure {
 
@@ -27,7 +27,8 @@ final class Figure {
 	}
 
 	/**
-	 * The median, with the least and the greatest value in brackets if there are several.
+	 * Return the median, followed by the minimum and maximum in parentheses if there are
+	 * several values.
 	 */
 	@Override
 	public String toString() {

@@ -48,11 +48,11 @@ final class LargeGroup implements AutoCloseable {
 	private long writes;
 
 	/**
-	 * Start a group without entries.
-	 * @param options which build, and where
-	 * @param name name of its logs
-	 * @param entries how many entries it will have
-	 * @param arguments properties of the replicas
+	 * Start an empty group.
+	 * @param options the build and its location
+	 * @param name the name of its log files
+	 * @param entries the number of entries that it will hold
+	 * @param arguments the properties of the replicas
 	 */
 	LargeGroup(Options options, String name, long entries, String... arguments) throws Exception {
 		Row row = Trials.row(name, "", "").place(Place.REPLICAS).arguments(arguments);
@@ -73,7 +73,7 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Put all entries, each command some that are far from each other.
+	 * Insert all entries. Each command writes keys that are far apart.
 	 */
 	void fill() throws Exception {
 		int commands = (int) Math.max(1, this.entries / ENTRIES_IN_COMMAND);
@@ -96,13 +96,13 @@ final class LargeGroup implements AutoCloseable {
 	private double put(int first, int step) throws Exception {
 		long count = (this.entries - first + step - 1) / step;
 		long start = System.nanoTime();
-		// Again if the group is busy
+		// Retry if the group is busy
 		await(() -> writer().post("/entries?first=%d&step=%d&count=%d".formatted(first, step, count)) > 0);
 		return secondsSince(start);
 	}
 
 	/**
-	 * Write until all replicas have a checkpoint of what is there now.
+	 * Keep writing until every replica has a checkpoint that covers the current state.
 	 */
 	void awaitCheckpoint() throws Exception {
 		long last = Long.parseLong(writer().field("opNumber"));
@@ -127,10 +127,10 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * A replica with a role, other than the one that takes the writes if there are
-	 * several.
+	 * Find a replica with the given role, preferring one that does not receive the
+	 * writes.
 	 * @param role the role, in lower case
-	 * @return its id
+	 * @return the replica ID
 	 */
 	private int find(String role) throws IOException, InterruptedException {
 		for (int id = this.endpoints.size() - 1; id >= 0; id--) {
@@ -142,34 +142,34 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * What is on the heap of a replica after a full collection.
-	 * @param role its role, in lower case
-	 * @return bytes
+	 * Return the heap usage of a replica after a full garbage collection.
+	 * @param role the replica's role, in lower case
+	 * @return the usage in bytes
 	 */
 	long heapBytes(String role) throws IOException, InterruptedException {
 		return this.endpoints.get(find(role)).post("/heap");
 	}
 
 	/**
-	 * What a replica says that the log takes of its heap.
-	 * @param role its role, in lower case
-	 * @return bytes
+	 * Return the heap usage of the log, as a replica reports it.
+	 * @param role the replica's role, in lower case
+	 * @return the usage in bytes
 	 */
 	long logBytes(String role) throws IOException, InterruptedException {
 		return Long.parseLong(this.endpoints.get(find(role)).field("log\":\\{[^}]*\"bytes"));
 	}
 
 	/**
-	 * The longest time that a command with entries took.
-	 * @return seconds
+	 * Return the longest duration of a command that inserted entries.
+	 * @return the duration in seconds
 	 */
 	double longestPut() {
 		return this.longestPut;
 	}
 
 	/**
-	 * The longest time for which a JVM stood still.
-	 * @return seconds
+	 * Return the longest pause of any JVM.
+	 * @return the duration in seconds
 	 */
 	double longestPause() throws IOException {
 		double longest = 0;
@@ -183,8 +183,8 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Kill a backup, and start it again while the group takes some writes.
-	 * @return what it took until it was ready
+	 * Kill a backup and restart it while the group handles a few writes.
+	 * @return the time that it took to become ready
 	 */
 	Taken restartBackup() throws Exception {
 		long present = writer().get("/entries");
@@ -213,7 +213,7 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Start a replica again, and wait until it is ready.
+	 * Restart a replica and wait until it is ready.
 	 */
 	void start(int id) throws Exception {
 		this.cluster.restart(id);
@@ -221,8 +221,8 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Stop all replicas, and start them again.
-	 * @return seconds until they answer a linearizable read
+	 * Stop all replicas and restart them.
+	 * @return the seconds until they serve a linearizable read
 	 */
 	double restart() throws Exception {
 		for (int id = 0; id < this.endpoints.size(); id++) {
@@ -243,8 +243,8 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Wait for something. An answer that does not come, or is an error, is no failure
-	 * until it is too late, but a process that has ended is one.
+	 * Wait for a condition. Missing responses and error responses are retried until the
+	 * timeout, but the wait fails immediately if a process exits.
 	 */
 	private void await(Callable<Boolean> condition) throws Exception {
 		long start = System.nanoTime();
@@ -282,10 +282,10 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * What something took.
+	 * The cost of an operation.
 	 *
-	 * @param seconds how long it lasted
-	 * @param cpuSeconds CPU time of the process meanwhile
+	 * @param seconds the elapsed time
+	 * @param cpuSeconds the CPU time that the process used
 	 */
 	record Taken(double seconds, double cpuSeconds) {
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.benchmark.run;
 
 /**
- * What the ratio of a figure after a change to that before may be.
+ * A bound on the ratio of a metric after a change to its value before the change.
  */
 record Limit(double ratio, boolean least) {
 

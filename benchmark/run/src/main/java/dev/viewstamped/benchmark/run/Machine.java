@@ -9,7 +9,7 @@ import java.util.List;
 import com.sun.management.OperatingSystemMXBean;
 
 /**
- * What the benchmark runs on.
+ * Describes the machine that the benchmark runs on.
  */
 final class Machine {
 

@@ -6,19 +6,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What to measure.
+ * The benchmark options.
  *
- * @param rows names of rows
- * @param clients numbers of closed-loop clients
- * @param rounds how often to measure each row, in turns with the others
- * @param seconds length of each measurement
- * @param warmupSeconds load before each measurement
- * @param burnInSeconds least load after each start
+ * @param rows the names of the rows
+ * @param clients the numbers of closed-loop clients
+ * @param rounds how many times to measure each row, alternating with the others
+ * @param seconds the duration of each measurement
+ * @param warmupSeconds the warm-up before each measurement
+ * @param burnInSeconds the minimum burn-in after each start
  * @param port the first port
- * @param flags more flags for the JVMs of replicas
- * @param systems directory of the modules
- * @param output directory for what is written
- * @param data directory for what replicas write if it need not be on a disk
+ * @param flags additional JVM flags for the replicas
+ * @param systems the directory of the modules
+ * @param output the output directory
+ * @param data the directory for replica data that does not need to be on disk
  */
 record Options(List<String> rows, List<Integer> clients, int rounds, int seconds, int warmupSeconds, int burnInSeconds,
 		int port, List<String> flags, Path systems, Path output, Path data) {
@@ -35,9 +35,9 @@ record Options(List<String> rows, List<Integer> clients, int rounds, int seconds
 	}
 
 	/**
-	 * The same with other modules.
-	 * @param otherSystems their directory
-	 * @param otherOutput directory for what is written meanwhile
+	 * Return a copy of these options for a different set of modules.
+	 * @param otherSystems the directory of the modules
+	 * @param otherOutput the output directory
 	 */
 	Options at(Path otherSystems, Path otherOutput) {
 		return new Options(this.rows, this.clients, this.rounds, this.seconds, this.warmupSeconds, this.burnInSeconds,
@@ -45,8 +45,8 @@ record Options(List<String> rows, List<Integer> clients, int rounds, int seconds
 	}
 
 	/**
-	 * The same with other ports.
-	 * @param offset what is added to them
+	 * Return a copy of these options with different ports.
+	 * @param offset the offset to add to the ports
 	 */
 	Options withPortPlus(int offset) {
 		return new Options(this.rows, this.clients, this.rounds, this.seconds, this.warmupSeconds, this.burnInSeconds,

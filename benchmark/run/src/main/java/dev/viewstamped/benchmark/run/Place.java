@@ -1,20 +1,20 @@
 package dev.viewstamped.benchmark.run;
 
 /**
- * Where the load is made.
+ * Where the load generator runs.
  */
 enum Place {
 
-	/** In a process of its own. */
+	/** In a separate process. */
 	LOAD,
 
 	/** In all replicas, with the lanes spread over them. */
 	REPLICAS,
 
-	/** In the replica that is the primary. */
+	/** In the primary. */
 	PRIMARY,
 
-	/** In one replica that is a backup. */
+	/** In one backup. */
 	BACKUP
 
 }

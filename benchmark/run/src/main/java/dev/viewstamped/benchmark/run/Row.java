@@ -3,8 +3,8 @@ package dev.viewstamped.benchmark.run;
 import java.util.List;
 
 /**
- * One way to use one system: by default, writes of 128 bytes to three replicas from a
- * process of its own.
+ * One workload for one system. By default, a separate process writes 128-byte values to
+ * three replicas.
  */
 final class Row {
 
@@ -42,11 +42,11 @@ final class Row {
 
 	/**
 	 * Create a row.
-	 * @param name its name
-	 * @param module directory of the system's module
-	 * @param replica class that runs a replica, below the root package
-	 * @param kv class that the load uses, below the root package
-	 * @param settings what a reader of the table must know
+	 * @param name the name of the row
+	 * @param module the directory of the system's module
+	 * @param replica the main class of a replica, relative to the root package
+	 * @param kv the class that the load generator uses, relative to the root package
+	 * @param settings a description of the settings for the result table
 	 */
 	Row(String name, String module, String replica, String kv, String settings) {
 		this.name = name;
@@ -99,7 +99,7 @@ final class Row {
 	}
 
 	/**
-	 * Give the replicas a directory on a disk even where there is one in memory.
+	 * Put the replicas' data on disk even if a memory file system is available.
 	 */
 	Row onDisk() {
 		this.onDisk = true;
@@ -111,7 +111,7 @@ final class Row {
 	}
 
 	/**
-	 * Read instead of write.
+	 * Measure reads instead of writes.
 	 */
 	Row reads() {
 		this.reads = true;
@@ -141,7 +141,7 @@ final class Row {
 	}
 
 	/**
-	 * Arguments of each replica, after its id.
+	 * Set the arguments that follow each replica's ID.
 	 */
 	Row arguments(String... values) {
 		this.arguments = List.of(values);
@@ -153,7 +153,7 @@ final class Row {
 	}
 
 	/**
-	 * Flags of all JVMs of the system.
+	 * Set the flags for all JVMs of the system.
 	 */
 	Row flags(String... values) {
 		this.flags = List.of(values);

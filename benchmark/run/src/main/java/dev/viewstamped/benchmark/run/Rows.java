@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All rows that can be measured, by name.
+ * All available rows, by name.
  */
 final class Rows {
 
 	private static final int KILOBYTE = 1 << 10;
 
-	/** So that the values of all clients fit into the heap. */
+	/** Ensures that the values of all clients fit in the heap. */
 	private static final int MAX_CLIENTS_WITH_LARGE_VALUES = 64;
 
 	private static final String LEASE = "--vr.reads.lease=true";
@@ -37,9 +37,9 @@ final class Rows {
 	}
 
 	/**
-	 * Find rows.
-	 * @param names their names; {@code all} for all of them
-	 * @return the rows, in that order
+	 * Look up rows by name.
+	 * @param names the row names, or {@code all} for every row
+	 * @return the rows, in the given order
 	 */
 	List<Row> find(List<String> names) {
 		if (names.equals(List.of("all"))) {

@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Stops replicas while callers with persistent connections write there, and counts the
- * writes that end without an answer: nobody knows whether they have happened.
+ * Stops replicas while callers write to them over persistent connections, and counts the
+ * writes that receive no response and so have an unknown outcome.
  */
 final class Stops {
 
@@ -28,9 +28,9 @@ final class Stops {
 	}
 
 	/**
-	 * Stop a replica, and start it again.
-	 * @param id its id
-	 * @return how many writes had no answer
+	 * Stop a replica and restart it.
+	 * @param id the replica ID
+	 * @return the number of writes without a response
 	 */
 	int stop(int id) throws Exception {
 		Endpoint endpoint = this.group.endpoint(id);
@@ -54,7 +54,7 @@ final class Stops {
 		}
 	}
 
-	/** Write until nobody takes connections any more. */
+	/** Write until the replica refuses connections. */
 	private static int write(Endpoint endpoint) throws InterruptedException {
 		int unanswered = 0;
 		while (true) {

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table of texts, in Markdown that also reads well as it is.
+ * A Markdown table that is also readable as plain text.
  */
 record Table(List<String> headings, List<List<String>> lines) {
 

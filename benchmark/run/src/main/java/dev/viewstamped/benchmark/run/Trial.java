@@ -4,22 +4,21 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * One row of the comparison: what is measured of the builds, each with processes of its
- * own.
+ * One row of the comparison. Each build is measured with its own processes.
  */
 @FunctionalInterface
 interface Trial {
 
 	/**
 	 * Measure one round.
-	 * @param builds where the builds are, and how to measure
-	 * @param figures where the figures of each build go
-	 * @throws Exception if anything is not as it must be
+	 * @param builds the location and measurement options of each build
+	 * @param figures the result collector of each build
+	 * @throws Exception if the trial fails
 	 */
 	void measure(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception;
 
 	/**
-	 * A trial that measures one build after the other.
+	 * Create a trial that measures the builds one after the other.
 	 */
 	static Trial ofEach(Measurement measurement) {
 		return (builds, figures) -> {
@@ -40,7 +39,7 @@ interface Trial {
 	}
 
 	/**
-	 * Takes the figures of a trial.
+	 * Collects the results of a trial.
 	 */
 	@FunctionalInterface
 	interface Figures {

@@ -14,12 +14,15 @@ import dev.viewstamped.benchmark.run.Trial.Figures;
  */
 final class Trials {
 
-	/** Only after the change: before it, the heap would have to be larger. */
+	/** Measured only for the new build, because the old one would need a larger heap. */
 	static final String MOST_ENTRIES = "heap-10m";
 
 	private static final int LARGE = 64 << 10;
 
-	/** As many as a replica can answer well, four times as many, and far too many. */
+	/**
+	 * Caller counts: a load that a replica handles well, four times that, a severe
+	 * overload, and a normal load again.
+	 */
 	private static final int[] STORM = { 64, 256, 4096, 65 };
 
 	private static final int STOPS = 50;
@@ -51,9 +54,9 @@ final class Trials {
 	}
 
 	/**
-	 * Find trials.
-	 * @param names their names; {@code all} for all of them
-	 * @return the trials by name, in that order
+	 * Look up trials by name.
+	 * @param names the trial names, or {@code all} for every trial
+	 * @return the trials by name, in the given order
 	 */
 	Map<String, Trial> find(List<String> names) {
 		if (names.equals(List.of("all"))) {
@@ -72,11 +75,10 @@ final class Trials {
 	}
 
 	/**
-	 * About how long it takes to measure one build once, on two processors with nothing
-	 * else to do.
-	 * @param name name of the trial
-	 * @param options how to measure
-	 * @return seconds
+	 * Estimate how long one measurement of one build takes on two otherwise idle CPUs.
+	 * @param name the name of the trial
+	 * @param options the measurement options
+	 * @return the duration in seconds
 	 */
 	long seconds(String name, Options options) {
 		long burnIn = START_SECONDS + 2L * options.burnInSeconds();
@@ -161,8 +163,8 @@ final class Trials {
 	}
 
 	/**
-	 * More and more callers list entries at one replica. What is left of that for those
-	 * who come after them is seen last.
+	 * Have a growing number of callers list entries on one replica. The last step
+	 * measures whether the overload affects later callers.
 	 */
 	private void storm(Options options, Figures figures) throws Exception {
 		Row row = row("storm", "compared.ScanKv-all", "").reads()
@@ -195,11 +197,11 @@ final class Trials {
 	}
 
 	/**
-	 * Replicas of either build. Callers wait long enough to learn what became of their
-	 * commands, also if the machine is busy.
-	 * @param name name of the trial
-	 * @param kv what the load uses, if there is any
-	 * @param settings what the load does, for the table
+	 * Create a row for the replicas of either build. The request timeout is long enough
+	 * for callers to learn the outcome of their commands even on a busy machine.
+	 * @param name the name of the trial
+	 * @param kv the class that the load generator uses, if any
+	 * @param settings a description of the workload for the result table
 	 */
 	static Row row(String name, String kv, String settings) {
 		return new Row(name, "application", "compared.ComparedReplica", kv, settings).flags("-Xmx3g",
@@ -207,7 +209,7 @@ final class Trials {
 	}
 
 	/**
-	 * Load the same processes in some ways, one after the other.
+	 * Run several workloads in sequence against the same processes.
 	 */
 	private static void load(Options options, List<Row> rows, BiConsumer<Row, LoadResult> results) throws Exception {
 		try (Cluster cluster = new Cluster(rows.get(0), options)) {
@@ -220,8 +222,8 @@ final class Trials {
 	}
 
 	/**
-	 * Make load, and measure.
-	 * @throws IllegalStateException unless all operations had the right answers
+	 * Generate load and measure it.
+	 * @throws IllegalStateException if any operation did not return the correct result
 	 */
 	static LoadResult checkedLoad(Cluster cluster, int clients, int warmupSeconds, int seconds)
 			throws InterruptedException {

@@ -1,4 +1,4 @@
 /**
- * Starts the systems, has them loaded, and prints what was measured.
+ * Starts the systems, puts them under load, and prints the results.
  */
 package dev.viewstamped.benchmark.run;

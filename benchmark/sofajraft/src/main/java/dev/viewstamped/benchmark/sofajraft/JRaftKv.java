@@ -12,7 +12,7 @@ import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
 /**
- * SOFAJRaft's own RPC client: one connection to the leader, calls without waiting.
+ * SOFAJRaft's own RPC client, with one connection to the leader and asynchronous calls.
  */
 public final class JRaftKv implements Kv {
 

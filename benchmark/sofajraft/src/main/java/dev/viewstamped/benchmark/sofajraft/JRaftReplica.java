@@ -24,7 +24,7 @@ import dev.viewstamped.benchmark.Parent;
 import dev.viewstamped.benchmark.Settings;
 
 /**
- * A SOFAJRaft node. Nothing is forced to the disk.
+ * A SOFAJRaft node that never calls fsync.
  */
 public final class JRaftReplica {
 
@@ -43,8 +43,9 @@ public final class JRaftReplica {
 
 	/**
 	 * Start a node.
-	 * @param args its id, and {@code rocksdb} for a log that is not only in memory
-	 * @throws IOException if its directory cannot be made
+	 * @param args the node ID, optionally followed by {@code rocksdb} to store the log in
+	 * RocksDB instead of in memory
+	 * @throws IOException if the node's directory cannot be created
 	 */
 	public static void main(String[] args) throws IOException {
 		Parent.follow();

@@ -13,8 +13,9 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 
 /**
- * The newest part of the log, in memory. SOFAJRaft has no such storage; that old entries
- * go stands for regular snapshots, without which the heap would fill up.
+ * Holds the most recent log entries in memory, because SOFAJRaft has no in-memory
+ * storage. Dropping old entries stands in for the regular snapshots that would keep the
+ * heap from filling up.
  */
 final class MemoryLog implements LogStorage {
 

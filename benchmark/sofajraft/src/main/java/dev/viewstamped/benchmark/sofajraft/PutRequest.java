@@ -3,8 +3,7 @@ package dev.viewstamped.benchmark.sofajraft;
 import java.io.Serializable;
 
 /**
- * A request; a class with a field, because that is what the serializer of SOFAJRaft's RPC
- * takes.
+ * A request. SOFAJRaft's RPC serializer requires a class with a field.
  */
 public final class PutRequest implements Serializable {
 

@@ -11,7 +11,7 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import dev.viewstamped.benchmark.Store;
 
 /**
- * The map as SOFAJRaft's state machine.
+ * A SOFAJRaft state machine that wraps the store.
  */
 final class StoreMachine extends StateMachineAdapter {
 
@@ -32,7 +32,7 @@ final class StoreMachine extends StateMachineAdapter {
 	}
 
 	/**
-	 * Answers the client once its command was applied.
+	 * Replies to the client once its command is applied.
 	 */
 	static final class Reply implements Closure {
 

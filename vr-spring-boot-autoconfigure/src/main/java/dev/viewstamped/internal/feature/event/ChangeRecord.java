@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Entry in the listeners' in-memory ring buffer: either one committed map change, or all
- * events that one command published. Events are stored as a change of an internal map;
- * they are deserialized when the first listener wants them, and all get the same objects.
+ * events that one command published. Events are stored as a change to an internal map.
+ * They are deserialized on first use, and all listeners receive the same objects.
  */
 final class ChangeRecord {
 
@@ -29,7 +29,7 @@ final class ChangeRecord {
 	}
 
 	/**
-	 * The events that a command has published, if this is a change of
+	 * Return the events that the command published, if this is a change to
 	 * {@link EventPublisher#MAP}.
 	 */
 	List<Published> events() {
@@ -71,7 +71,7 @@ final class ChangeRecord {
 		}
 
 		/**
-		 * The event as an object.
+		 * Return the deserialized event.
 		 * @param type the parameter type of the listener
 		 */
 		Object value(EventPublisher publisher, Class<?> type) {

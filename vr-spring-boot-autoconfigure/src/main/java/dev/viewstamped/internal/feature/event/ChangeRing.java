@@ -7,16 +7,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Bounded ring buffer of recent changes to replicated maps, from which listeners are fed.
- * One thread adds, and never waits; any number of others read, each at a position of its
- * own, and find out if what they wanted was dropped. Positions are numbers without gaps,
- * but for one wherever changes are unknown.
+ * A single writer adds changes and never blocks. Any number of readers each track their
+ * own position, and can detect that a change was dropped. Positions are consecutive,
+ * except that one position is skipped to mark each gap of unknown changes.
  */
 final class ChangeRing {
 
-	/** What all have read is kept for as long only, unless others may ask for it. */
+	/**
+	 * The maximum number of changes to retain after all local listeners have read them,
+	 * unless clients may still request them.
+	 */
 	private static final int MOST_READ = 1 << 12;
 
-	/** Changes that all have read also hold their deserialized objects. */
+	/**
+	 * Changes that all listeners have read may use only an eighth of the byte limit,
+	 * because they also hold their deserialized objects.
+	 */
 	private static final int MAX_BYTES_PER_READ_BYTES = 8;
 
 	private final AtomicReferenceArray<@Nullable ChangeRecord> slots;
@@ -41,9 +47,9 @@ final class ChangeRing {
 
 	/**
 	 * Create an empty ring.
-	 * @param size the largest number of changes, a power of two
-	 * @param maxBytes how much their keys and values may have; the latest change is kept
-	 * in any case
+	 * @param size the maximum number of changes, which must be a power of two
+	 * @param maxBytes the maximum total size of the keys and values; the latest change is
+	 * always retained
 	 */
 	ChangeRing(int size, long maxBytes) {
 		this.slots = new AtomicReferenceArray<>(size);
@@ -51,7 +57,7 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Add a change, and drop the oldest ones if there is no room.
+	 * Add a change, dropping the oldest changes if the ring is full.
 	 */
 	void add(Change<?, ?> change) {
 		long position = this.end;
@@ -67,16 +73,16 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Whoever is told of each change has read some. Kept, they would be copied by one
-	 * garbage collection after the other.
-	 * @param position the first one that somebody has yet to read
+	 * Record how far all local listeners have read, so that those changes can be dropped.
+	 * Otherwise the garbage collector would copy them repeatedly.
+	 * @param position the first position that at least one listener has not yet read
 	 */
 	void read(long position) {
 		this.read = position;
 	}
 
 	/**
-	 * Set whether clients read too, whose positions are not known.
+	 * Set whether clients also read from the ring. Their positions are not known.
 	 */
 	void share(boolean withClients) {
 		if (this.shared != withClients) {
@@ -85,9 +91,9 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Drop all changes, as others are unknown. Nothing if there were none since the last
-	 * time.
-	 * @param opNumber position in the log up to which anything may have changed
+	 * Drop all changes and record a gap of unknown changes. Does nothing if nothing has
+	 * changed since the previous restart.
+	 * @param opNumber the op-number up to which anything may have changed
 	 */
 	void restart(long opNumber) {
 		if (this.begin == this.end && this.gap == this.end - 1 && this.droppedNumber == opNumber) {
@@ -115,14 +121,14 @@ final class ChangeRing {
 			this.bytes -= dropped.change().bytes();
 			this.droppedNumber = dropped.change().opNumber();
 		}
-		// Before the slot has anything else
+		// Advance before modifying the slot, so that readers can detect the drop
 		this.begin = first + 1;
 		this.slots.set(slot(first), null);
 	}
 
 	/**
-	 * What is at a position before the {@link #end()}.
-	 * @return the change; {@code null} if it was dropped, and whatever is before
+	 * Return the change at a position before {@link #end()}.
+	 * @return the change, or {@code null} if it was dropped or the position is before
 	 * {@link #begin()}
 	 */
 	@Nullable ChangeRecord get(long position) {
@@ -131,29 +137,29 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Position of the oldest change that is kept.
+	 * Return the position of the oldest retained change.
 	 */
 	long begin() {
 		return this.begin;
 	}
 
 	/**
-	 * Position of the next change.
+	 * Return the position at which the next change will be added.
 	 */
 	long end() {
 		return this.end;
 	}
 
 	/**
-	 * Whether only unknown changes are between a position and the {@link #begin()}: then
-	 * nobody was too slow.
+	 * Return whether only a gap of unknown changes lies between the position and
+	 * {@link #begin()}. If so, the reader did not miss anything by being slow.
 	 */
 	boolean isAtGap(long position) {
 		return position == this.gap;
 	}
 
 	/**
-	 * Position in the log up to which changes were dropped. To be asked after
+	 * Return the op-number up to which changes were dropped. Call this after
 	 * {@link #begin()}.
 	 */
 	long droppedNumber() {
@@ -161,7 +167,7 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Raised when there is something to read.
+	 * Return the signal that is raised when there are changes to read.
 	 */
 	Signal news() {
 		return this.news;

@@ -92,8 +92,8 @@ final class EventListeners {
 	}
 
 	/**
-	 * Find and check all listeners.
-	 * @throws StartupException if a marked method cannot be a listener
+	 * Discover and validate all listeners.
+	 * @throws StartupException if an annotated method is not a valid listener
 	 */
 	void register(List<CandidateBean> beans) {
 		BeanMethod.find(beans, ReplicatedEventListener.class, "an event listener")
@@ -162,8 +162,8 @@ final class EventListeners {
 	}
 
 	/**
-	 * Have commands keep events for the listeners here. All copies run the same ones, but
-	 * for the time of a deployment.
+	 * Make commands store their events in the outbox for this instance's outbox
+	 * listeners. All instances have the same listeners, except during a deployment.
 	 */
 	private void keepEvents(Outbox kept) {
 		EventPublisher publisher = this.service.events();
@@ -200,7 +200,7 @@ final class EventListeners {
 	}
 
 	/**
-	 * Warn of events that are kept for a listener that an earlier release had.
+	 * Log a warning if the outbox holds events for a listener from an earlier release.
 	 */
 	void checkOutbox() {
 		try {
@@ -219,15 +219,16 @@ final class EventListeners {
 	}
 
 	/**
-	 * How many changes beans were too slow for.
-	 * @return the number since the start, each counted for each bean
+	 * Return the number of changes that listener beans missed because they were too slow.
+	 * @return the total since startup, counting a change once for each bean that missed
+	 * it
 	 */
 	long missed() {
 		return this.missed.sum();
 	}
 
 	/**
-	 * Begin to call listeners.
+	 * Start invoking listeners.
 	 */
 	void start() {
 		if (!this.subscribers.isEmpty()) {
@@ -266,9 +267,9 @@ final class EventListeners {
 	}
 
 	/**
-	 * Let listeners finish their current events, and stop calling them. Listeners that
-	 * run on every instance are interrupted after a few seconds.
-	 * @param outboxTimeout how long to wait before outbox listeners are interrupted
+	 * Let listeners finish their current events, and then stop invoking them. Listeners
+	 * that run on every instance are interrupted after a few seconds.
+	 * @param outboxTimeout how long to wait before interrupting outbox listeners
 	 */
 	void stop(Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);

@@ -7,12 +7,13 @@ import dev.viewstamped.internal.service.execution.EncodedChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long-poll query by which a client-only application fetches the changes to replicated
+ * Long-poll query with which a client-only application fetches the changes to replicated
  * maps after a given op-number.
  *
- * @param maps names of the maps
- * @param after position in the log after which changes are wanted, -1 if none are known
- * @param waitMillis how long the answer may take while there are none
+ * @param maps the names of the maps
+ * @param after the op-number after which to return changes, or -1 if the client has none
+ * yet
+ * @param waitMillis the maximum time to wait if there are no changes
  */
 record FindChanges(List<String> maps, long after, long waitMillis) implements LongPoll<FindChanges.Page> {
 
@@ -22,14 +23,15 @@ record FindChanges(List<String> maps, long after, long waitMillis) implements Lo
 	}
 
 	/**
-	 * Some of the changes that a replica has, whole commands at a time.
+	 * A page of a replica's buffered changes. The changes of one command are never split
+	 * across pages.
 	 *
-	 * @param missed whether the replica has not all that were asked for: anything may
-	 * have changed then
-	 * @param upTo position in the log from which to go on
-	 * @param changes the changes, in the order of the log
-	 * @param unknown the maps that the replica's release does not have, and tells nothing
-	 * of; {@code null} if there are none
+	 * @param missed whether the replica lacks some of the requested changes, in which
+	 * case anything may have changed
+	 * @param upTo the op-number after which the next query should continue
+	 * @param changes the changes, in log order
+	 * @param unknown the requested maps that do not exist in the replica's release, or
+	 * {@code null} if there are none
 	 */
 	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown) {
 

@@ -47,8 +47,8 @@ final class ListenerMethod {
 	private final Map<Class<?>, Boolean> accepted = new ConcurrentHashMap<>();
 
 	/**
-	 * Check a method.
-	 * @throws StartupException if it cannot be a listener
+	 * Validate the given method and create a listener for it.
+	 * @throws StartupException if the method is not a valid listener
 	 */
 	ListenerMethod(BeanMethod method) {
 		this.method = method;
@@ -120,7 +120,8 @@ final class ListenerMethod {
 	}
 
 	/**
-	 * Name of the map whose changes it takes; empty if it takes something else.
+	 * Return the name of the map that the method listens to, or an empty string if it
+	 * does not listen to map changes.
 	 */
 	String map() {
 		return this.annotation.map();
@@ -136,7 +137,7 @@ final class ListenerMethod {
 	}
 
 	/**
-	 * The type of its first parameter.
+	 * Return the type of the method's first parameter.
 	 */
 	ResolvableType type() {
 		return this.type;
@@ -147,8 +148,10 @@ final class ListenerMethod {
 	}
 
 	/**
-	 * Whether it takes events of a class, by the rules of Spring's event listeners.
-	 * @param published the class; {@code null} if this process does not have it
+	 * Return whether the method accepts events of the given class, following the rules
+	 * for Spring's event listeners.
+	 * @param published the event class, or {@code null} if it is not available in this
+	 * process
 	 */
 	boolean accepts(@Nullable Class<?> published) {
 		return published != null && this.eventClass.isAssignableFrom(published)
@@ -159,21 +162,22 @@ final class ListenerMethod {
 	}
 
 	/**
-	 * Call it.
-	 * @param context the context of a published event, {@code null} for anything else
+	 * Invoke the listener method.
+	 * @param context the context of a published event, or {@code null} for other
+	 * notifications
 	 */
 	void call(Object event, @Nullable EventContext context) throws Throwable {
 		try {
 			this.invocation.invokeExact(event, context);
 		}
 		finally {
-			// The next listener has nothing to do with what this one has left
+			// Clear the interrupt flag so that it does not affect the next listener
 			Thread.interrupted();
 		}
 	}
 
 	/**
-	 * Call it, and go on if it fails.
+	 * Invoke the listener method, logging any failure instead of propagating it.
 	 */
 	void tell(Object event) {
 		try {
@@ -185,7 +189,7 @@ final class ListenerMethod {
 	}
 
 	/**
-	 * The same with an event that has yet to be read.
+	 * Deserialize the event and invoke the listener method, logging any failure.
 	 */
 	void tell(Published event, EventPublisher publisher) {
 		try {
@@ -197,8 +201,8 @@ final class ListenerMethod {
 	}
 
 	/**
-	 * Tell that events were missed.
-	 * @return whether the method has returned
+	 * Notify the listener that events were missed.
+	 * @return whether the method returned normally
 	 */
 	boolean tell(EventsMissed event, long pauseMillis) {
 		try {

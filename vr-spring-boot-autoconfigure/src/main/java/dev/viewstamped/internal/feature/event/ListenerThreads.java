@@ -12,15 +12,18 @@ import java.util.concurrent.locks.LockSupport;
 import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
- * Thread pool that dispatches changes and events to listener beans: one thread for all
- * fast ones, and one more for each slow one. It polls while changes keep coming, so that
- * many events cost few context switches, and sleeps otherwise.
+ * Thread pool that dispatches changes and events to listener beans. Fast beans share one
+ * thread, and each slow bean adds another. The dispatcher polls while changes keep
+ * arriving, which limits context switches under load, and sleeps otherwise.
  */
 final class ListenerThreads {
 
 	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	/** A subscriber that runs for longer does not hold up others. */
+	/**
+	 * A subscriber that runs longer than this counts as slow, and the others get another
+	 * thread.
+	 */
 	private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private final List<Subscriber> subscribers;
@@ -91,8 +94,8 @@ final class ListenerThreads {
 	}
 
 	/**
-	 * Let the subscribers finish the events that they are at.
-	 * @param timeout how long to wait before threads are interrupted
+	 * Stop the threads after the subscribers finish their current events.
+	 * @param timeout how long to wait before interrupting the threads
 	 */
 	void stop(Duration timeout) {
 		this.stopped = true;

@@ -18,14 +18,17 @@ import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.execution.EventPublisher;
 
 /**
- * Transactional outbox in the replicated state: keeps published events until they are
- * acknowledged, for at-least-once delivery to a listener on one instance.
+ * Transactional outbox in the replicated state. Retains published events until they are
+ * acknowledged, which provides at-least-once delivery to a listener on one instance.
  */
 final class Outbox {
 
 	private static final int MOST_AT_ONCE = 100;
 
-	/** A longer answer ends with the event that makes it so. Queries have a limit. */
+	/**
+	 * Query results are limited in size, so a batch ends with the event that reaches this
+	 * length.
+	 */
 	private static final int MOST_CHARACTERS = 1 << 20;
 
 	private final ReplicatedMap<Key, Kept> events;
@@ -43,8 +46,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Keep an event that the running command publishes.
-	 * @param listener whom it is for
+	 * Store an event that the current command publishes.
+	 * @param listener the ID of the listener to deliver it to
 	 */
 	void keep(String listener, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
@@ -53,9 +56,9 @@ final class Outbox {
 	}
 
 	/**
-	 * The next events for a listener.
-	 * @param query whose, and after which one
-	 * @return some events, in their order
+	 * Return the next batch of events for a listener.
+	 * @param query the listener and the position after which to start
+	 * @return the events, in publication order
 	 */
 	@ReplicatedQuery("vr.outbox.next")
 	List<Next> next(FindNext query) {
@@ -74,9 +77,9 @@ final class Outbox {
 	}
 
 	/**
-	 * The listeners for whom there are events.
-	 * @param query asks for all
-	 * @return their ids
+	 * Return the listeners that have pending events.
+	 * @param query the query
+	 * @return the listener IDs
 	 */
 	@ReplicatedQuery("vr.outbox.listeners")
 	List<String> listeners(FindListeners query) {
@@ -91,8 +94,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Drop events that a listener has handled.
-	 * @param command whose, and up to which one
+	 * Remove the events that a listener has handled.
+	 * @param command the listener and the last event that it handled
 	 */
 	@ReplicatedCommand("vr.outbox.handled")
 	void handled(Handled command) {
@@ -104,7 +107,7 @@ final class Outbox {
 	}
 
 	/**
-	 * The key before all events for a listener.
+	 * Return a key that sorts before all events for the given listener.
 	 */
 	static Key first(String listener) {
 		return new Key(listener, 0, 0);
@@ -115,20 +118,20 @@ final class Outbox {
 	}
 
 	/**
-	 * Place of an event.
+	 * The key of an event in the outbox.
 	 *
-	 * @param listener whom it is for
-	 * @param opNumber position in the log of the command that has published it
-	 * @param index which of the command's events it is
+	 * @param listener the ID of the listener to deliver the event to
+	 * @param opNumber the op-number of the command that published the event
+	 * @param index the index of the event among those that the command published
 	 */
 	record Key(String listener, long opNumber, int index) {
 
 	}
 
 	/**
-	 * An event that is kept.
+	 * An event that is stored in the outbox.
 	 *
-	 * @param id its identifier
+	 * @param id the event ID
 	 * @param event the event
 	 */
 	record Kept(UUID id, Publication.Event event) {

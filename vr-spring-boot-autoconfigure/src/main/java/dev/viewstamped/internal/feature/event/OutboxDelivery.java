@@ -27,12 +27,12 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outbox relay that runs at the primary: delivers the events in the {@link Outbox} to one
+ * Outbox relay that runs on the primary. Delivers the events in the {@link Outbox} to one
  * listener in order, retrying each until it succeeds.
  * <p>
- * The role of the primary can move while a listener is running. The relay therefore holds
- * a distributed lock from before it reads events until the group has removed those that
- * it delivered, and the next primary waits for that lock.
+ * The primary can change while a listener is running. The relay therefore acquires a
+ * distributed lock before it reads events, and holds it until the group has removed the
+ * delivered events. The next primary waits for that lock.
  */
 final class OutboxDelivery implements Runnable {
 
@@ -68,15 +68,18 @@ final class OutboxDelivery implements Runnable {
 
 	private final Key first;
 
-	/** The last event that the listener has handled here. */
+	/** The last event that the listener handled on this instance. */
 	private Key handled;
 
-	/** The last one of which the group was told. */
+	/** The last event for which an acknowledgement was sent to the group. */
 	private Key reported;
 
 	private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
 
-	/** Whether the quota has refused the lock since it was last available. */
+	/**
+	 * Whether a request for the lock has exceeded the state quota since the last request
+	 * that did not fail.
+	 */
 	private boolean refused;
 
 	private volatile boolean news;
@@ -84,8 +87,8 @@ final class OutboxDelivery implements Runnable {
 	private volatile boolean stopped;
 
 	/**
-	 * Create a delivery that has not begun.
-	 * @param primary whether the replica of this process is the primary
+	 * Create a relay without starting it.
+	 * @param primary whether the local replica is the primary
 	 * @param nanoTime a monotonic clock
 	 */
 	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, ReplicatedLocks locks,
@@ -102,14 +105,15 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
-	 * Whether the listener takes events of a class.
+	 * Return whether the listener accepts events of the given class.
 	 */
 	boolean accepts(@Nullable Class<?> type) {
 		return this.listener.accepts(type);
 	}
 
 	/**
-	 * There may be something to deliver. Called on any thread, and returns at once.
+	 * Signal that there may be events to deliver. Can be called from any thread and does
+	 * not block.
 	 */
 	void wake() {
 		this.news = true;
@@ -139,7 +143,7 @@ final class OutboxDelivery implements Runnable {
 
 	/**
 	 * Deliver the pending events, if there are any and the lock is available.
-	 * @return whether there may be more
+	 * @return whether there may be more events
 	 */
 	private boolean deliverPending() throws InterruptedException {
 		try {
@@ -158,7 +162,8 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
-	 * Outages are reported elsewhere. A refusal by the quota is not, and it lasts.
+	 * Log a failure. Outages are reported elsewhere, so only a quota rejection, which
+	 * persists, is logged as a warning.
 	 */
 	private void logFailure(VrException failure) {
 		if (!this.refused && failure instanceof CommandRejectedException rejection
@@ -200,8 +205,8 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
-	 * Deliver an event.
-	 * @return {@code false} if it is left to the next holder of the lock
+	 * Deliver an event, retrying with backoff until the listener succeeds.
+	 * @return {@code false} if the event is left to the next holder of the lock
 	 */
 	private boolean deliver(Next event, HeldLock lock) {
 		long pauseNanos = FIRST_PAUSE_NANOS;
@@ -234,7 +239,8 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
-	 * Tell the group what was handled, unless it is being told.
+	 * Acknowledge the handled events to the group, unless an acknowledgement is in
+	 * flight.
 	 */
 	private void report() {
 		if (!this.report.isDone()) {

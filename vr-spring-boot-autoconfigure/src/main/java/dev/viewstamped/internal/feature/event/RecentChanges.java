@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentChanges {
 
-	/** Some seconds of a busy group. */
+	/** Enough for a few seconds of changes in a busy group. */
 	private static final int MOST_CHANGES = 1 << 16;
 
 	private static final long MOST_BYTES_OF_PAGE = 1 << 20;
 
-	/** How long changes are buffered for clients after the last sign of one. */
+	/** How long changes are buffered for clients after the last client activity. */
 	static final long SUBSCRIPTION_NANOS = TimeUnit.MINUTES.toNanos(5);
 
 	private final ReplicatedMaps maps;
@@ -41,14 +41,14 @@ final class RecentChanges {
 
 	private final LongSupplier nanoTime;
 
-	/** When the last subscription of a client expires. */
+	/** The time at which the last client subscription expires. */
 	private volatile long sharedUntilNanos;
 
 	/**
-	 * Create a buffer that nobody has asked for anything.
+	 * Create a buffer that does not observe any maps yet.
 	 * @param maps the maps of this application
-	 * @param feed tells what the replica of this process applies, if there is one
-	 * @param maxBytes the bound of the buffered keys and values
+	 * @param feed the feed of changes that the local replica applies, if there is one
+	 * @param maxBytes the maximum total size of the buffered keys and values
 	 * @param nanoTime a monotonic clock
 	 */
 	RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
@@ -64,14 +64,14 @@ final class RecentChanges {
 	}
 
 	/**
-	 * The names of the maps whose changes are kept here.
+	 * Return the names of the maps whose changes are buffered.
 	 */
 	Set<String> observed() {
 		return this.observed.keySet();
 	}
 
 	/**
-	 * Buffer the changes of a map from now on, for listeners in this process.
+	 * Start buffering the changes to a map for listeners in this process.
 	 */
 	void observe(ReplicatedMap<?, ?> map) {
 		observation(map).local = true;
@@ -113,9 +113,9 @@ final class RecentChanges {
 	}
 
 	/**
-	 * Start or renew the subscription of clients to a map.
-	 * @return position in the log from which on they are here; {@code null} if this
-	 * release has no such map
+	 * Start or renew the client subscription to a map.
+	 * @return the op-number after which the map's changes are buffered, or {@code null}
+	 * if this release has no such map
 	 */
 	@Nullable Long share(String name) {
 		ReplicatedMap<?, ?> map = this.maps.find(name);
@@ -130,9 +130,9 @@ final class RecentChanges {
 	}
 
 	/**
-	 * Find changes for an application without a replica.
-	 * @param query what it wants
-	 * @return the changes
+	 * Find changes for a client-only application.
+	 * @param query the maps and the op-number after which to start
+	 * @return a page of changes
 	 */
 	@ReplicatedQuery("vr.changes")
 	FindChanges.Page find(FindChanges query) {
@@ -150,7 +150,7 @@ final class RecentChanges {
 		}
 		List<EncodedChange> changes = new ArrayList<>();
 		long last = read(query, upTo, changes);
-		// Asked last, as changes may have been dropped meanwhile
+		// Check this last, because changes may have been dropped during the read
 		incomplete = Math.max(incomplete, this.ring.droppedNumber());
 		boolean missed = query.after() < incomplete;
 		return new FindChanges.Page(missed, missed ? Math.max(upTo, incomplete) : last, missed ? List.of() : changes,
@@ -158,8 +158,8 @@ final class RecentChanges {
 	}
 
 	/**
-	 * Add the next changes to a list.
-	 * @return position in the log from which to go on
+	 * Add the next changes to the given list.
+	 * @return the op-number after which the next query should continue
 	 */
 	private long read(FindChanges query, long upTo, List<EncodedChange> changes) {
 		long end = this.ring.end();
@@ -189,7 +189,8 @@ final class RecentChanges {
 	}
 
 	/**
-	 * For whom the changes of one map are buffered, and from which op-number.
+	 * Tracks whether a map's changes are buffered for local listeners or for clients, and
+	 * since which op-number.
 	 */
 	private static final class Observation {
 

@@ -20,9 +20,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polling loop of a client-only application that fetches committed changes from the group
- * for its listeners. It polls at intervals while there are some, so that many cost few
- * queries, and long-polls otherwise.
+ * Polling loop with which a client-only application fetches committed changes from the
+ * group for its listeners. While changes keep arriving, it polls at intervals so that one
+ * query fetches many of them. Otherwise it long-polls.
  */
 final class RemoteChanges implements Runnable {
 
@@ -34,7 +34,10 @@ final class RemoteChanges implements Runnable {
 
 	private static final long RETRY_MILLIS = 100;
 
-	/** Short, since an older primary leaves it waiting, and later commands behind it. */
+	/**
+	 * Kept short because a primary on an older release leaves the command pending, which
+	 * blocks later commands.
+	 */
 	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
 
 	private static final long SUBSCRIBE_PAUSE_MILLIS = 2000;
@@ -55,10 +58,13 @@ final class RemoteChanges implements Runnable {
 
 	private @Nullable String token;
 
-	/** Asks all replicas to keep the changes; {@code null} until that is sent. */
+	/**
+	 * The command that asks all replicas to buffer the changes, or {@code null} if it has
+	 * not been sent yet.
+	 */
 	private @Nullable CompletableFuture<?> subscription;
 
-	/** Maps of which the replica that was asked last tells nothing. */
+	/** The maps that do not exist on the most recently queried replica. */
 	private List<String> unknown = List.of();
 
 	private boolean failing;
@@ -71,7 +77,7 @@ final class RemoteChanges implements Runnable {
 	}
 
 	/**
-	 * Ask until the thread is interrupted.
+	 * Poll until the thread is interrupted.
 	 */
 	@Override
 	public void run() {
@@ -91,13 +97,14 @@ final class RemoteChanges implements Runnable {
 	}
 
 	/**
-	 * Ask once.
-	 * @return whether there was anything new
+	 * Poll once.
+	 * @return whether there were any updates
 	 */
 	boolean ask(long waitMillis) throws InterruptedException {
 		List<String> observed = List.copyOf(this.recent.observed());
 		try {
-			// A replica that is behind the last one could not tell what comes next
+			// Read causally, because a replica that lags behind the previous one cannot
+			// supply the next changes
 			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
 			QueryResult<FindChanges.Page> answer = this.operations
 				.queryForResult(new FindChanges(observed, this.position, waitMillis), options);

@@ -12,12 +12,12 @@ import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 
 /**
- * Replicated list of the maps that client-only applications listen to. Each replica keeps
- * the recent changes of these before it is asked, so that such an application misses
- * nothing when it has to ask another replica.
+ * Replicated list of the maps that client-only applications listen to. Every replica
+ * buffers the recent changes to these maps in advance, so that a client misses nothing
+ * when it switches to another replica.
  * <p>
- * Clients renew their subscriptions, and each replica lets them expire by its own clock.
- * The list has at most one entry for each map of the application.
+ * Clients renew their subscriptions, and each replica expires them by its own clock. The
+ * list has at most one entry for each of the application's maps.
  */
 final class RemoteSubscriptions {
 
@@ -26,10 +26,10 @@ final class RemoteSubscriptions {
 	private final RecentChanges recent;
 
 	/**
-	 * Create the list.
-	 * @param state where it is kept
-	 * @param feed tells what the replica of this process applies
-	 * @param recent keeps the changes
+	 * Create the subscription list.
+	 * @param state the replicated state that stores the list
+	 * @param feed the feed of changes that the local replica applies
+	 * @param recent the buffer of recent changes
 	 */
 	RemoteSubscriptions(ReplicatedState state, ChangeFeed feed, RecentChanges recent) {
 		ReplicatedMap<String, Boolean> subscribed = state.map("vr.subscriptions", String.class, Boolean.class);
@@ -52,7 +52,7 @@ final class RemoteSubscriptions {
 
 	@ReplicatedCommand("vr.subscribe")
 	void subscribe(Subscribe command, CommandContext context) {
-		// Bounded by the number of maps
+		// Safe to exempt, because the size is bounded by the number of maps
 		InternalCommandContext.of(context).exemptFromQuota();
 		// The value has no meaning. It alternates so that replicas see each renewal as a
 		// change
@@ -63,9 +63,9 @@ final class RemoteSubscriptions {
 	}
 
 	/**
-	 * Add maps to the list.
+	 * Command that adds maps to the list.
 	 *
-	 * @param maps their names
+	 * @param maps the names of the maps
 	 */
 	record Subscribe(List<String> maps) implements Command<Void> {
 

@@ -6,15 +6,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lightweight wake-up signal for a single waiting thread, which costs only a volatile
- * read to raise when nobody waits.
+ * Lightweight wake-up signal for a single waiting thread. Raising it costs only a
+ * volatile read if no thread is waiting.
  */
 final class Signal {
 
 	private volatile @Nullable Thread waiting;
 
 	/**
-	 * Wake the thread that waits, if one does.
+	 * Wake the waiting thread, if there is one.
 	 */
 	void raise() {
 		Thread thread = this.waiting;
@@ -25,10 +25,10 @@ final class Signal {
 	}
 
 	/**
-	 * Wait until somebody signals, unless there is something to do already. May return
-	 * for no reason.
-	 * @param due whether there is; looked at after signals begin to count
-	 * @param nanos how long to wait at most
+	 * Wait for the signal, unless work is already pending. May return spuriously.
+	 * @param due whether work is pending; checked after the thread registers as waiting,
+	 * so that no signal is lost
+	 * @param nanos the maximum time to wait
 	 */
 	void await(BooleanSupplier due, long nanos) {
 		this.waiting = Thread.currentThread();

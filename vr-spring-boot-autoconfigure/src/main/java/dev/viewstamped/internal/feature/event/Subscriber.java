@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers changes and events in order to the listener methods of one bean, tracking its
- * position in the {@link ChangeRing}. One thread at a time runs it.
+ * position in the {@link ChangeRing}. Runs on only one thread at a time.
  */
 final class Subscriber implements Runnable {
 
@@ -55,7 +55,10 @@ final class Subscriber implements Runnable {
 
 	private volatile boolean stopped;
 
-	/** Whether the bean has yet to learn that the replica no longer follows the group. */
+	/**
+	 * Whether the bean still has to be notified that the replica no longer follows the
+	 * group.
+	 */
 	private volatile boolean detached;
 
 	private volatile long position;
@@ -67,8 +70,8 @@ final class Subscriber implements Runnable {
 	private long missedSinceWarning;
 
 	/**
-	 * Create a subscriber that begins with the first change of all.
-	 * @param missed counts what subscribers were too slow for
+	 * Create a subscriber that starts at the very first change.
+	 * @param missed the counter for changes that slow subscribers missed
 	 * @param nanoTime a monotonic clock
 	 */
 	Subscriber(String beanName, ChangeRing ring, EventPublisher publisher, LongAdder missed, LongSupplier nanoTime) {
@@ -93,21 +96,23 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * Position of the first change that it has yet to tell.
+	 * Return the position of the first undelivered change.
 	 */
 	long position() {
 		return this.position;
 	}
 
 	/**
-	 * Whether there is something to tell, and nobody does or is about to.
+	 * Return whether there is something to deliver and this subscriber is neither queued
+	 * nor running.
 	 */
 	boolean isDue() {
 		return this.state == State.IDLE && (this.position < this.ring.end() || this.detached);
 	}
 
 	/**
-	 * Notify the bean, after the buffered changes, that it misses all further ones.
+	 * Notify the bean, once the buffered changes are delivered, that it will miss all
+	 * further changes.
 	 */
 	void detach() {
 		this.detached = true;
@@ -115,21 +120,21 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * A thread is going to run this.
+	 * Mark this subscriber as queued for execution.
 	 */
 	void queued() {
 		this.state = State.QUEUED;
 	}
 
 	/**
-	 * Whether a run has taken longer than some time.
+	 * Return whether the current run has taken longer than the given time.
 	 */
 	boolean isSlow(long nanos) {
 		return this.state == State.RUNNING && this.nanoTime.getAsLong() - this.runningSinceNanos > nanos;
 	}
 
 	/**
-	 * Let a run end after the event that it is at.
+	 * Stop the current run after the event in progress.
 	 */
 	void stop() {
 		this.stopped = true;
@@ -170,7 +175,8 @@ final class Subscriber implements Runnable {
 	private void tell(ChangeRecord occurrence) {
 		String map = occurrence.change().map();
 		if (!map.equals(this.lastMap)) {
-			// Most changes are of the same map as the one before, and there are many
+			// Cache the lookup, because this is a hot path and consecutive changes
+			// usually affect the same map
 			this.lastMap = map;
 			this.ofLastMap = this.byMap.getOrDefault(map, List.of()).toArray(ListenerMethod[]::new);
 		}
@@ -192,8 +198,9 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * Go on where changes are known again. A bean that rebuilds what it derives goes on
-	 * after the latest one: the oldest one would be dropped before it has done that.
+	 * Skip the missed changes and notify the bean. A slow bean that rebuilds its derived
+	 * state resumes after the latest change, because the oldest one would be dropped
+	 * before the rebuild completes.
 	 * @return the new position
 	 */
 	private long miss(long from) {
@@ -212,7 +219,10 @@ final class Subscriber implements Runnable {
 		return next;
 	}
 
-	/** What a bean derives is wrong until it has rebuilt it. */
+	/**
+	 * Deliver the event, retrying with backoff. The bean's derived state is stale until
+	 * the bean has rebuilt it.
+	 */
 	private void insist(ListenerMethod method, EventsMissed event) {
 		long pauseMillis = FIRST_PAUSE_MILLIS;
 		while (!this.stopped && !method.tell(event, pauseMillis)) {

@@ -1,5 +1,6 @@
 /**
- * Events after commit: tells beans what committed commands have changed and published.
+ * Post-commit events, which notify beans of the changes that committed commands made and
+ * the events that they published.
  */
 @NullMarked
 package dev.viewstamped.internal.feature.event;

@@ -12,14 +12,16 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a Kubernetes ConfigMap that the group was formed, and keeps pods that have
- * lost their state from bootstrapping a new one. When all pods start without state, that
- * tells a first boot, which forms a group, from a restart of the whole group, which must
- * not take an empty group for the one that was lost: the replicas stay without a group
- * then, with condition {@code state-lost}, until an operator sets the marker back to
- * {@code NEW} or brings the state back.
+ * Records in a Kubernetes ConfigMap that the group has been bootstrapped, and prevents
+ * pods that have lost their state from bootstrapping a new one.
  * <p>
- * A new group counts as formed before it is told to be ready for traffic.
+ * When all pods start without state, the marker distinguishes the first start from a
+ * restart of the whole group. A first start bootstraps a group. After a restart, an empty
+ * group must not replace the lost one. The replicas then remain without a group and
+ * report the condition {@code state-lost} until an operator resets the marker to
+ * {@code NEW} or restores the state.
+ * <p>
+ * A new group is recorded in the marker before it reports that it is ready for traffic.
  */
 public final class BootstrapMarker implements BootstrapGuard {
 
@@ -35,8 +37,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	/**
 	 * Create a marker.
-	 * @param cluster keeps it
-	 * @param name what operators call it, such as {@code ConfigMap 'vr-cluster'}
+	 * @param cluster the cluster that stores the marker
+	 * @param name the name shown to operators, such as {@code ConfigMap 'vr-cluster'}
 	 */
 	public BootstrapMarker(Cluster cluster, String name) {
 		this.cluster = cluster;
@@ -44,8 +46,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * {@inheritDoc} Without an answer it may not: a replica of a group that lives
-	 * recovers all the same.
+	 * {@inheritDoc} Returns {@code false} if the marker cannot be read. The replica can
+	 * still recover from a running group.
 	 */
 	@Override
 	public boolean mayForm() {
@@ -78,8 +80,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * {@inheritDoc} It may not while it is one of those that have formed the group and
-	 * this is not remembered yet.
+	 * {@inheritDoc} A replica that took part in bootstrapping the group may not accept
+	 * traffic until the marker records the bootstrap.
 	 */
 	@Override
 	public boolean admitsTraffic(ReplicaReport replica) {

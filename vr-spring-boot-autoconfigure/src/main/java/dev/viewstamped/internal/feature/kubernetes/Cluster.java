@@ -3,44 +3,45 @@ package dev.viewstamped.internal.feature.kubernetes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interface to the Kubernetes API: reads and scales the group's StatefulSet, evicts its
+ * Interface to the Kubernetes API. Reads and scales the group's StatefulSet, evicts its
  * pods, and reads and writes the bootstrap marker. Each method throws a
- * {@link RuntimeException} if there is no answer, after which it is not known whether
- * something was changed.
+ * {@link RuntimeException} if the API does not respond, in which case the outcome of the
+ * call is unknown.
  */
 public interface Cluster {
 
 	/**
 	 * Read the StatefulSet and its pods.
-	 * @return the set; {@code null} if there is none
+	 * @return the StatefulSet, or {@code null} if it does not exist
 	 */
 	@Nullable ObservedStatefulSet read();
 
 	/**
-	 * Set the size of the StatefulSet.
-	 * @param set the set as it was read; it fails if that was changed since then
-	 * @param replicas how many pods it is to have
+	 * Scale the StatefulSet. Fails if it has been modified since it was read.
+	 * @param set the StatefulSet as it was read
+	 * @param replicas the desired number of pods
 	 */
 	void scale(ObservedStatefulSet set, int replicas);
 
 	/**
-	 * Have a pod stopped so that it is made anew.
-	 * @param pod the pod; it fails if another one has the name by now
-	 * @return whether it was evicted; {@code false} if the disruption budget does not
-	 * admit it now
+	 * Evict a pod so that it is recreated. Fails if a different pod now has the same
+	 * name.
+	 * @param pod the pod to evict
+	 * @return {@code true} if the pod was evicted, or {@code false} if the disruption
+	 * budget currently forbids it
 	 */
 	boolean evict(ObservedPod pod);
 
 	/**
 	 * Read the marker.
-	 * @return the marker; {@code null} if nothing was made to hold one
+	 * @return the marker, or {@code null} if its ConfigMap does not exist
 	 */
 	@Nullable Marker readMarker();
 
 	/**
-	 * Write the marker, if it is still of the version that was read.
-	 * @param marker the marker
-	 * @return {@code false} if it was changed by somebody else
+	 * Write the marker, provided that it has not been modified since it was read.
+	 * @param marker the marker to write
+	 * @return {@code false} if the marker was modified concurrently
 	 */
 	boolean writeMarker(Marker marker);
 

@@ -16,13 +16,14 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kubernetes reconciliation loop, which acts only at the primary: reconfigures the group,
- * scales the StatefulSet and evicts outdated pods, one step at a time. What changes after
- * it was read is fenced where the step is taken: a reconfiguration by the epoch that it
- * expects, an eviction by the identity of the pod and the disruption budget, the size of
- * the set and the marker by the version that was read.
+ * Kubernetes reconciliation loop, which acts only on the primary. It reconfigures the
+ * group, scales the StatefulSet and evicts outdated pods, one step at a time.
  * <p>
- * Rounds must not overlap.
+ * Each step is fenced against concurrent changes. A reconfiguration carries the expected
+ * epoch. An eviction is subject to the pod's identity and the disruption budget. Updates
+ * to the StatefulSet's size and to the marker carry the version that was read.
+ * <p>
+ * Reconciliation passes must not overlap.
  */
 public final class ClusterReconciliation implements GroupControllers {
 
@@ -53,13 +54,13 @@ public final class ClusterReconciliation implements GroupControllers {
 	private long notBeforeNanos;
 
 	/**
-	 * Create a reconciliation.
-	 * @param node the replica of this pod
+	 * Create a reconciliation loop.
+	 * @param node the replica in this pod
 	 * @param cluster the StatefulSet and its pods
-	 * @param marker remembers that the group was formed
-	 * @param addresses addresses of the pods
-	 * @param tolerance what passes for normal in a member
-	 * @param nanoTime the monotonic time
+	 * @param marker the marker that records the bootstrap of the group
+	 * @param addresses the addresses of the pods
+	 * @param tolerance the thresholds within which a member is considered healthy
+	 * @param nanoTime a monotonic clock
 	 */
 	public ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
 			HealthThresholds tolerance, LongSupplier nanoTime) {
@@ -73,7 +74,7 @@ public final class ClusterReconciliation implements GroupControllers {
 	}
 
 	/**
-	 * Look at everything, and take at most one step.
+	 * Run one reconciliation pass, which takes at most one step.
 	 */
 	public void round() {
 		advanceMarker();
@@ -117,7 +118,7 @@ public final class ClusterReconciliation implements GroupControllers {
 	}
 
 	/**
-	 * Whether something that was asked of the primary is not answered yet.
+	 * Return whether a request to the primary is still in flight.
 	 */
 	private boolean isUnderWay() {
 		Asked current = this.asked;
@@ -147,8 +148,8 @@ public final class ClusterReconciliation implements GroupControllers {
 	}
 
 	/**
-	 * Take a step.
-	 * @return {@code false} if there is nothing to do, or not now
+	 * Perform the given action.
+	 * @return {@code false} if there is currently nothing to do
 	 */
 	private boolean take(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
 		if (step instanceof ReconcilerAction.Reconfigure change) {

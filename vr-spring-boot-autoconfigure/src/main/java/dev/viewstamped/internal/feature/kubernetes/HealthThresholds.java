@@ -1,13 +1,12 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
 /**
- * Health thresholds of the Kubernetes controllers: a member's longest time without
- * contact, its largest replication lag, and how long scaling waits for it.
+ * Health thresholds for the Kubernetes controllers.
  *
- * @param silenceNanos for how long it may be silent
- * @param lag how many ops it may lag behind
- * @param patienceNanos for how long a change of the size waits for a member that is not
- * normal before it goes on without
+ * @param silenceNanos the maximum time without contact from a member
+ * @param lag the maximum number of operations by which a member may lag
+ * @param patienceNanos how long scaling waits for an unhealthy member before proceeding
+ * without it
  */
 public record HealthThresholds(long silenceNanos, long lag, long patienceNanos) {
 

@@ -41,11 +41,11 @@ public final class KubernetesCluster implements Cluster {
 	private final String marker;
 
 	/**
-	 * Create a cluster.
-	 * @param client the client of the API
-	 * @param namespace namespace of all that is asked for
-	 * @param set name of the StatefulSet
-	 * @param marker name of the ConfigMap that holds the marker
+	 * Create a new instance.
+	 * @param client the Kubernetes API client
+	 * @param namespace the namespace of all resources
+	 * @param set the name of the StatefulSet
+	 * @param marker the name of the ConfigMap that holds the marker
 	 */
 	public KubernetesCluster(KubernetesClient client, String namespace, String set, String marker) {
 		this.client = client;
@@ -68,8 +68,8 @@ public final class KubernetesCluster implements Cluster {
 	}
 
 	/**
-	 * {@inheritDoc} This goes through the subresource {@code scale}: a right to change
-	 * the set itself would be one to change what the pods run.
+	 * {@inheritDoc} Uses the {@code scale} subresource, because permission to modify the
+	 * StatefulSet itself would also allow changing what the pods run.
 	 */
 	@Override
 	public void scale(ObservedStatefulSet set, int replicas) {

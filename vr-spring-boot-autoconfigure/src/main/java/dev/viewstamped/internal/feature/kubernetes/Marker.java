@@ -3,22 +3,24 @@ package dev.viewstamped.internal.feature.kubernetes;
 /**
  * Content of the ConfigMap that records whether the group has been bootstrapped.
  *
- * @param state whether there was one
- * @param groupId the group, in 32 hex digits; empty while there is none
- * @param version version of the object that holds the marker, without which it is not
- * changed
+ * @param state the bootstrap state
+ * @param groupId the group ID as 32 hex digits, or an empty string if there is no group
+ * yet
+ * @param version the resource version of the ConfigMap, used for optimistic locking
  */
 public record Marker(State state, String groupId, String version) {
 
 	/**
-	 * Whether a group was formed.
+	 * Whether a group has been bootstrapped.
 	 */
 	public enum State {
 
-		/** There was no group. */
+		/** No group has been bootstrapped. */
 		NEW,
 
-		/** A group was formed and could serve, so there may be state to lose. */
+		/**
+		 * A group was bootstrapped and was able to serve, so there may be state to lose.
+		 */
 		FORMED
 
 	}

@@ -8,15 +8,15 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides, at the primary, the next reconfiguration (§7) or scaling step that makes the
- * group's membership match the desired size of the StatefulSet. The members are the pods
- * with the lowest ordinals. A missing pod changes nothing: it is brought back, and
- * recovers.
+ * Runs on the primary and decides the next reconfiguration (§7) or scaling step that
+ * brings the group's membership in line with the desired size of the StatefulSet. The
+ * members are the pods with the lowest ordinals. A missing pod does not change the
+ * membership, because Kubernetes recreates it and it recovers.
  * <p>
- * Kubernetes stops the pods that a smaller set lacks at once, so the change must succeed
- * even if they vanish: it takes away no more than two members, which leaves a quorum of
- * the old group whatever its odd size from five up. With the annotation, the group
- * becomes smaller first and the set afterwards.
+ * When a StatefulSet is scaled down, Kubernetes stops the surplus pods immediately, so
+ * the reconfiguration must succeed without them. A step therefore removes at most two
+ * members, which leaves a quorum of the old group for any odd size of five or more. With
+ * the target annotation, the group shrinks first and the StatefulSet follows.
  */
 final class MembershipReconciler {
 
@@ -113,9 +113,10 @@ final class MembershipReconciler {
 	}
 
 	/**
-	 * A member that stays and is not normal is waited for, since it most likely restarts.
-	 * But not when pods that are to go were told to stop, for each moment may be their
-	 * last, and not forever: a larger group is the cure for a member that stays away.
+	 * Wait for any remaining member that is not normal, because it is probably
+	 * restarting. Do not wait if the pods to be removed are already terminating, because
+	 * they may disappear at any moment. The wait is bounded, because growing the group is
+	 * the remedy for a member that stays down.
 	 */
 	private ReconcilerAction.@Nullable Wait awaitMembers(ObservedStatefulSet set, MembershipView leader,
 			List<String> removed, int size, long nowNanos) {

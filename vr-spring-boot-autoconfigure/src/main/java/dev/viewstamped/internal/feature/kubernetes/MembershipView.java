@@ -10,16 +10,16 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of the group, and how well they keep up, as the primary sees them.
+ * The primary's view of the group's members and how well they keep up.
  *
- * @param report its report
- * @param tolerance what passes for normal
+ * @param report the primary's report
+ * @param tolerance the thresholds within which a member counts as healthy
  */
 record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 
 	/**
-	 * The view of a replica.
-	 * @return the view; {@code null} if the replica is not a primary in contact with a
+	 * Create the view from a replica's report.
+	 * @return the view, or {@code null} if the replica is not a primary in contact with a
 	 * quorum
 	 */
 	static @Nullable MembershipView of(@Nullable ReplicaReport report, HealthThresholds tolerance) {
@@ -48,7 +48,7 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	}
 
 	/**
-	 * What the change under way waits for.
+	 * Describe what the reconfiguration in progress is waiting for.
 	 */
 	String change() {
 		String waitingFor = this.report.membership().change().waitingFor();
@@ -61,8 +61,8 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	}
 
 	/**
-	 * Whether a member or standby can do less than this replica, so that the group cannot
-	 * go on to newer versions.
+	 * Return whether a member or standby supports only older versions than this replica,
+	 * which blocks the group's upgrade.
 	 */
 	boolean isHeldUp() {
 		return !upgrade().possible().cover(upgrade().build().newest());
@@ -73,8 +73,9 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	}
 
 	/**
-	 * Whether a member follows closely, as far as the primary hears. A member that
-	 * recovers is heard as well, so this alone does not tell that it has its state.
+	 * Return whether a member is responsive and caught up, as seen by the primary. A
+	 * recovering member also sends messages, so this alone does not prove that the member
+	 * has its state.
 	 */
 	boolean follows(Member member) {
 		if (member.memberId() == self()) {
@@ -91,7 +92,7 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	}
 
 	/**
-	 * How many members take no part in the group.
+	 * Return the number of members that are not participating in the group.
 	 */
 	int absent() {
 		return members().size() - this.report.quorum().reachable();

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.feature.kubernetes;
 /**
  * A pod, as read from Kubernetes.
  *
- * @param name its name
- * @param uid identity of this pod among all that have had the name
- * @param revision revision of the template that it was made from
- * @param ready whether it takes traffic
- * @param terminating whether it was told to stop
+ * @param name the pod's name
+ * @param uid the UID, which distinguishes this pod from earlier pods with the same name
+ * @param revision the revision of the template from which the pod was created
+ * @param ready whether the pod is ready for traffic
+ * @param terminating whether the pod is terminating
  */
 public record ObservedPod(PodName name, String uid, String revision, boolean ready, boolean terminating) {
 

@@ -8,25 +8,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * A StatefulSet and its pods, as read from Kubernetes.
  *
- * @param resourceVersion version of the StatefulSet, which changes with each change of it
- * @param replicas how many pods it is to have
- * @param target the size that the group is to have before the set follows it: the value
- * of the annotation {@value #TARGET_ANNOTATION}; {@code null} if there is none
- * @param unreadAnnotation name of an annotation that is meant for the group, and that
- * nobody reads; {@code null} if there is none
- * @param firstOrdinal number of the first pod
- * @param onDelete whether pods are replaced only when somebody else deletes them
- * @param settled whether the controller of the set has seen the latest change, so that
- * the revision is that of the present template
- * @param updateRevision revision of the template; empty while unknown
- * @param availablePods how many pods have been ready for as long as the set demands
+ * @param resourceVersion the resource version, which changes whenever the StatefulSet is
+ * modified
+ * @param replicas the desired number of pods
+ * @param target the value of the {@value #TARGET_ANNOTATION} annotation, or {@code null}
+ * if it is absent. The group is resized to this value first, and the StatefulSet follows
+ * @param unreadAnnotation the name of an unrecognized annotation that appears to be meant
+ * for the group, or {@code null} if there is none
+ * @param firstOrdinal the ordinal of the first pod
+ * @param onDelete whether the update strategy is {@code OnDelete}, which replaces pods
+ * only when they are deleted
+ * @param settled whether the StatefulSet controller has observed the latest change, so
+ * that the revision matches the current template
+ * @param updateRevision the revision of the template, or an empty string if it is not
+ * known yet
+ * @param availablePods the number of pods that have been ready for at least
+ * {@code minReadySeconds}
  * @param pods the pods, by ascending ordinal
  */
 public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullable String target,
 		@Nullable String unreadAnnotation, int firstOrdinal, boolean onDelete, boolean settled, String updateRevision,
 		int availablePods, List<ObservedPod> pods) {
 
-	/** Name of the annotation that says the size which the group is to have. */
+	/** Name of the annotation that specifies the desired size of the group. */
 	public static final String TARGET_ANNOTATION = "viewstamped.dev/target-replicas";
 
 	public ObservedStatefulSet {
@@ -34,9 +38,9 @@ public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullabl
 	}
 
 	/**
-	 * The pod of an ordinal.
-	 * @param ordinal the number of the pod
-	 * @return the pod; {@code null} if there is none
+	 * Return the pod with the given ordinal.
+	 * @param ordinal the pod's ordinal
+	 * @return the pod, or {@code null} if there is none
 	 */
 	public @Nullable ObservedPod pod(int ordinal) {
 		for (ObservedPod pod : this.pods) {
@@ -48,9 +52,9 @@ public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullabl
 	}
 
 	/**
-	 * Whether a pod still has to be replaced.
-	 * @param pod a pod
-	 * @return {@code true} if it was made from another template than the present one
+	 * Return whether a pod still needs to be replaced.
+	 * @param pod the pod to check
+	 * @return {@code true} if the pod was not created from the current template
 	 */
 	public boolean isOutdated(ObservedPod pod) {
 		return pod.name().ordinal() < this.replicas && !this.updateRevision.isEmpty()

@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the pod ordinals of a StatefulSet to member addresses and back. An address is the
- * pod's name, the domain of the governing service, and a port, as in
+ * Maps the pod ordinals of a StatefulSet to member addresses and back. An address
+ * consists of the pod's name, the domain of the governing service and a port, as in
  * {@code vr-0.vr-peers:8080}.
  */
 public final class PodAddresses {
@@ -22,10 +22,10 @@ public final class PodAddresses {
 	}
 
 	/**
-	 * Learn the form of the addresses from those of the first pods.
-	 * @param first addresses of pods as host:port, by ascending ordinal, from 0
-	 * @return the addresses; {@code null} if these are not those of the pods of one
-	 * StatefulSet
+	 * Derive the address pattern from the addresses of the first pods.
+	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0
+	 * @return the mapping, or {@code null} if the addresses do not belong to the pods of
+	 * a single StatefulSet
 	 */
 	public static @Nullable PodAddresses of(List<String> first) {
 		if (first.isEmpty()) {
@@ -48,7 +48,7 @@ public final class PodAddresses {
 	}
 
 	/**
-	 * Name of the StatefulSet.
+	 * Return the name of the StatefulSet.
 	 * @return the name
 	 */
 	public String set() {
@@ -56,27 +56,28 @@ public final class PodAddresses {
 	}
 
 	/**
-	 * Address of a pod.
-	 * @param ordinal number of the pod
-	 * @return its address as host:port
+	 * Return the address of a pod.
+	 * @param ordinal the pod's ordinal
+	 * @return the address as host:port
 	 */
 	public String of(int ordinal) {
 		return new PodName(this.set, ordinal) + this.suffix;
 	}
 
 	/**
-	 * Addresses of the first pods.
-	 * @param count how many
-	 * @return their addresses, by ascending ordinal
+	 * Return the addresses of the first pods.
+	 * @param count the number of pods
+	 * @return the addresses, by ascending ordinal
 	 */
 	public List<String> first(int count) {
 		return IntStream.range(0, count).mapToObj(this::of).toList();
 	}
 
 	/**
-	 * The pod at an address.
+	 * Return the ordinal of the pod at the given address.
 	 * @param address an address as host:port
-	 * @return the number of the pod; -1 if it is not one of the set
+	 * @return the ordinal, or -1 if the address does not belong to a pod of the
+	 * StatefulSet
 	 */
 	public int ordinal(String address) {
 		PodName pod = PodName.parse(address.substring(0, endOfPodName(address)));

@@ -8,9 +8,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Tells whether this pod is stopped for good, because the StatefulSet has become smaller,
- * or is restarted: Kubernetes itself does not say. A set that has no pods any more, or is
- * gone, does not go on without anybody.
+ * Determines whether this pod is being removed by a scale-down or merely restarted, which
+ * Kubernetes does not report. If the StatefulSet was deleted or scaled to zero, no group
+ * remains for the pod to leave, so this does not count as a departure.
  */
 public final class PodDeparture implements Departure {
 
@@ -31,10 +31,10 @@ public final class PodDeparture implements Departure {
 	private boolean unknown;
 
 	/**
-	 * Create a departure.
-	 * @param cluster the StatefulSet, which is read once a second at most
-	 * @param pod the pod of this application
-	 * @param nanoTime the monotonic time
+	 * Create a new instance.
+	 * @param cluster provides the StatefulSet, which is read at most once per second
+	 * @param pod the pod that runs this instance
+	 * @param nanoTime the monotonic clock
 	 */
 	public PodDeparture(Cluster cluster, PodName pod, LongSupplier nanoTime) {
 		this.cluster = cluster;

@@ -8,40 +8,43 @@ import java.util.List;
  */
 sealed interface ReconcilerAction {
 
-	/** Nothing: what is, is what should be, or it is for another replica to act. */
+	/**
+	 * No action, because the desired state has been reached or another replica is
+	 * responsible.
+	 */
 	ReconcilerAction REST = new Rest();
 
 	/**
-	 * Nothing.
+	 * Do nothing.
 	 */
 	record Rest() implements ReconcilerAction {
 
 	}
 
 	/**
-	 * Something, but not now.
+	 * Wait, because a necessary action is currently blocked.
 	 *
-	 * @param code short name of the reason
-	 * @param message what is waited for, and what to do about it
+	 * @param code a short code for the reason
+	 * @param message what the reconciler is waiting for, and how to resolve it
 	 */
 	record Wait(String code, String message) implements ReconcilerAction {
 
 	}
 
 	/**
-	 * Ask the primary for another configuration.
+	 * Request a reconfiguration from the primary.
 	 *
-	 * @param expectedEpoch the epoch that is to end
-	 * @param members addresses of the members of the new configuration
+	 * @param expectedEpoch the current epoch, which the reconfiguration ends
+	 * @param members the addresses of the members in the new configuration
 	 */
 	record Reconfigure(long expectedEpoch, List<String> members) implements ReconcilerAction {
 
 	}
 
 	/**
-	 * Set the size of the StatefulSet.
+	 * Scale the StatefulSet.
 	 *
-	 * @param replicas the size
+	 * @param replicas the new number of pods
 	 */
 	record Scale(int replicas) implements ReconcilerAction {
 
@@ -50,7 +53,7 @@ sealed interface ReconcilerAction {
 	/**
 	 * Evict a pod.
 	 *
-	 * @param pod the pod
+	 * @param pod the pod to evict
 	 */
 	record Evict(ObservedPod pod) implements ReconcilerAction {
 

@@ -7,8 +7,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks and logs a Kubernetes reconciler's last action and what blocks it. A reason that
- * keeps it waiting is logged once.
+ * Tracks and logs a Kubernetes reconciler's last action and what currently blocks it.
+ * Each blocking reason is logged once.
  */
 final class ReconcilerStatus {
 

@@ -9,15 +9,18 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides, at the primary, which outdated pod a rolling update evicts next. Pods go one
- * at a time, those that do not serve first, and last its own, whose replica hands over
- * when it is told to stop. To hand over before would not do: an older release gives the
- * role back. Each time all members must be normal again. It acts only on a StatefulSet
- * that leaves the deletion of pods to others ({@code OnDelete}): the set's own rolling
- * update goes on beside a member that is down, which may take a quorum away.
+ * Runs on the primary and decides which outdated pod a rolling update evicts next. Pods
+ * are evicted one at a time, and all members must be normal again before the next
+ * eviction. Unhealthy pods go first. The primary's own pod goes last, and transfers
+ * leadership as it shuts down. An earlier transfer would not work, because an older
+ * release would transfer leadership back.
+ * <p>
+ * This reconciler acts only on a StatefulSet with the {@code OnDelete} update strategy.
+ * The built-in rolling update continues even while a member is down, which can cost the
+ * group its quorum.
  *
- * @param addresses addresses of the pods
- * @param tolerance what passes for normal
+ * @param addresses the pod addresses
+ * @param tolerance the thresholds within which a member counts as healthy
  */
 record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 

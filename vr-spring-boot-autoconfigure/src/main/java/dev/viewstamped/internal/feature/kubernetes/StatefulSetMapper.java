@@ -68,7 +68,8 @@ final class StatefulSetMapper {
 	}
 
 	/**
-	 * An annotation with a name that is nearly right would be a wish that nobody hears.
+	 * Find an annotation that looks like a misspelling of the target annotation, which
+	 * would otherwise be silently ignored.
 	 */
 	private static @Nullable String unread(Set<String> annotations) {
 		return annotations.stream()

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.feature.kubernetes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The desired size of the group: that of the StatefulSet, or the one in its annotation,
- * which the set then follows. It never comes from the pods that are there.
+ * The desired size of the group: the value of the target annotation if present, or else
+ * the size of the StatefulSet. It never depends on which pods currently exist.
  *
- * @param members the size of the group
- * @param problem why the group cannot have that size; {@code null} if it can
+ * @param members the desired number of members
+ * @param problem why the group cannot have that size, or {@code null} if it can
  */
 record TargetSize(int members, ReconcilerAction.@Nullable Wait problem) {
 

@@ -1,8 +1,8 @@
 /**
- * A group whose members are the pods of a Kubernetes StatefulSet: it follows the size of
- * the set, rolls its pods, and remembers outside of them that it was formed. The rules
- * are free of input and output; what talks to the API of Kubernetes is behind one
- * interface.
+ * Kubernetes support for a group whose members are the pods of a StatefulSet. The group
+ * follows the size of the StatefulSet, performs rolling updates, and records outside its
+ * pods that it has been bootstrapped. The decision logic performs no I/O, and all access
+ * to the Kubernetes API is behind one interface.
  */
 @NullMarked
 package dev.viewstamped.internal.feature.kubernetes;

@@ -11,15 +11,18 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * One term of a {@link LeaderLifecycle} bean. Its {@code start} and {@code stop} methods
- * each run on their own thread, so that a bean that blocks prevents neither its own stop
- * nor the start and stop of other beans.
+ * One leadership term of a {@link LeaderLifecycle} bean. The bean's {@code start} and
+ * {@code stop} methods each run on their own thread, so a bean that blocks can still be
+ * stopped and does not hold up other beans.
  */
 final class BeanRun {
 
 	private static final Log logger = LogFactory.getLog(Candidate.class);
 
-	/** How long an interrupted {@code start} has to return before the bean is stopped. */
+	/**
+	 * How long to wait for an interrupted {@code start} to return before calling
+	 * {@code stop}.
+	 */
 	private static final long INTERRUPT_MILLIS = 100;
 
 	private final LeaderLifecycle bean;
@@ -28,7 +31,7 @@ final class BeanRun {
 
 	private final Thread starter;
 
-	/** Whether {@code start} returned normally; incomplete while it runs. */
+	/** Completes when {@code start} ends, with {@code true} if it returned normally. */
 	private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
 	private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -36,8 +39,9 @@ final class BeanRun {
 	private volatile boolean interrupted;
 
 	/**
-	 * Start a bean.
-	 * @param onFailure called if {@code start} throws before it is interrupted
+	 * Start the given bean.
+	 * @param onFailure called if {@code start} throws an exception before it is
+	 * interrupted
 	 */
 	BeanRun(LeaderLifecycle bean, long fencingToken, ThreadFactory threads, Consumer<Throwable> onFailure) {
 		this.bean = bean;
@@ -73,7 +77,7 @@ final class BeanRun {
 
 	/**
 	 * Stop the bean, whether or not {@code start} has returned.
-	 * @param timeout how long to wait for that
+	 * @param timeout how long to wait for the bean to stop
 	 */
 	void stop(Duration timeout) {
 		this.threads.newThread(this::stopAndAwaitStart).start();
@@ -85,7 +89,7 @@ final class BeanRun {
 		boolean starting = !this.started.isDone();
 		callStop();
 		if (starting && this.started.join()) {
-			// It may have started work that the first call could not stop yet
+			// start() may have launched work after the first call to stop()
 			callStop();
 		}
 		this.stopped.complete(null);

@@ -18,8 +18,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This instance's candidate in the application-level leader election for one role:
- * acquires the role's lock, and runs the role's beans while it holds it.
+ * This instance's candidate in the application-level leader election for one role.
+ * Acquires the role's lock and runs the role's beans while it holds the lock.
  */
 final class Candidate implements Runnable {
 
@@ -27,13 +27,13 @@ final class Candidate implements Runnable {
 
 	private static final String PREFIX = "leader:";
 
-	/** Time for others after a failure, which may not befall them. */
+	/** Backoff after a failure, which gives other instances a chance to take the role. */
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
-	/** How long a bean may stay in its start method before the next one is started. */
+	/** How long a bean's start method may run before the next bean is started. */
 	private static final Duration START_WAIT = Duration.ofSeconds(1);
 
-	/** The lease also ends by the wall clock, which may jump. */
+	/** The lease is polled because it also expires by the wall clock, which may jump. */
 	private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(250);
 
 	private final String role;
@@ -42,7 +42,7 @@ final class Candidate implements Runnable {
 
 	private final ReplicatedLocks locks;
 
-	/** What is left of the lease when beans are stopped. */
+	/** The remaining lease time at which the beans are stopped. */
 	private final Duration timeToStop;
 
 	private final ThreadFactory threads;
@@ -51,7 +51,7 @@ final class Candidate implements Runnable {
 
 	private volatile boolean stopped;
 
-	/** This candidate's thread, except while it stops beans. */
+	/** This candidate's thread, or {@code null} while it is stopping beans. */
 	private @Nullable Thread interruptible;
 
 	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, Duration lease, ThreadFactory threads) {
@@ -63,8 +63,9 @@ final class Candidate implements Runnable {
 	}
 
 	/**
-	 * Give the role away, or stand for it no longer.
-	 * @return complete once the beans are stopped and the role is free
+	 * Step down from the role, or withdraw from the election.
+	 * @return a future that completes once the beans have stopped and the role is
+	 * released
 	 */
 	CompletableFuture<Void> stop() {
 		this.stopped = true;
@@ -125,8 +126,9 @@ final class Candidate implements Runnable {
 	}
 
 	/**
-	 * A process that is cut off gets the lock that it has kept, with little of the lease
-	 * left. Beans would only be started to be stopped again.
+	 * Wait until enough of the lease remains. A partitioned process can reacquire a
+	 * cached lock whose lease is about to expire, and would then start its beans only to
+	 * stop them again.
 	 * @return {@code false} if the lock is lost
 	 */
 	private boolean awaitRenewal(HeldLock leadership) throws InterruptedException {
@@ -165,9 +167,9 @@ final class Candidate implements Runnable {
 
 	/**
 	 * Wait for an event while monitoring the lease.
-	 * @param ended complete when the lock is lost or a bean has failed
+	 * @param ended completes when the lock is lost or a bean fails
 	 * @return {@code false} if leadership ended first
-	 * @throws ExecutionException if a bean has failed
+	 * @throws ExecutionException if a bean failed
 	 */
 	private boolean leadsUntil(CompletableFuture<?> event, CompletableFuture<?> ended, HeldLock leadership)
 			throws InterruptedException, ExecutionException {

@@ -1,5 +1,5 @@
 /**
- * Leader election: runs beans on one copy of the application.
+ * Leader election, which runs beans on one application instance at a time.
  */
 @NullMarked
 package dev.viewstamped.internal.feature.leader;

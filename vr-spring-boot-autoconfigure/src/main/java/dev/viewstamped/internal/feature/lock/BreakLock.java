@@ -3,11 +3,13 @@ package dev.viewstamped.internal.feature.lock;
 import dev.viewstamped.Command;
 
 /**
- * Command by which an operator force-releases a distributed lock. The answer is whether
- * that was done.
+ * Command with which an operator force-releases a distributed lock. Returns whether the
+ * lock was released.
  *
- * @param lock the lock's name
- * @param fencingNumber that of the holder, so that nobody else loses it
+ * @param lock the name of the lock
+ * @param fencingNumber the fencing token of the expected holder, so that a later holder
+ * is not affected. The component keeps this name because it is part of the serialized
+ * JSON
  */
 public record BreakLock(String lock, long fencingNumber) implements Command<Boolean> {
 

@@ -35,7 +35,9 @@ final class CurrentSession {
 
 	private final Supplier<UUID> identities;
 
-	/** The latest session, perhaps to come; {@code null} if there is none. */
+	/**
+	 * The latest session, which may still be opening, or {@code null} if there is none.
+	 */
 	private @Nullable CompletableFuture<LockSession> latest;
 
 	private volatile boolean refusing;
@@ -52,8 +54,8 @@ final class CurrentSession {
 	}
 
 	/**
-	 * Wait for the session, which is opened if there is none. All who need it wait for
-	 * the same.
+	 * Wait for the session, opening one if necessary. Concurrent callers share the same
+	 * session.
 	 */
 	LockSession open(Deadline deadline) throws InterruptedException {
 		return deadline.await(begin());
@@ -79,7 +81,8 @@ final class CurrentSession {
 	}
 
 	/**
-	 * Forget a session that has ended, so that the group need not wait for its lease.
+	 * Discard a session that has ended locally, and end it in the group so that the group
+	 * need not wait for its lease to expire.
 	 */
 	private synchronized void endIfOver() {
 		LockSession session = present();
@@ -100,8 +103,8 @@ final class CurrentSession {
 	}
 
 	/**
-	 * Renew the session if it is time to, or end it.
-	 * @param needed whether there are claims
+	 * Renew the session if a renewal is due, or end it if it is idle.
+	 * @param needed whether there are any lock requests
 	 */
 	synchronized void maintain(boolean needed) {
 		LockSession session = present();
@@ -123,7 +126,7 @@ final class CurrentSession {
 	}
 
 	/**
-	 * Give the session to no further claim.
+	 * Reject all further lock requests.
 	 */
 	void refuseMore() {
 		this.refusing = true;
@@ -134,8 +137,9 @@ final class CurrentSession {
 	}
 
 	/**
-	 * Open no session any more, and rely on the present one no longer.
-	 * @return the latest one, perhaps to come; {@code null} if there is none
+	 * Stop opening sessions, and invalidate the current one locally.
+	 * @return the latest session, which may still be opening, or {@code null} if there is
+	 * none
 	 */
 	synchronized @Nullable CompletableFuture<LockSession> stop() {
 		refuseMore();
@@ -148,8 +152,8 @@ final class CurrentSession {
 	}
 
 	/**
-	 * End a session in the group, as soon as it is open.
-	 * @return done when the group has ended it
+	 * End a session in the group as soon as it is open.
+	 * @return a future that completes when the group has ended the session
 	 */
 	CompletableFuture<?> end(CompletableFuture<LockSession> session) {
 		return session.thenCompose((opened) -> {
@@ -159,7 +163,7 @@ final class CurrentSession {
 	}
 
 	/**
-	 * Wait until the group has ended a session.
+	 * End a session and wait for the group to confirm it.
 	 */
 	void awaitEnd(CompletableFuture<LockSession> session) {
 		try {

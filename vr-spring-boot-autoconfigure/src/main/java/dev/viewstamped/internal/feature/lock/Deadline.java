@@ -15,8 +15,8 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
- * The time by which all calls of one lock acquisition must have returned. Without a
- * deadline, each call is bounded by the request timeout only. Used by a single thread.
+ * The time by which all calls for one lock acquisition must complete. Without a deadline,
+ * each call is bounded only by the request timeout. Not thread-safe.
  */
 final class Deadline {
 

@@ -8,13 +8,13 @@ import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 
 /**
- * Issues the fencing tokens of lock grants. A token is the replicated time of the grant
- * in microseconds of the Unix epoch, or one more than the previous token if that is
+ * Issues the fencing tokens for lock grants. A token is the replicated time of the grant
+ * in microseconds since the Unix epoch, or the previous token plus one if that is
  * greater. Tokens therefore keep increasing when a new group replaces one that lost its
  * state, and they stay below 2^53 until the year 2255.
  * <p>
- * Earlier releases use the op-number of the grant, which is far lower. The group keeps
- * doing so until none of them can become the primary again.
+ * Earlier releases use the op-number of the grant, which is far lower. The group
+ * continues to use op-numbers until no such release can become the primary.
  */
 final class FencingTokens {
 

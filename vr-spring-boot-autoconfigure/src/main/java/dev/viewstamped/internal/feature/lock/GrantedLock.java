@@ -20,10 +20,13 @@ final class GrantedLock implements HeldLock {
 
 	private final Executor lossCallbacks;
 
-	/** Also guards what follows: users may synchronize on the lock itself. */
+	/**
+	 * Also the monitor that guards the following fields, because users may synchronize on
+	 * the handle itself.
+	 */
 	private final AtomicBoolean released = new AtomicBoolean();
 
-	/** What to do if the lock is lost. */
+	/** The callbacks to run if the lock is lost. */
 	private List<Runnable> actions = List.of();
 
 	private boolean lost;
@@ -74,7 +77,7 @@ final class GrantedLock implements HeldLock {
 	}
 
 	/**
-	 * Tell that the lock is lost, once.
+	 * Mark the lock as lost, and run each registered callback once.
 	 */
 	void lost() {
 		List<Runnable> due;

@@ -6,17 +6,18 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
- * Validity period of a lock lease by its holder's clocks, shortened to allow for drift.
- * It counts from before the lease was asked for, and is shorter than for those who watch
- * it: they count from when they saw the grant, and longer, so it is over before they end
- * the lease, if no clock runs faster or slower than true time by more than a twentieth.
+ * The period for which the holder may rely on a lock lease, shortened to allow for clock
+ * drift. The holder counts from just before it requested the lease and subtracts a
+ * margin. The replicas count from when they saw the grant and add a margin. The holder's
+ * period therefore ends before the replicas expire the lease, provided that no clock
+ * drifts from real time by more than 5%.
  * <p>
- * The monotonic clock may stand still while a virtual machine is suspended, and the wall
- * clock may be set, so the one counts that shows more time.
+ * The monotonic clock may pause while a virtual machine is suspended, and the wall clock
+ * may be adjusted, so the clock that shows more elapsed time is used.
  *
- * @param sinceNanos when the lease was asked for, by the monotonic clock
- * @param sinceWallNanos the same by the wall clock
- * @param usableNanos for how long it may be relied on
+ * @param sinceNanos when the lease was requested, by the monotonic clock
+ * @param sinceWallNanos when the lease was requested, by the wall clock
+ * @param usableNanos how long the holder may rely on the lease
  */
 record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 
@@ -25,7 +26,7 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 	private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
 	/**
-	 * The term of a lease that is asked for now.
+	 * Return the deadline for a lease that is requested now.
 	 */
 	static LeaseDeadline begin(Duration lease, Time time) {
 		long nanos = lease.toNanos();
@@ -33,8 +34,8 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 	}
 
 	/**
-	 * For how long others wait before they end a lease. Any length will do: clients
-	 * choose it, and each replica has to live with it.
+	 * Return how long the replicas wait before they expire a lease. Any length is
+	 * accepted, because clients choose it and no replica may fail on it.
 	 */
 	static long watchedNanos(long leaseMillis) {
 		long nanos = Math.min(TimeUnit.MILLISECONDS.toNanos(leaseMillis), LONGEST_NANOS);
@@ -42,8 +43,9 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 	}
 
 	/**
-	 * Length of the lease that others end when some time has passed. Nobody relies on it.
-	 * @param rest the time
+	 * Return the lease length that makes the replicas expire the lease after the given
+	 * delay. No holder relies on such a lease.
+	 * @param rest the delay
 	 */
 	static long restMillis(Duration rest) {
 		long millis = rest.toMillis();
@@ -51,8 +53,8 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 	}
 
 	/**
-	 * The time left.
-	 * @return nanoseconds, 0 if it is over
+	 * Return the remaining time.
+	 * @return the time in nanoseconds, or 0 if the lease has expired
 	 */
 	long remainingNanos(Time time) {
 		long elapsed = Math.max(time.monotonicNanos() - this.sinceNanos, time.wallClockNanos() - this.sinceWallNanos);

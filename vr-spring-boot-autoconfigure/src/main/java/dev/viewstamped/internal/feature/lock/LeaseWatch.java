@@ -21,10 +21,10 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Replica-side monitor that expires the lock leases that were not renewed in time. Each
- * replica's process notes, by its own clock, when it saw the latest renewal; the one at
- * the primary sends the command that ends a lease when its time is over. So a new primary
- * knows already how long each lease has lasted, and the wall clocks may show anything.
+ * Replica-side monitor that expires lock leases that were not renewed in time. Every
+ * replica records, by its own clock, when it saw the latest renewal of each lease. Only
+ * the primary sends the command that expires a lease. A new primary therefore already
+ * knows the age of each lease, and wall clocks do not matter.
  */
 public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease> {
 
@@ -32,12 +32,12 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 
 	private static final long INTERVAL_MILLIS = 100;
 
-	/** Leases that one question asks for. */
+	/** The maximum number of leases to list per query. */
 	private static final int MOST_LISTED = 1000;
 
 	private static final LockRequestId FIRST = LockRequestId.ofSession(new UUID(0, 0));
 
-	/** How long to wait for what a command does before it is sent again. */
+	/** How long to wait for an expiry command to take effect before resending it. */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final VrOperations operations;
@@ -53,11 +53,11 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	private final AtomicBoolean watching = new AtomicBoolean();
 
 	/**
-	 * Create a watch. Nothing happens while there is no lease.
-	 * @param operations the group
-	 * @param primary whether the replica of this process is the primary
+	 * Create a new monitor, which stays idle while there are no leases.
+	 * @param operations the client for the group
+	 * @param primary returns whether the local replica is the primary
 	 * @param time the clocks
-	 * @param background a single thread
+	 * @param background a single-threaded executor
 	 */
 	public LeaseWatch(VrOperations operations, BooleanSupplier primary, Time time,
 			ScheduledExecutorService background) {
@@ -68,9 +68,9 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	}
 
 	/**
-	 * Begin to listen, before the replica starts.
-	 * @param changes the feed of the replica
-	 * @param table the lock table of this process
+	 * Start listening for lease changes. Must be called before the replica starts.
+	 * @param changes the replica's change feed
+	 * @param table the local lock table
 	 */
 	public void listen(ChangeFeed changes, LockTable table) {
 		changes.listen(table.leases(), this);
@@ -93,8 +93,8 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	}
 
 	/**
-	 * Look at all leases from one on. What has ended meanwhile is found out when it is
-	 * over here, too.
+	 * Read all leases, starting at the given ID. A tracked lease that no longer exists is
+	 * dropped when it expires locally.
 	 */
 	private void readFrom(LockRequestId first) {
 		ListLeases some = new ListLeases(first, MOST_LISTED);
@@ -151,18 +151,18 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 				end(id, renewed);
 			}
 			else {
-				// Unless it was renewed meanwhile
+				// Stop tracking the lease unless it was renewed in the meantime
 				this.leases.computeIfPresent(id, (key, watched) -> (watched.renewed() == renewed) ? null : watched);
 			}
 		});
 	}
 
 	/**
-	 * A lease that runs.
+	 * An active lease.
 	 *
-	 * @param renewed op-number of the latest renewal
-	 * @param ending whether the group has begun to end it
-	 * @param endNanos when to end it
+	 * @param renewed the op-number of the latest renewal
+	 * @param ending whether the group has started to expire the lease
+	 * @param endNanos when to expire the lease
 	 */
 	private record Watched(long renewed, boolean ending, long endNanos) {
 
@@ -176,7 +176,8 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 		}
 
 		/**
-		 * Whether nothing is new in a lease, which may be from a list that took long.
+		 * Return whether this record is at least as recent as the given lease, which may
+		 * come from an outdated listing.
 		 */
 		boolean isAsNewAs(LockLease lease) {
 			return this.renewed > lease.renewed()

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Client-side {@link ReplicatedLocks} implementation, which acquires leased locks by
- * sending commands to the group's {@link LockTable}. A thread claims a lock and waits
- * until its claim is granted, or takes one that its process has kept.
+ * sending commands to the group's {@link LockTable}. A thread either takes a lock that
+ * its process has cached, or sends a lock request and waits until it is granted.
  */
 public final class LeasedLocks implements ReplicatedLocks {
 
@@ -34,10 +34,10 @@ public final class LeasedLocks implements ReplicatedLocks {
 
 	private static final long FOREVER = Long.MAX_VALUE / 2;
 
-	/** How long a process may take to say whether it uses a lock that it has. */
+	/** How long a process may take to report whether it is using a cached lock. */
 	private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** How often to ask when there is no time left. */
+	/** The polling interval once the wait time has elapsed. */
 	private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	/** How long a timed acquisition waits for the group beyond its timeout. */
@@ -52,9 +52,9 @@ public final class LeasedLocks implements ReplicatedLocks {
 	private final Time time;
 
 	/**
-	 * Create the locks of a process. Nothing happens before the first one is asked for.
-	 * @param claims the claims of this process
-	 * @param operations the group
+	 * Create the locks for a process. No work is done until the first lock is requested.
+	 * @param claims the lock requests of this process
+	 * @param operations the client for the group
 	 * @param time the clocks
 	 */
 	public LeasedLocks(LocalLockRequests claims, VrOperations operations, Time time) {
@@ -134,7 +134,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Whatever became of the request, the caller has no lock: the request is withdrawn.
+	 * Report that the lock was not acquired. This holds whatever the outcome of the
+	 * request, because the request is withdrawn.
 	 */
 	private static ReplicaUnavailableException unavailable(String lock, VrException cause) {
 		ReplicaUnavailableException unavailable = new ReplicaUnavailableException(
@@ -159,9 +160,9 @@ public final class LeasedLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Claim a lock, and wait for it. Nothing is left of the claim unless it is granted.
-	 * @return {@code GRANTED}, {@code WAITING} if others have it for longer, or
-	 * {@code NONE} if it is to be claimed anew
+	 * Request a lock and wait for it. The request is withdrawn unless it is granted.
+	 * @return {@code GRANTED}, {@code WAITING} if another holder still has the lock, or
+	 * {@code NONE} if the request must be repeated
 	 */
 	private Outcome claim(LocalLockRequest claim, @Nullable Duration own, long end, Deadline deadline)
 			throws InterruptedException {
@@ -174,7 +175,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 			LockResponse answer = claimed.value();
 			if (answer.isWaiting()) {
 				answer = await(claim, answer, claimed.viewstamp().opNumber(), end, deadline);
-				// A lease of its own begins now
+				// An explicit lease starts now, not when it was requested
 				granted = answer.isGranted() && this.claims.granted(claim, answer, false)
 						&& (own == null || this.claims.renew(claim, own, deadline));
 			}
@@ -198,8 +199,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Give a claim up that might get its lock yet, and be in the way of this thread's
-	 * next one.
+	 * Withdraw a request and wait for confirmation. Otherwise it could still be granted
+	 * and block this thread's next request.
 	 */
 	private void awaitRelease(LocalLockRequest claim, Deadline deadline) throws InterruptedException {
 		try {
@@ -228,7 +229,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 				latest = heard.isWaiting() ? latest : heard;
 				continue;
 			}
-			// The replica that is asked may not follow the group any more
+			// The queried replica may be cut off from the group, so read linearizably
+			// from time to time
 			boolean sure = left(sureNanos + ANSWER_NANOS) <= 0;
 			long waitMillis = listens ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNanos));
 			try {

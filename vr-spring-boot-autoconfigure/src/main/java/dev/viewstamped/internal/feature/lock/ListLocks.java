@@ -8,23 +8,24 @@ import dev.viewstamped.Query;
 /**
  * Query for a page of the distributed locks that are currently held, ordered by name.
  *
- * @param from the name to begin at, empty for the first one
- * @param limit the most locks to list
+ * @param from the name at which to start, or an empty string for the first page
+ * @param limit the maximum number of locks to list
  */
 public record ListLocks(String from, int limit) implements Query<List<ListLocks.ListedLock>> {
 
 	/**
-	 * A lock that somebody has.
+	 * A lock that is currently held.
 	 *
-	 * @param lock the lock's name
-	 * @param process the process that has it
-	 * @param owner who has asked for it there
-	 * @param fencingNumber fencing number of the holder
-	 * @param since when it was granted, by replicated time
-	 * @param inUse whether it is known to be in use: a process may keep a lock that was
-	 * released until others want it
-	 * @param leaseMillis length of the lease that it ends with, in milliseconds
-	 * @param waiting how many wait for it
+	 * @param lock the name of the lock
+	 * @param process the process that holds the lock
+	 * @param owner the requester within that process
+	 * @param fencingNumber the holder's fencing token. The component keeps this name
+	 * because it is part of the serialized JSON
+	 * @param since when the lock was granted, in replicated time
+	 * @param inUse whether the lock is known to be in use, as opposed to cached by the
+	 * process until another process requests it
+	 * @param leaseMillis the length of the lease that covers the lock, in milliseconds
+	 * @param waiting the number of waiting requests
 	 */
 	public record ListedLock(String lock, String process, String owner, long fencingNumber, Instant since,
 			boolean inUse, long leaseMillis, int waiting) {

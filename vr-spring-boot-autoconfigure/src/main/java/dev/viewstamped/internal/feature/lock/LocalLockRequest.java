@@ -14,9 +14,9 @@ import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client-side state of one lock request (a claim): waiting, held, cached or lost. It
- * waits for the lock, has it, and may outlast the {@link GrantedLock} that it was made
- * for: kept by the process, it serves the next one.
+ * Client-side state of one lock request: waiting, held, cached or lost. The request can
+ * outlive the {@link GrantedLock} for which it was made, because the process may cache
+ * the lock and reuse it for the next acquisition.
  */
 final class LocalLockRequest {
 
@@ -30,26 +30,29 @@ final class LocalLockRequest {
 
 	private final Semaphore news = new Semaphore(0);
 
-	/** What the change feed has told last, until somebody acts on it. */
+	/** The latest notification from the change feed that has not been consumed yet. */
 	private final AtomicReference<@Nullable Change<LockRequestId, LockRequest>> latest = new AtomicReference<>();
 
-	/** Op-number of that. */
+	/** The op-number of the latest change. */
 	private volatile long changed;
 
 	private volatile long fencingToken;
 
 	private volatile long grantOpNumber;
 
-	/** Of a lease of its own; {@code null} while it lasts as long as the session. */
+	/**
+	 * The deadline of an explicit lease, or {@code null} if the lock lasts as long as the
+	 * session.
+	 */
 	private volatile @Nullable LeaseDeadline term;
 
-	/** Whether the process may keep the lock until others want it. */
+	/** Whether the process may cache the lock until another process requests it. */
 	private volatile boolean keepable;
 
-	/** Number of the latest renewal of its own lease. */
+	/** The sequence number of the latest renewal of the explicit lease. */
 	private long renewals;
 
-	/** Whether the process has the lock, and nobody uses it. */
+	/** Whether the lock is cached and not in use. */
 	private final AtomicBoolean free = new AtomicBoolean();
 
 	private volatile boolean wanted;
@@ -60,21 +63,24 @@ final class LocalLockRequest {
 
 	private volatile boolean telling;
 
-	/** When it is to be free, by the monotonic clock, if it was released for later. */
+	/**
+	 * When a delayed release is due, by the monotonic clock, or {@code null} if there is
+	 * none.
+	 */
 	private volatile @Nullable Long freeNanos;
 
 	private volatile @Nullable GrantedLock user;
 
-	/** Whether somebody has used it since the latest round of maintenance. */
+	/** Whether the lock has been used since the last maintenance round. */
 	private volatile boolean used;
 
-	/** The latest round of maintenance that knew of a use. */
+	/** The time of the last maintenance round that found the lock used. */
 	private long usedNanos;
 
 	/**
-	 * Make a claim.
-	 * @param own length of a lease of its own; {@code null} if it lasts as long as the
-	 * session
+	 * Create a new lock request.
+	 * @param own the length of an explicit lease, or {@code null} if the lock lasts as
+	 * long as the session
 	 */
 	LocalLockRequest(LockSession session, String lock, @Nullable Duration own, Time time) {
 		this.session = session;
@@ -106,8 +112,9 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The group has changed the claim. Called on the replica's loop.
-	 * @return whether it has the lock already, so that nobody waits for the news
+	 * Record that the group changed this request. Called on the replica's loop.
+	 * @return whether the request was already granted, in which case no thread is waiting
+	 * for the notification
 	 */
 	boolean changed(Change<LockRequestId, LockRequest> change) {
 		this.latest.set(change);
@@ -117,7 +124,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The group may have changed the claim, so that what was heard of it may be old.
+	 * Discard the latest notification, which may be outdated because the replica's state
+	 * was restored.
 	 */
 	void restored() {
 		this.latest.set(null);
@@ -125,15 +133,16 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Let whoever waits for the lock see how it is.
+	 * Wake the thread that is waiting for the lock, so that it rechecks the request.
 	 */
 	void wake() {
 		this.news.release();
 	}
 
 	/**
-	 * Wait until the group has changed the claim, but no longer than given.
-	 * @return what the claim is then; {@code null} if the group has to be asked
+	 * Wait up to the given time for the group to change this request.
+	 * @return the new state of the request, or {@code null} if the caller must query the
+	 * group
 	 */
 	@Nullable LockResponse awaitChange(long nanos) throws InterruptedException {
 		if (this.news.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
@@ -143,8 +152,9 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * What the change feed has told of the claim since this was asked last.
-	 * @return {@code null} if it has told nothing
+	 * Consume the latest notification from the change feed.
+	 * @return the new state of the request, or {@code null} if there has been no
+	 * notification since the last call
 	 */
 	@Nullable LockResponse heard() {
 		Change<LockRequestId, LockRequest> change = this.latest.getAndSet(null);
@@ -152,9 +162,10 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The claim has its lock.
-	 * @param grant the answer that granted it
-	 * @param keep whether the process may keep the lock until others want it
+	 * Record that the lock was granted.
+	 * @param grant the response that granted the lock
+	 * @param keep whether the process may cache the lock until another process requests
+	 * it
 	 */
 	void granted(LockResponse grant, boolean keep) {
 		this.keepable = keep;
@@ -163,7 +174,7 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Whether the group has changed the claim after it had the lock.
+	 * Return whether the group changed this request after granting it.
 	 */
 	boolean isChangedSinceGrant() {
 		long granted = this.grantOpNumber;
@@ -179,7 +190,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The group has renewed the claim's own lease, and takes no earlier renewal any more.
+	 * Record that the group renewed the explicit lease. The group rejects earlier
+	 * renewals from then on.
 	 */
 	synchronized void renewed(long number, LeaseDeadline own) {
 		if (number == this.renewals) {
@@ -188,7 +200,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The claim's own lease may be another one by now.
+	 * Adopt the given deadline if it is earlier, because the group may already have
+	 * applied a pending renewal.
 	 */
 	synchronized void shorten(LeaseDeadline other) {
 		if (other.remainingNanos(this.time) < remainingNanos()) {
@@ -197,15 +210,16 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Whether it has the lock by a lease of its own.
+	 * Return whether the lock was granted with an explicit lease.
 	 */
 	boolean outlastsSession() {
 		return this.term != null && this.fencingToken != 0;
 	}
 
 	/**
-	 * How long the process has the lock at least if nothing is renewed any more.
-	 * @return nanoseconds, 0 if it has not
+	 * Return the minimum time for which the process holds the lock without further
+	 * renewal.
+	 * @return the time in nanoseconds, or 0 if the lock is not held
 	 */
 	long remainingNanos() {
 		LeaseDeadline own = this.term;
@@ -217,7 +231,7 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Others want the lock.
+	 * Record that another request is waiting for the lock.
 	 */
 	void wanted() {
 		this.wanted = true;
@@ -240,29 +254,30 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Nobody uses the lock any more.
+	 * Record that the lock is no longer in use.
 	 */
 	void unused() {
 		this.user = null;
 	}
 
 	/**
-	 * Leave the lock to whoever takes it next.
+	 * Make the cached lock available to the next local thread.
 	 */
 	void free() {
 		this.free.set(true);
 	}
 
 	/**
-	 * Take the lock if it is free.
-	 * @return whether it was
+	 * Take the cached lock if it is available.
+	 * @return whether the lock was taken
 	 */
 	boolean takeFree() {
 		return this.free.get() && this.free.compareAndSet(true, false);
 	}
 
 	/**
-	 * Whether nobody has used it for some time. To be asked in each round of maintenance.
+	 * Return whether the lock has been unused for the given time. Must be called in every
+	 * maintenance round.
 	 */
 	boolean isUnusedFor(long nanos) {
 		long now = this.time.monotonicNanos();
@@ -274,7 +289,7 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The process gives the claim up, and is about to tell the group.
+	 * Mark this request as abandoned, just before the release is sent to the group.
 	 */
 	void giveUp() {
 		this.telling = true;
@@ -283,14 +298,14 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The lock is to be free when some time has passed.
+	 * Schedule the release for after the given delay.
 	 */
 	void freeAfter(Duration rest) {
 		this.freeNanos = this.time.monotonicNanos() + rest.toNanos();
 	}
 
 	/**
-	 * The command that tells the group that the claim is given up.
+	 * Return the command that releases this request in the group.
 	 */
 	Command<Boolean> releaseCommand() {
 		Long end = this.freeNanos;
@@ -301,8 +316,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Whether somebody uses the lock, or the group is yet to hear of a release that the
-	 * end of the session does not bring about.
+	 * Return whether the lock is in use, or has an unconfirmed release that ending the
+	 * session would not perform.
 	 */
 	boolean isBusy() {
 		return (this.user != null && isHeld()) || (this.givenUp && (hasOwnLease() || this.freeNanos != null));
@@ -313,7 +328,7 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The group may not know that the claim was given up.
+	 * Record that the release may not have reached the group, so that it is retried.
 	 */
 	void notReleased() {
 		this.telling = false;
@@ -324,7 +339,7 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * The lock is somebody else's, or may be.
+	 * Record that the lock has been lost, or may have been.
 	 */
 	void lost() {
 		this.lost = true;
@@ -333,14 +348,14 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Whether the process has and wants the lock no more.
+	 * Return whether this request has been lost or abandoned.
 	 */
 	boolean isOver() {
 		return this.lost || this.givenUp;
 	}
 
 	/**
-	 * Whether the lock was used for longer than its own lease.
+	 * Return whether the explicit lease expired while the lock was in use.
 	 */
 	boolean hasRunOut() {
 		return this.term != null && this.user != null && !isHeld();

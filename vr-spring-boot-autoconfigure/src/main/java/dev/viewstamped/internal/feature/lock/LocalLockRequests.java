@@ -27,23 +27,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Client-side manager that tracks, renews, caches and releases all of this process's
- * locks and lock requests (claims). While there are any it renews the lease on them. A
- * lock that was released is kept until others want it, so that the next thread that takes
- * it need not ask the group.
+ * locks and lock requests. It renews the session lease for as long as there are any. A
+ * released lock stays cached until another process requests it, so the next local thread
+ * can acquire it without contacting the group.
  */
 public final class LocalLockRequests {
 
 	private static final Log logger = LogFactory.getLog(LocalLockRequests.class);
 
-	/** Rounds of maintenance in the time of a lease. */
+	/** The number of maintenance rounds per lease period. */
 	private static final int ROUNDS = 40;
 
 	private static final int ROUNDS_PER_RECHECK = 4;
 
-	/** So long at most does a user who releases a lock wait for the group. */
+	/** The maximum time for which a release waits for the group. */
 	private static final long RELEASE_MILLIS = 1000;
 
-	/** How often a stop looks whether locks are still in use. */
+	/** The interval at which shutdown checks whether locks are still in use. */
 	private static final long LOOK_MILLIS = 10;
 
 	private final VrOperations operations;
@@ -92,10 +92,10 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * Hear of changes from the replica of this process, which is quicker than asking. To
-	 * be called before the replica starts.
-	 * @param changes the feed
-	 * @param table the lock table of this process
+	 * Subscribe to changes from the local replica, which is faster than polling. Must be
+	 * called before the replica starts.
+	 * @param changes the replica's change feed
+	 * @param table the local lock table
 	 */
 	public void listen(ChangeFeed changes, LockTable table) {
 		this.news.listen(changes, table);
@@ -106,8 +106,9 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * Take a lock that this process has kept.
-	 * @param usable whether it can be used; else it is released
+	 * Take a lock from this process's cache.
+	 * @param usable whether the caller can use a cached lock; if not, the cached lock is
+	 * released
 	 */
 	@Nullable GrantedLock takeKept(String lock, boolean usable) {
 		LocalLockRequest claim = this.kept.take(lock);
@@ -129,7 +130,7 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * Prepare a claim. Its session is opened before, if there is none.
+	 * Create a lock request, opening a session first if there is none.
 	 */
 	LocalLockRequest open(String lock, @Nullable Duration own, Deadline deadline) throws InterruptedException {
 		while (true) {
@@ -153,9 +154,10 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * A claim was granted.
-	 * @param keep whether the process may keep the lock until others want it
-	 * @return whether it has the lock still
+	 * Record that a request was granted.
+	 * @param keep whether the process may cache the lock until another process requests
+	 * it
+	 * @return whether the lock is still held
 	 */
 	boolean granted(LocalLockRequest claim, LockResponse answer, boolean keep) {
 		claim.granted(answer, keep);
@@ -166,7 +168,7 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * The group knows nothing of a claim.
+	 * Drop a request that the group has no record of.
 	 */
 	void forget(LocalLockRequest claim, LockResponse answer) {
 		if (answer.outcome() == Outcome.NO_SESSION) {
@@ -197,22 +199,27 @@ public final class LocalLockRequests {
 		claim.lost();
 	}
 
-	/** Give a claim up in the background, whatever this thread is doing. */
+	/**
+	 * Abandon a request on the background thread, regardless of the calling thread's
+	 * state.
+	 */
 	void giveUpLater(LocalLockRequest claim) {
 		this.background.execute(() -> giveUp(claim));
 	}
 
 	/**
-	 * Give a claim up, unless the group knows nothing of it.
-	 * @return done when the group has answered, or did not
+	 * Abandon a request, unless the group has no record of it.
+	 * @return a future that completes when the group responds or the call fails
 	 */
 	CompletableFuture<?> giveUp(LocalLockRequest claim) {
 		return this.claims.containsKey(claim.id()) ? tellRelease(claim, true) : CompletableFuture.completedFuture(null);
 	}
 
 	/**
-	 * Tell the group that a lock is free. If it does not answer, it is told again later.
-	 * @return whether the process had it; if there is no answer, what it knows of that
+	 * Send a release to the group. If the group does not respond, the release is retried
+	 * later.
+	 * @return whether the process held the lock, according to the group or, without a
+	 * response, to the local state
 	 */
 	private CompletableFuture<Boolean> tellRelease(LocalLockRequest claim, boolean held) {
 		claim.giveUp();
@@ -222,12 +229,13 @@ public final class LocalLockRequests {
 		});
 	}
 
-	/** Give up locks that nobody uses, many by one command. */
+	/** Release unused locks in batches. */
 	private void giveUp(List<LocalLockRequest> unused) {
 		for (int first = 0; first < unused.size(); first += LockCache.BATCH) {
 			List<LocalLockRequest> some = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH));
 			some.forEach(LocalLockRequest::giveUp);
-			// A call that throws, as inside a handler, is tried again like any that fails
+			// A call that throws, for example inside a handler, is retried like any other
+			// failure
 			CompletableFuture.completedFuture(new ReleaseLocks(some.stream().map(LocalLockRequest::id).toList()))
 				.thenCompose(this.operations::submit)
 				.whenComplete((released, failure) -> some.forEach((claim) -> told(claim, failure)));
@@ -245,8 +253,8 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * The user of a lock releases it.
-	 * @return whether nobody else can have had it
+	 * Release a lock on behalf of its user.
+	 * @return {@code true} if no other holder can have had the lock
 	 */
 	boolean release(LocalLockRequest claim) {
 		if (claim.isKeepable() && mayKeep() && (this.kept.contains(claim) || keep(claim))) {
@@ -262,8 +270,8 @@ public final class LocalLockRequests {
 			claim.unused();
 			return false;
 		}
-		// Completing the stage itself would skip its handler, which retries or forgets
-		// the claim
+		// Time out a copy: completing the stage itself would skip its handler, which
+		// retries or drops the request
 		return tellRelease(claim, held).copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
@@ -287,16 +295,16 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * Renew a claim's own lease, if it has one.
-	 * @return whether it has the lock
+	 * Renew a request's explicit lease, if it has one.
+	 * @return whether the lock is held
 	 */
 	boolean renew(LocalLockRequest claim, Duration own) {
 		return renew(claim, own, this.operations::execute);
 	}
 
 	/**
-	 * Start the lease of a claim that was granted after waiting.
-	 * @return whether it has the lock
+	 * Start the explicit lease of a request that was granted after waiting.
+	 * @return whether the lock is held
 	 */
 	boolean renew(LocalLockRequest claim, Duration own, Deadline deadline) throws InterruptedException {
 		return renew(claim, own, (command) -> deadline.execute(this.operations, command).value());
@@ -343,7 +351,8 @@ public final class LocalLockRequests {
 	}
 
 	/**
-	 * No claim is made meanwhile, so that none meets a session that ends.
+	 * Synchronized with new requests, so that none is registered with a session that is
+	 * ending.
 	 */
 	private synchronized void maintainSession() {
 		this.session.maintain(!this.claims.isEmpty());
@@ -354,23 +363,22 @@ public final class LocalLockRequests {
 			giveUp(claim);
 		}
 		else if (!claim.hasOwnLease() && !claim.session().isOpen()) {
-			// A claim with its own lease may have been granted although no reply arrived.
-			// It
-			// would outlast the session, so it stays until the group confirms its
-			// release.
+			// A request with an explicit lease may have been granted even though no
+			// response arrived. It would outlive the session, so it is retained until the
+			// group confirms its release.
 			lose(claim);
 		}
 		else if (claim.hasRunOut()) {
-			// Its user may renew or release it nevertheless
+			// The user may still renew or release it
 			this.claims.remove(claim.id());
 			claim.tellLoss();
 		}
 	}
 
 	/**
-	 * Take no more locks, wait until those in use are released, and then release all but
-	 * those with a lease of their own.
-	 * @param patience how long to wait
+	 * Reject new lock requests, wait for the locks in use to be released, and then
+	 * release all locks except those with an explicit lease.
+	 * @param patience the maximum time to wait
 	 */
 	public void stop(Duration patience) {
 		this.session.refuseMore();
@@ -416,13 +424,16 @@ public final class LocalLockRequests {
 			.toList();
 	}
 
-	/** Whether locks can be taken, which is over with {@link #stop}. */
+	/**
+	 * Return whether locks can be acquired, which is the case until {@link #stop} is
+	 * called.
+	 */
 	public boolean isRunning() {
 		return !this.session.isRefusing();
 	}
 
 	/**
-	 * A way to send a renewal and wait for its result.
+	 * Strategy for sending a renewal and waiting for its result.
 	 */
 	private interface Renewal<E extends Exception> {
 

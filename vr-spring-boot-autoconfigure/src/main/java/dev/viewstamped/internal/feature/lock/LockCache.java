@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Client-side cache of locks that the application has released but the process still
- * holds, so that reacquiring them needs no round trip. When it is full, the oldest ones
- * are evicted, many at a time: a process that never takes a name twice then pays little
- * for giving them back.
+ * holds, so that reacquiring them needs no round trip. When the cache is full, the oldest
+ * locks are evicted in batches. This keeps releases cheap for a process that never uses
+ * the same name twice.
  */
 final class LockCache {
 
 	static final int CAPACITY = 10_000;
 
-	/** Few enough for one command to release them while others wait. */
+	/**
+	 * Small enough that releasing a batch in one command does not hold up other commands.
+	 */
 	static final int BATCH = 32;
 
 	private final Map<String, LocalLockRequest> byName = new ConcurrentHashMap<>();
@@ -27,8 +29,9 @@ final class LockCache {
 	private final Queue<LocalLockRequest> oldestFirst = new ConcurrentLinkedQueue<>();
 
 	/**
-	 * Take a lock that nobody uses.
-	 * @return its claim, whose lease may be over; {@code null} if there is none
+	 * Take a cached lock that is not in use.
+	 * @return the lock's request, whose lease may have expired, or {@code null} if there
+	 * is none
 	 */
 	@Nullable LocalLockRequest take(String lock) {
 		LocalLockRequest claim = this.byName.get(lock);
@@ -40,9 +43,9 @@ final class LockCache {
 	}
 
 	/**
-	 * Keep the lock of a claim from now on.
-	 * @return {@code false} if another claim is kept for it: one of the two was taken
-	 * away, which nobody here knows yet
+	 * Add a request's lock to the cache.
+	 * @return {@code false} if another request is cached for the same lock, which means
+	 * that one of the two was revoked and this process does not know yet
 	 */
 	boolean add(LocalLockRequest claim) {
 		return this.byName.merge(claim.lock(), claim, (other, own) -> other.isOver() ? own : other) == claim
@@ -50,8 +53,8 @@ final class LockCache {
 	}
 
 	/**
-	 * Evict some locks that nobody uses, if there are too many.
-	 * @return their claims, which the caller has to give up
+	 * Evict a batch of unused locks if the cache is over capacity.
+	 * @return the evicted requests, which the caller must release
 	 */
 	List<LocalLockRequest> evict() {
 		if (this.byName.size() <= CAPACITY) {
@@ -78,9 +81,9 @@ final class LockCache {
 	}
 
 	/**
-	 * Forget the locks that were lost or given up, and take those that nobody has used
-	 * for some time. To be called regularly, by one thread.
-	 * @return their claims, which the caller has to give up
+	 * Remove lost and abandoned locks, and expire those that have been unused for the
+	 * given time. Must be called periodically, from a single thread.
+	 * @return the expired requests, which the caller must release
 	 */
 	List<LocalLockRequest> expire(long unusedNanos) {
 		this.byName.values().removeIf(LocalLockRequest::isOver);

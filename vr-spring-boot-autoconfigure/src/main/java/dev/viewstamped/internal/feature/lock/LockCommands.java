@@ -8,8 +8,8 @@ import dev.viewstamped.Query;
 import dev.viewstamped.internal.service.common.LongPoll;
 
 /**
- * The commands and queries of the distributed lock protocol. All of them may be sent
- * again after an unknown outcome.
+ * The commands and queries of the distributed lock protocol. All of them are safe to
+ * retry after an unknown outcome.
  */
 final class LockCommands {
 
@@ -17,40 +17,41 @@ final class LockCommands {
 	}
 
 	/**
-	 * Open a session, or renew its lease.
+	 * Open a lock session, or renew its lease.
 	 *
-	 * @param session identity of the session, which the process has made up
-	 * @param process the process, for operators
-	 * @param leaseMillis length of the lease
-	 * @param opens whether the session may be new; else the answer is {@code false} if
-	 * there is none
+	 * @param session the session ID, which the process generates
+	 * @param process the process name that operators see
+	 * @param leaseMillis the length of the lease
+	 * @param opens whether to create the session if it does not exist; otherwise the
+	 * result is {@code false} for an unknown session
 	 */
 	record RenewSession(UUID session, String process, long leaseMillis, boolean opens) implements Command<Boolean> {
 
 	}
 
 	/**
-	 * End a lease, and what it was for. The answer is whether there is more to do, by the
-	 * same command.
+	 * Expire a lease and remove the requests that it covers. Returns whether the command
+	 * must be repeated to remove the remaining requests.
 	 *
-	 * @param id the claim that it belongs to, or the session
-	 * @param renewed the latest renewal known: a later one makes this void. 0 to end it
-	 * whatever was renewed
+	 * @param id the ID of the lock request or session that owns the lease
+	 * @param renewed the latest renewal that the sender knows of, so that a later renewal
+	 * voids this command, or 0 to expire the lease unconditionally
 	 */
 	record EndLease(LockRequestId id, long renewed) implements Command<Boolean> {
 
 	}
 
 	/**
-	 * Claim a lock.
+	 * Request a lock.
 	 *
-	 * @param id identity of the claim
-	 * @param lock the lock's name
-	 * @param owner who makes it, for operators
-	 * @param waits whether it waits for a lock that is in use
-	 * @param keeps whether the process may keep the lock until others want it
-	 * @param leaseMillis length of a lease of its own, 0 if it lasts as long as the
-	 * session
+	 * @param id the ID of the lock request
+	 * @param lock the name of the lock
+	 * @param owner the requester that operators see
+	 * @param waits whether to wait if the lock is in use
+	 * @param keeps whether the process may cache the lock until another process requests
+	 * it
+	 * @param leaseMillis the length of an explicit lease, or 0 if the lock lasts as long
+	 * as the session
 	 */
 	record ClaimLock(LockRequestId id, String lock, String owner, boolean waits, boolean keeps,
 			long leaseMillis) implements Command<LockResponse> {
@@ -58,53 +59,55 @@ final class LockCommands {
 	}
 
 	/**
-	 * Say that a lock that others want is in use. The answer is whether the claim has it.
+	 * Report that a contended lock is in use. Returns whether the request holds the lock.
 	 *
-	 * @param id the claim that has it
+	 * @param id the request that holds the lock
 	 */
 	record UseLock(LockRequestId id) implements Command<Boolean> {
 
 	}
 
 	/**
-	 * Give a claim a lease of its own, or renew that. The answer is whether it has the
+	 * Start or renew a request's explicit lease. Returns whether the request holds the
 	 * lock.
 	 *
-	 * @param id the claim
-	 * @param number counts the renewals of the claim: one that comes after a later one
-	 * changes nothing
-	 * @param leaseMillis length of the lease
-	 * @param last whether the lock is released at its end
+	 * @param id the ID of the lock request
+	 * @param number the sequence number of the renewal; a renewal that arrives after a
+	 * later one is ignored
+	 * @param leaseMillis the length of the lease
+	 * @param last whether the lock is released when this lease expires
 	 */
 	record RenewLock(LockRequestId id, long number, long leaseMillis, boolean last) implements Command<Boolean> {
 
 	}
 
 	/**
-	 * Give up a claim, whether it has its lock or not. If the group does not know it, it
-	 * will not take it any more. The answer is whether it had the lock.
+	 * Release a lock or withdraw a waiting request. If the group has not received the
+	 * request yet, it rejects the request when it arrives. Returns whether the request
+	 * held the lock.
 	 *
-	 * @param id the claim
+	 * @param id the ID of the lock request
 	 */
 	record ReleaseLock(LockRequestId id) implements Command<Boolean> {
 
 	}
 
 	/**
-	 * Give up several claims, each as {@link ReleaseLock} does. The answer is how many
-	 * had their locks.
+	 * Release several requests, each as {@link ReleaseLock} does. Returns how many of
+	 * them held their locks.
 	 *
-	 * @param ids the claims
+	 * @param ids the IDs of the lock requests
 	 */
 	record ReleaseLocks(List<LockRequestId> ids) implements Command<Integer> {
 
 	}
 
 	/**
-	 * Ask what has become of a claim.
+	 * Query the state of a lock request.
 	 *
-	 * @param id the claim
-	 * @param waitMillis how long the answer may take while the claim waits for its lock
+	 * @param id the ID of the lock request
+	 * @param waitMillis how long to delay the response while the request is still waiting
+	 * for its lock
 	 */
 	record FindClaim(LockRequestId id, long waitMillis) implements LongPoll<LockResponse> {
 
@@ -126,12 +129,12 @@ final class LockCommands {
 	}
 
 	/**
-	 * Ask which claims a process is to look at, since others want their locks or have
-	 * taken them away. The answer has their numbers.
+	 * Query which of a session's requests need attention, because their locks are
+	 * contended or were force-released. Returns the sequence numbers of those requests.
 	 *
-	 * @param session the session
-	 * @param known claims that the process has heard of
-	 * @param waitMillis how long the answer may take while there are no others
+	 * @param session the session ID
+	 * @param known the sequence numbers that the process already knows of
+	 * @param waitMillis how long to delay the response while there are no new ones
 	 */
 	record FindAsked(UUID session, List<Long> known, long waitMillis) implements LongPoll<List<Long>> {
 
@@ -153,20 +156,20 @@ final class LockCommands {
 	}
 
 	/**
-	 * List leases, in the order of their ids.
+	 * List leases, ordered by ID.
 	 *
-	 * @param from the id to begin at
-	 * @param limit the most leases to list
+	 * @param from the ID at which to start
+	 * @param limit the maximum number of leases to list
 	 */
 	record ListLeases(LockRequestId from, int limit) implements Query<List<ListedLease>> {
 
 	}
 
 	/**
-	 * A lease.
+	 * A lease in a listing.
 	 *
-	 * @param id the claim that it belongs to, or the session
-	 * @param lease what the group keeps of it
+	 * @param id the ID of the lock request or session that owns the lease
+	 * @param lease the replicated record of the lease
 	 */
 	record ListedLease(LockRequestId id, LockLease lease) {
 

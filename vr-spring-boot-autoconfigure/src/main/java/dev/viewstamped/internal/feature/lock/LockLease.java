@@ -1,15 +1,15 @@
 package dev.viewstamped.internal.feature.lock;
 
 /**
- * Replicated record of the lease on all locks of a process, or on a single lock. It has
- * no time at which it ends: {@link LeaseWatch} decides that.
+ * Replicated record of the lease on all locks of a process, or on a single lock. It
+ * stores no expiry time, because {@link LeaseWatch} decides when it expires.
  *
- * @param holder who has it, for operators
- * @param millis its length
- * @param renewed op-number of the latest renewal
- * @param lateUpTo claims of the session up to this number come too late, if they are not
- * known yet
- * @param ended whether it has ended, and the claims that it was for are being removed
+ * @param holder the holder that operators see
+ * @param millis the length of the lease
+ * @param renewed the op-number of the latest renewal
+ * @param lateUpTo the session's new requests with a sequence number up to this one are
+ * rejected as late
+ * @param ended whether the lease has expired and its requests are being removed
  */
 record LockLease(String holder, long millis, long renewed, long lateUpTo, boolean ended) {
 

@@ -1,20 +1,23 @@
 package dev.viewstamped.internal.feature.lock;
 
 /**
- * Replicated record of a lock request (a claim), granted or waiting: its owner, state and
- * position in the lock's queue.
+ * Replicated record of a granted or waiting lock request: its owner, its state and its
+ * position in the lock's queue. The record is stored as JSON, so its component names must
+ * not change.
  *
- * @param lock the lock's name
- * @param owner who has made it, for operators
- * @param place its place in the queue: op-number of the request
- * @param leaseMillis length of its own lease, 0 if it lasts as long as its session
- * @param standing what it has of the lock
- * @param fencingNumber the fencing token of the grant, 0 until then
- * @param sinceMillis when it was granted, or else asked for, in milliseconds of the Unix
- * epoch
- * @param renewals number of the latest renewal of its own lease
- * @param grantedAt op-number of the grant; 0 until then, and if an earlier release
- * granted the lock
+ * @param lock the name of the lock
+ * @param owner the requester that operators see
+ * @param place the queue position, which is the op-number of the request
+ * @param leaseMillis the length of the explicit lease, or 0 if the lock lasts as long as
+ * the session
+ * @param standing the state of the request
+ * @param fencingNumber the fencing token of the grant, or 0 if the lock has not been
+ * granted. This is the name under which the token is stored
+ * @param sinceMillis when the lock was granted, or else requested, in milliseconds since
+ * the Unix epoch
+ * @param renewals the sequence number of the latest renewal of the explicit lease
+ * @param grantedAt the op-number of the grant, or 0 if the lock has not been granted or
+ * an earlier release granted it
  */
 record LockRequest(String lock, String owner, long place, long leaseMillis, RequestState standing, long fencingNumber,
 		long sinceMillis, long renewals, long grantedAt) {
@@ -34,14 +37,14 @@ record LockRequest(String lock, String owner, long place, long leaseMillis, Requ
 	}
 
 	/**
-	 * Whether it has a lease of its own that runs.
+	 * Return whether the request has an active explicit lease.
 	 */
 	boolean outlastsSession() {
 		return this.leaseMillis > 0 && (this.standing == RequestState.USED || this.standing == RequestState.LEAVING);
 	}
 
 	/**
-	 * Whether its process may have the lock without using it.
+	 * Return whether the process may be caching the lock without using it.
 	 */
 	boolean maybeUnused() {
 		return this.standing == RequestState.KEPT || this.standing == RequestState.ASKED;

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.feature.lock;
 import java.util.UUID;
 
 /**
- * Client-assigned id of a lock request (a claim): session id and sequence number. Claim 0
- * stands for the session itself.
+ * Client-assigned ID of a lock request, consisting of a session ID and a sequence number.
+ * Sequence number 0 denotes the session itself.
  *
- * @param session the process's session
- * @param number counts the claims of the session from 1
+ * @param session the ID of the process's lock session
+ * @param number the sequence number of the request within the session, starting at 1
  */
 record LockRequestId(UUID session, long number) {
 

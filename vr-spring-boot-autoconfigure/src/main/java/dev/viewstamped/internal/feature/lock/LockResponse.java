@@ -3,13 +3,14 @@ package dev.viewstamped.internal.feature.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group's reply to a lock request or a query about one: its outcome, and the fencing
- * token if the lock was granted.
+ * The group's response to a lock request or to a query about one: the outcome, and the
+ * fencing token if the lock was granted.
  *
- * @param outcome what has become of it
- * @param fencingNumber the fencing token of the grant, 0 if there is none
- * @param grantedAt op-number of the grant; 0 if there is none, or if an earlier release
- * granted the lock
+ * @param outcome the outcome of the request
+ * @param fencingNumber the fencing token of the grant, or 0 if there is none. The
+ * component keeps this name because it is part of the serialized JSON
+ * @param grantedAt the op-number of the grant, or 0 if there is none or an earlier
+ * release granted the lock
  */
 record LockResponse(Outcome outcome, long fencingNumber, long grantedAt) {
 
@@ -18,8 +19,8 @@ record LockResponse(Outcome outcome, long fencingNumber, long grantedAt) {
 	}
 
 	/**
-	 * What a claim says of itself.
-	 * @param claim the claim, {@code null} if there is none
+	 * Create the response that describes a request's current state.
+	 * @param claim the request, or {@code null} if there is none
 	 */
 	static LockResponse of(@Nullable LockRequest claim) {
 		if (claim == null) {
@@ -48,32 +49,35 @@ record LockResponse(Outcome outcome, long fencingNumber, long grantedAt) {
 	}
 
 	/**
-	 * What has become of a claim.
+	 * The outcome of a lock request.
 	 */
 	enum Outcome {
 
-		/** It has the lock. */
+		/** The request holds the lock. */
 		GRANTED,
 
-		/** It has the lock, and others want to know whether it is in use. */
+		/**
+		 * The request holds the lock, and its process must report whether the lock is in
+		 * use, because another request wants it.
+		 */
 		WANTED,
 
-		/** It waits for a lock that is in use. */
+		/** The request is waiting for a lock that is in use. */
 		WAITING,
 
-		/** It waits for a lock that may be kept without being used. */
+		/** The request is waiting for a lock that its holder may only be caching. */
 		ASKING,
 
-		/** Others have the lock, and it does not wait. */
+		/** Another request holds the lock, and this one does not wait. */
 		REFUSED,
 
-		/** There is no such claim, or not any more. */
+		/** The request does not exist, or no longer exists. */
 		NONE,
 
-		/** It was made after a later one had been given up, and is to be made anew. */
+		/** The request arrived after a later one was withdrawn, and must be repeated. */
 		LATE,
 
-		/** Its session has ended. */
+		/** The request's session has ended. */
 		NO_SESSION
 
 	}

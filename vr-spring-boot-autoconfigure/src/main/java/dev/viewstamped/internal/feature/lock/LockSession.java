@@ -13,15 +13,15 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Client side of a process's session with the lock service, whose single lease it renews
- * to keep the process's locks alive. Once it has ended it never comes back, and with it
- * its locks.
+ * Client side of a process's lock session. Renews the single lease that keeps the
+ * process's locks alive. A session that has ended cannot be resumed, and its locks are
+ * lost.
  */
 final class LockSession {
 
 	private static final Log logger = LogFactory.getLog(LockSession.class);
 
-	/** Parts of a lease after which it is renewed. */
+	/** The number of renewals per lease period. */
 	private static final int RENEWALS = 3;
 
 	private final UUID id;
@@ -42,10 +42,10 @@ final class LockSession {
 
 	private volatile long usedNanos;
 
-	/** Whether the latest renewal has failed, as when the group is busy. */
+	/** Whether the latest renewal failed, for example because the group was busy. */
 	private volatile boolean failed;
 
-	/** When a renewal was sent last. Belongs to the thread that renews. */
+	/** When the last renewal was sent. Accessed only by the renewing thread. */
 	private long sentNanos;
 
 	private LockSession(UUID id, String process, Duration lease, VrOperations operations, Time time,
@@ -62,8 +62,8 @@ final class LockSession {
 
 	/**
 	 * Open a session.
-	 * @param id its identity, which no other one may have
-	 * @param process the process, for operators
+	 * @param id a unique session ID
+	 * @param process the process name that operators see
 	 */
 	static CompletableFuture<LockSession> open(UUID id, String process, Duration lease, VrOperations operations,
 			Time time) {
@@ -82,22 +82,22 @@ final class LockSession {
 	}
 
 	/**
-	 * Whether no claim was made for the time of a lease.
+	 * Return whether no lock has been requested for a full lease period.
 	 */
 	boolean isUnused() {
 		return this.time.monotonicNanos() - this.usedNanos > this.lease.toNanos();
 	}
 
 	/**
-	 * For how long the group keeps the locks at least if it hears no more of this
-	 * process.
-	 * @return nanoseconds, 0 if the session has ended
+	 * Return the minimum time for which the group retains the session's locks without
+	 * further renewal.
+	 * @return the time in nanoseconds, or 0 if the session has ended
 	 */
 	long remainingNanos() {
 		long left = this.ended ? 0 : this.term.remainingNanos(this.time);
 		if (left == 0) {
-			// Whoever has seen it acts on it, so that no answer that comes late changes
-			// it
+			// The caller acts on the expiry, so a late renewal response must not revive
+			// the session
 			this.ended = true;
 		}
 		return left;
@@ -108,7 +108,7 @@ final class LockSession {
 	}
 
 	/**
-	 * Renew the lease if it is time to.
+	 * Renew the lease if a renewal is due.
 	 */
 	void renew() {
 		LeaseDeadline next = LeaseDeadline.begin(this.lease, this.time);
@@ -141,14 +141,14 @@ final class LockSession {
 	}
 
 	/**
-	 * Rely on the session no more. Another one may be opened in its place.
+	 * Invalidate this session locally. A new session may then be opened.
 	 */
 	void end() {
 		this.ended = true;
 	}
 
 	/**
-	 * The command that ends the session in the group, and its locks.
+	 * Return the command that ends this session in the group and releases its locks.
 	 */
 	EndLease ending() {
 		return new EndLease(LockRequestId.ofSession(this.id), 0);

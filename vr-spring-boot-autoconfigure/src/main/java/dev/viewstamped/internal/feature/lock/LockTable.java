@@ -32,15 +32,15 @@ import dev.viewstamped.internal.service.execution.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicated state machine of the lock service: handles the lock commands, and stores
- * each lock's holder, waiters and leases. Each lock has a queue of claims, and the first
- * one has the lock.
+ * Replicated state machine of the lock service. Handles the lock commands and stores each
+ * lock's holder, waiters and leases. Each lock has a queue of requests, and the first
+ * request holds the lock.
  * <p>
- * {@link LeaseWatch} tells when a lease has ended. Only a lock that was released for
- * later also ends by the time of the group.
+ * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
+ * also expires by replicated time.
  * <p>
- * The state quota limits new claims only. The other commands add a bounded amount for
- * each process or claim, and refusing them would cost holders their locks.
+ * The state quota limits only new requests. The other commands add a bounded amount of
+ * state per process or request, and rejecting them would cost holders their locks.
  */
 public final class LockTable {
 
@@ -48,24 +48,30 @@ public final class LockTable {
 
 	static final String ASKED = "vr.lock.asked";
 
-	/** Claims that one command removes, so that others need not wait for long. */
+	/**
+	 * The maximum number of requests that one command removes, so that it does not hold
+	 * up other commands.
+	 */
 	private static final int MOST_REMOVED = 500;
 
 	private final ReplicatedMap<QueueKey, LockRequestId> queues;
 
 	private final ReplicatedMap<LockRequestId, LockRequest> claims;
 
-	/** Of sessions, and of claims that have one of their own. */
+	/** The leases of sessions, and of requests with an explicit lease. */
 	private final ReplicatedMap<LockRequestId, LockLease> leases;
 
-	/** Numbers of the claims that a session's process is to look at. */
+	/**
+	 * For each session, the sequence numbers of the requests that need its process's
+	 * attention.
+	 */
 	private final ReplicatedMap<UUID, List<Long>> asked;
 
 	private final FencingTokens tokens;
 
 	/**
-	 * Create a table that is empty in a new group.
-	 * @param state where it is kept
+	 * Create the table, which is empty in a new group.
+	 * @param state the replicated state that stores the table
 	 */
 	public LockTable(ReplicatedState state) {
 		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
@@ -120,7 +126,8 @@ public final class LockTable {
 			return LockResponse.of(Outcome.REFUSED);
 		}
 		this.queues.put(new QueueKey(command.lock(), context.opNumber()), id);
-		// If it has to wait, its own lease begins when its process has heard of the grant
+		// A request that has to wait starts its explicit lease only after its process
+		// learns of the grant
 		long leaseMillis = (holder == null) ? command.leaseMillis() : 0;
 		LockRequest claim = new LockRequest(command.lock(), command.owner(), context.opNumber(), leaseMillis,
 				RequestState.WAITING, 0, context.time().toEpochMilli(), 0, 0);
@@ -136,7 +143,8 @@ public final class LockTable {
 	}
 
 	/**
-	 * Have a process look at a claim, and tell what it does with the lock.
+	 * Ask a request's process to check the request and report whether it is using the
+	 * lock.
 	 */
 	private void ask(LockRequestId id) {
 		List<Long> numbers = new ArrayList<>(asked(id.session()));
@@ -195,7 +203,8 @@ public final class LockTable {
 		this.claims.put(command.id(), renewed);
 		lease(command.id(), renewed, context);
 		if (command.last()) {
-			// Replicas that restart count a lease anew. Nobody relies on this one
+			// A replica that restarts would time the lease from the beginning. A timer is
+			// safe here, because no holder relies on this lease
 			context.schedule(context.time().plusNanos(LeaseDeadline.watchedNanos(command.leaseMillis())),
 					new EndLease(command.id(), context.opNumber()));
 		}
@@ -265,8 +274,8 @@ public final class LockTable {
 	}
 
 	/**
-	 * Remove claims of a session.
-	 * @return whether there may be more
+	 * Remove a batch of a session's requests.
+	 * @return whether more requests may remain
 	 */
 	private boolean endSession(UUID session, CommandContext context) {
 		List<LockRequestId> some = this.claims
@@ -371,8 +380,9 @@ public final class LockTable {
 	}
 
 	/**
-	 * Remove a claim, and give its lock to the next one.
-	 * @return whether it had the lock
+	 * Remove a request. If it held the lock, grant the lock to the next request in the
+	 * queue.
+	 * @return whether the request held the lock
 	 */
 	private boolean remove(LockRequestId id, CommandContext context) {
 		LockRequest claim = claim(id);

@@ -18,15 +18,18 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client-side watcher that detects when this process's locks are wanted by others, or
- * lost. It listens to the change feed of the local replica; a process without a replica
- * long-polls the group.
+ * Client-side watcher that detects when this process's locks are contended or lost. It
+ * listens to the change feed of the local replica. A process without a replica long-polls
+ * the group instead.
  */
 final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 
 	private static final Log logger = LogFactory.getLog(LockWatcher.class);
 
-	/** A replica that is cut off tells nothing for so long. */
+	/**
+	 * The long-poll timeout, and therefore how long a partitioned replica can stay
+	 * silent.
+	 */
 	private static final long WAIT_MILLIS = 1000;
 
 	private static final long RETRY_MILLIS = 50;
@@ -43,21 +46,24 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 
 	private boolean listening;
 
-	/** Whose claims the group is asked for. */
+	/** The session whose requests are being watched. */
 	private volatile @Nullable LockSession session;
 
-	/** Whether the latest question for them has failed. */
+	/** Whether the latest poll failed. */
 	private volatile boolean failing;
 
-	/** Whether the next answer is acted on as a whole, also what is known of it. */
+	/**
+	 * Whether to process the next response in full, including the requests that are
+	 * already known.
+	 */
 	private boolean rechecking;
 
 	/**
-	 * Hear of nothing yet.
-	 * @param background a single thread
-	 * @param claims those of this process
-	 * @param wanted told of each claim whose lock others want, or have taken away
-	 * @param lost told of each claim that has its lock no more
+	 * Create a watcher, which is initially inactive.
+	 * @param background a single-threaded executor
+	 * @param claims the lock requests of this process
+	 * @param wanted called for each request whose lock is contended or was force-released
+	 * @param lost called for each request that no longer holds its lock
 	 */
 	LockWatcher(VrOperations operations, ScheduledExecutorService background,
 			Map<LockRequestId, LocalLockRequest> claims, Consumer<LocalLockRequest> wanted,
@@ -75,14 +81,15 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	}
 
 	/**
-	 * Whether a replica of this process tells what changes.
+	 * Return whether changes come from a local replica.
 	 */
 	boolean isListening() {
 		return this.listening;
 	}
 
 	/**
-	 * Whether it is heard if others want a lock, so that it may be kept.
+	 * Return whether contention is currently being detected, which is required for
+	 * caching locks.
 	 */
 	boolean isHeard() {
 		return !this.failing;
@@ -103,7 +110,8 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	}
 
 	/**
-	 * See what has become of a claim, unless a thread waits for it, which looks itself.
+	 * Check the state of a granted request. A request that is still waiting is checked by
+	 * its own thread.
 	 */
 	void look(LocalLockRequest claim) {
 		LockResponse heard = (claim.fencingToken() != 0) ? claim.heard() : null;
@@ -130,7 +138,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 		}
 		this.operations.submitQuery(new FindClaim(claim.id(), 0), options).whenComplete((found, failure) -> {
 			if (failure != null || found.opNumber() < claim.grantOpNumber()) {
-				// The replica of this process may not follow the group any more
+				// The local replica may be cut off from the group
 				this.background.schedule(() -> ask(claim, ReadOptions.linearizable()), RETRY_MILLIS,
 						TimeUnit.MILLISECONDS);
 			}
@@ -141,8 +149,8 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	}
 
 	/**
-	 * Ask for a session's claims until it ends, if no replica of this process tells what
-	 * becomes of them.
+	 * Watch a session's requests. Without a local replica, this long-polls the group
+	 * until the session ends.
 	 */
 	synchronized void askFor(LockSession open) {
 		if (open.isOpen() && this.session != open) {
@@ -154,9 +162,10 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	}
 
 	/**
-	 * Catch up on what the process may have missed: its replica may follow the group no
-	 * more, and the group may name a claim twice with no answer in between, and names
-	 * none whose session has ended. To be called regularly, by the background thread.
+	 * Catch up on changes that the process may have missed. The local replica may be cut
+	 * off from the group. The group may also flag the same request twice between two
+	 * polls, and it does not flag requests whose session has ended. Must be called
+	 * periodically, from the background thread.
 	 */
 	void recheck() {
 		LockSession open = this.session;

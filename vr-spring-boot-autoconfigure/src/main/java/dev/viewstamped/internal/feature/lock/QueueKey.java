@@ -1,11 +1,11 @@
 package dev.viewstamped.internal.feature.lock;
 
 /**
- * Map key that orders the requests (claims) in a lock's FIFO queue: lock name and
- * op-number. The claim that is first has the lock.
+ * Map key that orders the requests in a lock's FIFO queue. The first request holds the
+ * lock.
  *
- * @param lock the lock's name
- * @param opNumber op-number of the request, so that the queue is in the order of these
+ * @param lock the name of the lock
+ * @param opNumber the op-number of the request, which determines its queue position
  */
 record QueueKey(String lock, long opNumber) {
 

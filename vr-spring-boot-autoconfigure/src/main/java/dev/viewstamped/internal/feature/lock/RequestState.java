@@ -1,31 +1,37 @@
 package dev.viewstamped.internal.feature.lock;
 
 /**
- * State of a lock request (a claim) in the replicated lock table, such as waiting, in
- * use, cached by its holder, or expired.
+ * The state of a request in the replicated lock table, such as waiting, in use, cached by
+ * its holder, or expired.
  */
 enum RequestState {
 
-	/** A place in the queue. */
+	/** The request is waiting in the queue. */
 	WAITING,
 
 	/**
-	 * The lock, which its process may keep without using it until others want it.
+	 * The request holds the lock, which its process may cache until another process
+	 * requests it.
 	 */
 	KEPT,
 
-	/** The same, and others want it: its process has been asked whether it is in use. */
+	/**
+	 * As {@link #KEPT}, but the lock is contended, and the process has been asked whether
+	 * it is in use.
+	 */
 	ASKED,
 
-	/** The lock, which is in use until it is released. */
+	/** The request holds the lock, which is in use until it is released. */
 	USED,
 
-	/** The lock, until its lease runs out: it was released for then. */
+	/**
+	 * The request holds the lock until its lease expires, because of a delayed release.
+	 */
 	LEAVING,
 
 	/**
-	 * The lock, though its own lease has run out, since nobody else has wanted it. For as
-	 * long as the lease of a session its process may renew it.
+	 * The request's explicit lease has expired, but it still holds the lock because no
+	 * other request wanted it. Its process may renew it within one session lease period.
 	 */
 	LAPSED
 

@@ -1,6 +1,6 @@
 /**
- * Distributed locks: a table of locks in the replicated state, and the locks that a
- * process has in it.
+ * Distributed locks: the lock table in the replicated state, and the client side that
+ * manages a process's locks.
  */
 @NullMarked
 package dev.viewstamped.internal.feature.lock;

@@ -14,12 +14,13 @@ import dev.viewstamped.ReplicatedState;
  * Index of the HTTP sessions without a logged-in user, oldest first. These are the only
  * entries that the state quota evicts.
  * <p>
- * Earlier releases do not maintain the index. So it may list sessions that have since
- * ended or logged in, and it may lack sessions that such a primary created.
+ * Earlier releases do not maintain the index. It may therefore list sessions that have
+ * since ended or logged in, and it may lack sessions that were created while such a
+ * release was the primary.
  */
 final class AnonymousSessions {
 
-	/** Bounds the cost of looking for sessions that the index lacks. */
+	/** Bounds the cost of searching for sessions that are missing from the index. */
 	private static final int MAX_SCANNED = 500;
 
 	private static final int BATCH = 16;
@@ -43,9 +44,9 @@ final class AnonymousSessions {
 
 	/**
 	 * Return some of the oldest anonymous sessions, oldest first.
-	 * @param except the session that needs the space
+	 * @param except the session that needs the space, which is never returned
 	 * @param loggedIn the number of sessions with a logged-in user
-	 * @return the keys of the sessions; empty if there are none
+	 * @return the keys of the sessions, or an empty list if there are none
 	 */
 	List<UUID> oldest(UUID except, long loggedIn) {
 		List<UUID> unindexed = unindexed(except, loggedIn);
@@ -77,8 +78,8 @@ final class AnonymousSessions {
 	}
 
 	/**
-	 * Sample the sessions for anonymous ones that the index lacks. Keys are random, so
-	 * each caller starts at a different position.
+	 * Sample the sessions for anonymous ones that are missing from the index. Keys are
+	 * random, so each caller starts at a different position.
 	 */
 	private List<UUID> unindexed(UUID except, long loggedIn) {
 		if (this.sessions.size() <= loggedIn + this.index.size()) {

@@ -13,7 +13,7 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 
 /**
- * Converts session attributes to bytes and back, and reports those for which that fails.
+ * Serializes and deserializes session attributes, and reports those that fail.
  */
 public final class AttributeSerializer {
 
@@ -35,7 +35,7 @@ public final class AttributeSerializer {
 
 	/**
 	 * Serialize a value.
-	 * @throws IllegalArgumentException if that fails
+	 * @throws IllegalArgumentException if the value cannot be serialized
 	 */
 	byte[] write(String name, Object value) {
 		try {
@@ -50,8 +50,8 @@ public final class AttributeSerializer {
 	}
 
 	/**
-	 * Check that bytes which this instance has just written can be read.
-	 * @throws IllegalArgumentException if they cannot
+	 * Check that bytes that this instance has just serialized can be deserialized.
+	 * @throws IllegalArgumentException if deserialization fails
 	 */
 	void checkReadable(String name, byte[] bytes) {
 		try {
@@ -66,9 +66,8 @@ public final class AttributeSerializer {
 	}
 
 	/**
-	 * Deserialize a stored attribute.
-	 * @return the value, or {@code null} if it is unreadable, which is logged once per
-	 * cause
+	 * Deserialize a stored attribute. A failure is logged once per cause.
+	 * @return the value, or {@code null} if it is unreadable
 	 */
 	@Nullable Object read(String name, byte[] bytes) {
 		try {
@@ -93,7 +92,8 @@ public final class AttributeSerializer {
 	private static String causeOf(Throwable failure) {
 		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
 		if (cause instanceof OutOfMemoryError error) {
-			// Spring's converters wrap it, but it says nothing about the attribute
+			// Spring's converters wrap this error, but it does not mean that the
+			// attribute is invalid
 			throw error;
 		}
 		return cause.toString().lines().findFirst().orElse("");

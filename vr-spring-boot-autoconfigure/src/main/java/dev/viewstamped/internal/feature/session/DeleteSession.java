@@ -6,11 +6,11 @@ import dev.viewstamped.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Command to end an HTTP session, as when its user logs out.
+ * Command that deletes an HTTP session, for example on logout.
  *
- * @param id the session's id
- * @param session the session's key, which identifies it even if a concurrent request has
- * changed its id; {@code null} if the sender knows only the id
+ * @param id the session ID
+ * @param session the session key, which identifies the session even if a concurrent
+ * request has changed its ID, or {@code null} if the sender knows only the ID
  */
 public record DeleteSession(String id, @Nullable UUID session) implements Command<Void> {
 

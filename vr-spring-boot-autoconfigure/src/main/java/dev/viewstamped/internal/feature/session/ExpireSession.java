@@ -5,10 +5,10 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 
 /**
- * Command that ends an HTTP session if it was not used for too long, as a rule sent by
- * its timer.
+ * Command that expires an HTTP session if it has timed out. Normally sent by the
+ * session's timer.
  *
- * @param session the session
+ * @param session the session key
  */
 public record ExpireSession(UUID session) implements Command<Void> {
 

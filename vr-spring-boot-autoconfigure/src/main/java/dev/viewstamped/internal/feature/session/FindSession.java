@@ -4,9 +4,9 @@ import dev.viewstamped.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Query for an HTTP session; the answer is {@code null} if there is none.
+ * Query for an HTTP session. The result is {@code null} if there is no such session.
  *
- * @param id the session's id
+ * @param id the session ID
  */
 public record FindSession(String id) implements Query<@Nullable FoundSession> {
 

@@ -5,9 +5,9 @@ import java.util.List;
 import dev.viewstamped.Query;
 
 /**
- * Query for the ids of a user's HTTP sessions.
+ * Query for the IDs of a user's HTTP sessions.
  *
- * @param user the user's name
+ * @param user the user name
  */
 public record FindSessionsOfUser(String user) implements Query<List<String>> {
 

@@ -1,26 +1,26 @@
 package dev.viewstamped.internal.feature.session;
 
 /**
- * Replicated event that tells every instance that an HTTP session was created, was
- * deleted or has expired.
+ * Replicated event that notifies every instance that an HTTP session was created, was
+ * deleted or expired.
  *
- * @param kind which of these
- * @param id the session's id
- * @param session the session; as it was, if it has ended
+ * @param kind the kind of event
+ * @param id the session ID
+ * @param session the session, or its last state if it has ended
  */
 public record ReplicatedSessionEvent(Kind kind, String id, FoundSession session) {
 
 	/**
-	 * What has happened.
+	 * The kind of event.
 	 */
 	public enum Kind {
 
 		CREATED,
 
-		/** As when its user logs out. */
+		/** The session was deleted, for example on logout. */
 		DELETED,
 
-		/** It was not used for too long. */
+		/** The session timed out. */
 		EXPIRED
 
 	}

@@ -8,18 +8,20 @@ import dev.viewstamped.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Command to create an HTTP session, or to apply what one request has changed in it.
- * Requests at the same time keep each other's changes.
+ * Command that creates an HTTP session, or applies one request's changes to it.
+ * Concurrent requests preserve each other's changes.
  *
- * @param session the session, by what stays the same when its id changes
- * @param createdAt when it was created; {@code null} if it exists, or has ended since
- * @param id its new id; {@code null} if that has not changed
- * @param idleMillis how long before this command the session was used
- * @param timeoutMillis how long it is to be kept unused; {@code null} if that has not
- * changed, negative for ever
- * @param user name of the user who is logged in; {@code null} if that has not changed,
- * empty if nobody is
- * @param attributes the changed attributes, serialized; {@code null} for removed ones
+ * @param session the session key, which stays the same when the ID changes
+ * @param createdAt the creation time of a new session, or {@code null} for a session that
+ * was saved before
+ * @param id the new session ID, or {@code null} if unchanged
+ * @param idleMillis how long before this command the session was last accessed
+ * @param timeoutMillis the maximum inactive interval, {@code null} if unchanged, or a
+ * negative value if the session never expires
+ * @param user the name of the logged-in user, {@code null} if unchanged, or an empty
+ * string for an anonymous session
+ * @param attributes the changed attributes in serialized form, with {@code null} values
+ * for removed ones
  */
 public record SaveSession(UUID session, @Nullable Instant createdAt, @Nullable String id, long idleMillis,
 		@Nullable Long timeoutMillis, @Nullable String user,

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One attribute of an HTTP session, with lazy deserialization and dirty checking. An
- * unreadable attribute appears absent, but stays stored for instances that can read it
- * until it is set or removed.
+ * unreadable attribute appears to be absent. Until it is set or removed, it remains
+ * stored for instances that can read it.
  */
 public final class SessionAttribute {
 
@@ -17,7 +17,7 @@ public final class SessionAttribute {
 
 	private final AttributeSerializer serializer;
 
-	/** The bytes in the group; {@code null} if it has no such attribute. */
+	/** The bytes stored in the group, or {@code null} if the attribute is not stored. */
 	private byte @Nullable [] stored;
 
 	/**
@@ -26,17 +26,23 @@ public final class SessionAttribute {
 	 */
 	private byte @Nullable [] unmodified;
 
-	/** The last bytes that were checked to be readable. */
+	/** The most recent bytes that were verified to be readable. */
 	private byte @Nullable [] checked;
 
 	private @Nullable Object value;
 
 	private boolean loaded;
 
-	/** Whether the application has the value, and so may modify it at any time. */
+	/**
+	 * Whether the application holds a reference to the value, and may therefore modify it
+	 * at any time.
+	 */
 	private boolean tracked;
 
-	/** Whether the attribute was set or removed, even if to what it appeared to be. */
+	/**
+	 * Whether the attribute was set or removed, even if its apparent value did not
+	 * change.
+	 */
 	private boolean assigned;
 
 	public SessionAttribute(String name, AttributeSerializer serializer, byte @Nullable [] stored) {
@@ -51,7 +57,7 @@ public final class SessionAttribute {
 
 	/**
 	 * Return the value.
-	 * @param track whether each later save looks for changes inside it
+	 * @param track whether every later save checks the value for modifications
 	 */
 	public synchronized @Nullable Object get(boolean track) {
 		if (!this.loaded && this.stored != null) {
@@ -82,7 +88,8 @@ public final class SessionAttribute {
 	}
 
 	/**
-	 * Add the new bytes if the attribute has changed, or {@code null} if it was removed.
+	 * Add this attribute's change, if any, to the given map: the new bytes, or
+	 * {@code null} if it was removed.
 	 * @throws IllegalArgumentException if the value cannot be serialized and read back
 	 */
 	public synchronized void addChangeTo(Map<String, byte @Nullable []> changes) {

@@ -21,9 +21,9 @@ import org.springframework.http.MediaType;
  * Problem details (RFC 9457) for a request whose session could not be loaded or saved.
  * They are written directly, because an error page would need the session again.
  *
- * @param status the status of the response
- * @param code identifies the problem for programs
- * @param detail a fixed text, which needs no escaping
+ * @param status the HTTP status of the response
+ * @param code a machine-readable problem code
+ * @param detail a constant message that needs no escaping
  */
 record SessionProblem(HttpStatus status, String code, String detail) {
 

@@ -15,8 +15,9 @@ import jakarta.servlet.http.HttpSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the repository remembers across the dispatches of one HTTP request: its session,
- * which is loaded once, and its failures, so that it waits for the group only once.
+ * Repository state that spans the dispatches of one HTTP request. It caches the request's
+ * session so that it is loaded only once, and records failures so that the request waits
+ * for an unavailable group only once.
  */
 public final class SessionRequest {
 
@@ -40,8 +41,8 @@ public final class SessionRequest {
 	private volatile boolean servletReached;
 
 	/**
-	 * Return the request of this thread. Outside a request, nothing is remembered from
-	 * one call to the next.
+	 * Return the request that is bound to this thread. Outside a request, each call
+	 * returns a new, empty instance.
 	 */
 	public static SessionRequest current() {
 		SessionRequest current = CURRENT.get();
@@ -49,8 +50,8 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Make this the request of this thread.
-	 * @return restores the previous one
+	 * Bind this request to the current thread.
+	 * @return a callback that restores the previous binding
 	 */
 	Runnable bind() {
 		SessionRequest previous = CURRENT.get();
@@ -64,7 +65,7 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Make a call that may load the request's own session, on any thread.
+	 * Run a call that may load the request's own session. May be called from any thread.
 	 */
 	<T extends @Nullable Object> T resolve(Supplier<T> call) {
 		Runnable unbind = bind();
@@ -83,8 +84,9 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Find a session. Spring Session looks up the request's own one again at each commit,
-	 * and would send its old id to the browser if a concurrent login had replaced it.
+	 * Find a session, using the cached instance for the request's own session. Spring
+	 * Session looks that session up again on each commit, and would send the old ID to
+	 * the browser if a concurrent login had replaced it.
 	 */
 	public @Nullable ReplicatedSession find(String id, Function<String, @Nullable ReplicatedSession> loader) {
 		ReplicatedSession own = this.session;
@@ -103,8 +105,8 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Forget the request's own session, if it has the given id.
-	 * @return its key, or {@code null} if the id is that of another session
+	 * Drop the request's cached session if it has the given ID.
+	 * @return the session key, or {@code null} if the ID belongs to another session
 	 */
 	public @Nullable UUID forget(String id) {
 		ReplicatedSession own = this.session;
@@ -116,7 +118,7 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Call the group, unless an earlier call of this request has timed out.
+	 * Call the group, unless an earlier call for this request timed out.
 	 */
 	public <T extends @Nullable Object> @Nullable T send(Supplier<T> call) {
 		VrException earlier = this.failure;
@@ -143,7 +145,7 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Whether a write has failed and the response is an error. Another attempt to save
+	 * Return whether a write failed and the response is an error. Another attempt to save
 	 * would only break the error page.
 	 */
 	public boolean isReportingFailure() {
@@ -155,8 +157,8 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Return the failed call to the group that caused an exception, or {@code null} if
-	 * the exception has another cause.
+	 * Return the failure of a call to the group that caused the given exception, or
+	 * {@code null} if the exception has another cause.
 	 */
 	@Nullable VrException failureBehind(Throwable thrown) {
 		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
@@ -172,7 +174,7 @@ public final class SessionRequest {
 	}
 
 	/**
-	 * Whether a write failed after the application may have acted on the request.
+	 * Return whether a write failed after the application may have acted on the request.
 	 */
 	boolean hasWriteFailedAfterServlet() {
 		return this.writeFailed && this.servletReached;

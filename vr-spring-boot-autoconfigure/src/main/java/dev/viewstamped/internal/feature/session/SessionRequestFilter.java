@@ -20,9 +20,9 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.http.HttpStatus;
 
 /**
- * Servlet filter around Spring Session's filter. It limits a request to one wait for an
- * unavailable group, answers session failures with problem details, and saves the session
- * when an asynchronous request completes without a dispatch.
+ * Servlet filter that wraps Spring Session's filter. It limits a request to one wait for
+ * an unavailable group, responds to session failures with problem details, and saves the
+ * session when an asynchronous request completes without a dispatch.
  */
 public final class SessionRequestFilter implements Filter {
 
@@ -33,16 +33,17 @@ public final class SessionRequestFilter implements Filter {
 	private final Supplier<? extends Filter> sessionFilter;
 
 	/**
-	 * Create a filter, to be registered immediately before Spring Session's.
-	 * @param sessionFilter supplies Spring Session's filter, from the first request on
+	 * Create a new filter, which must be registered immediately before Spring Session's.
+	 * @param sessionFilter supplies Spring Session's filter, and is not called before the
+	 * first request
 	 */
 	public SessionRequestFilter(Supplier<? extends Filter> sessionFilter) {
 		this.sessionFilter = sessionFilter;
 	}
 
 	/**
-	 * Create the companion filter, which notes that a request has reached its servlet.
-	 * @return a filter to be registered after all others
+	 * Create the companion filter, which records that a request has reached its servlet.
+	 * @return a filter that must be registered after all others
 	 */
 	public static Filter lastInChain() {
 		return (request, response, chain) -> {
@@ -101,8 +102,9 @@ public final class SessionRequestFilter implements Filter {
 	}
 
 	/**
-	 * Spring Session saves at the end of a dispatch, but none follows
-	 * {@code AsyncContext.complete()}. This passes through its filter once more.
+	 * Passes the request through Spring Session's filter once more on completion. Spring
+	 * Session saves at the end of a dispatch, but no dispatch follows
+	 * {@code AsyncContext.complete()}.
 	 */
 	private final class SaveOnCompletion implements AsyncListener {
 

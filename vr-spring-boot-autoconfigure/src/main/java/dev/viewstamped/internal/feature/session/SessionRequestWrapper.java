@@ -15,14 +15,16 @@ import org.jspecify.annotations.Nullable;
 final class SessionRequestWrapper extends HttpServletRequestWrapper {
 
 	/**
-	 * Spring MVC looks up the session in these methods for every request, and has no
-	 * setting that avoids the first. Both work without a session.
+	 * Spring MVC looks up the session in these methods for every request, and the first
+	 * lookup cannot be disabled. Both methods work without a session.
 	 */
 	private static final Set<String> INCIDENTAL_CALLERS = Set.of(
 			"org.springframework.web.servlet.support.AbstractFlashMapManager.retrieveAndUpdate",
 			"org.springframework.web.servlet.FrameworkServlet.publishRequestHandledEvent");
 
-	/** Other requests must fail before their controller has any effect. */
+	/**
+	 * Requests with any other method must fail before their controller has any effect.
+	 */
 	private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
 	private final SessionRequest state;

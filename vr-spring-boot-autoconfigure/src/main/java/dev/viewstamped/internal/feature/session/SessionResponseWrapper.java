@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Response wrapper that withholds a content length of zero if the request uses a session.
- * Tomcat sends such a response early, and Spring Session does not notice: the session
- * would be saved too late, and its cookie never sent.
+ * Response wrapper that suppresses a content length of zero if the request uses a
+ * session. Tomcat commits such a response early without Spring Session noticing, so the
+ * session would be saved too late and its cookie would never be sent.
  */
 final class SessionResponseWrapper extends HttpServletResponseWrapper {
 

@@ -24,22 +24,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Replica-side store of HTTP sessions: handles the commands and queries that save, find,
- * delete and expire them in replicated maps. The group alone decides when a session has
- * ended, in replicated time, so that a copy whose clock is wrong logs nobody out.
+ * Replica-side store for HTTP sessions. Handles the commands and queries that save, find,
+ * delete and expire sessions in replicated maps. Only the group decides when a session
+ * has expired, based on replicated time, so an instance with a wrong clock cannot log
+ * users out.
  */
 public final class SessionStore implements GroupExtension {
 
-	/** So that one log entry can say what there was in a session that has ended. */
+	/**
+	 * Keeps a session small enough for one log entry to carry its content when it ends.
+	 */
 	private static final int MOST_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
 
 	/** Bounds the cost of a lookup for a user who has many sessions. */
 	private static final int MAX_COMPARED_SESSIONS = 16;
 
-	/** A lower bound of what a session takes in the state, without its attributes. */
+	/** A lower bound for the size of a session in the state, excluding its attributes. */
 	private static final int MIN_SESSION_BYTES = 256;
 
-	/** The first one in the order of keys. */
+	/** The smallest UUID in key order. */
 	private static final UUID LEAST = new UUID(0, 0);
 
 	private final ReplicatedMap<UUID, StoredSession> sessions;
@@ -55,8 +58,8 @@ public final class SessionStore implements GroupExtension {
 	private final transient AtomicLong evictions = new AtomicLong();
 
 	/**
-	 * Create a store.
-	 * @param state has the maps
+	 * Create a new store.
+	 * @param state the replicated state that holds the maps
 	 */
 	public SessionStore(ReplicatedState state) {
 		this.sessions = state.map("vr.sessions", UUID.class, StoredSession.class);
@@ -67,7 +70,8 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Return how many anonymous sessions were evicted while this replica was the primary.
+	 * Return the number of anonymous sessions that were evicted while this replica was
+	 * the primary.
 	 * @return the number of evictions
 	 */
 	public long evictions() {
@@ -84,7 +88,7 @@ public final class SessionStore implements GroupExtension {
 		UUID key = command.session();
 		StoredSession before = this.sessions.get(key);
 		if (before != null && before.hasEnded(context.time())) {
-			// Its timer is late
+			// The expiry timer is overdue
 			end(Kind.EXPIRED, key, before, context);
 			return;
 		}
@@ -95,7 +99,7 @@ public final class SessionStore implements GroupExtension {
 			before = new StoredSession(command.id(), command.createdAt(), Instant.EPOCH, 0, "", 0, null, null);
 		}
 		else {
-			// Who logs out wins over requests that are still under way
+			// A logout takes precedence over requests that are still in flight
 			return;
 		}
 		long attributeCount = this.attributes.size();
@@ -122,7 +126,7 @@ public final class SessionStore implements GroupExtension {
 		boolean sameEntries = command.createdAt() == null && after.user().equals(before.user())
 				&& this.attributes.size() <= attributeCount;
 		if (sameEntries && moreBytes <= 0) {
-			// A full state must not let a session expire that is in use
+			// An exhausted quota must not cause an active session to expire
 			internal.exemptFromQuota();
 			return;
 		}
@@ -132,9 +136,10 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Evict anonymous sessions, oldest first, until the changes of a command fit.
+	 * Evict anonymous sessions, oldest first, until the command's changes fit within the
+	 * quota.
 	 * @param key the session that needs the space
-	 * @return whether they fit
+	 * @return whether the changes fit
 	 */
 	private boolean evictFor(UUID key, InternalCommandContext context) {
 		long excessBytes = context.quotaExcessBytes();
@@ -194,7 +199,8 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Whether another session of the same user may have been used later than this one.
+	 * Return whether another session of the same user may have been used more recently
+	 * than this one.
 	 */
 	private boolean isSuperseded(UUID key, StoredSession session) {
 		String user = session.user();
@@ -215,7 +221,7 @@ public final class SessionStore implements GroupExtension {
 
 	/**
 	 * Set or remove an attribute.
-	 * @return by how many bytes the session has grown
+	 * @return the change in the session's size, in bytes
 	 */
 	private int change(AttributeKey key, byte @Nullable [] value) {
 		byte[] before = this.attributes.get(key);
@@ -229,7 +235,8 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Whether there is a timer that is due in time. One whose command has failed is gone.
+	 * Return whether a pending timer fires no later than the session expires. An overdue
+	 * timer does not count, because its command may have failed.
 	 */
 	private static boolean hasTimer(StoredSession session, Instant end, Instant now) {
 		Instant due = session.timerAt();
@@ -237,8 +244,8 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Keep a session unless its time is over, and have a timer look after it then. Its
-	 * use only moves that time away, so it costs no timer.
+	 * Store a session and make sure that it has an expiry timer, or end it if it has
+	 * already expired. An access only postpones the expiry, so it needs no new timer.
 	 */
 	private void keep(UUID key, StoredSession session, CommandContext context) {
 		Instant end = session.end();
@@ -293,14 +300,14 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Key of an attribute. Those of a session stand side by side.
+	 * Key of an attribute. The attributes of a session are adjacent in key order.
 	 */
 	record AttributeKey(UUID session, String name) {
 
 	}
 
 	/**
-	 * Key of a session in the index of users.
+	 * Key of a session in the user index.
 	 */
 	record UserKey(String user, UUID session) {
 

@@ -9,32 +9,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * Metadata of an HTTP session in the replicated state, without its attributes.
  *
- * @param id the id that its browser has
- * @param createdAt when it was created, by the clock of the copy that did it
- * @param usedAt when it was used, as far as the group was told, in replicated time
- * @param timeoutMillis how long it is kept unused; negative for ever
- * @param user name of the user who is logged in; empty if nobody is
- * @param attributeBytes size of its attributes
- * @param timer the timer that looks after it; {@code null} if there is none
- * @param timerAt when that timer is due
+ * @param id the session ID that the browser holds
+ * @param createdAt the creation time, by the clock of the instance that created the
+ * session
+ * @param usedAt the last access time that was reported to the group, in replicated time
+ * @param timeoutMillis the maximum inactive interval, or a negative value if the session
+ * never expires
+ * @param user the name of the logged-in user, or an empty string for an anonymous session
+ * @param attributeBytes the total size of the attributes
+ * @param timer the ID of the expiry timer, or {@code null} if there is none
+ * @param timerAt when the expiry timer is due
  */
 public record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutMillis, String user,
 		int attributeBytes, @Nullable UUID timer, @Nullable Instant timerAt) {
 
-	/** The part of the time-out that may pass before the group is told of a use. */
+	/**
+	 * The timeout divided by this number gives the interval at which accesses are
+	 * reported to the group.
+	 */
 	private static final int USE_INTERVALS = 10;
 
 	/**
-	 * How long a session may be used before the group has to be told.
+	 * Return how long a session may be accessed without reporting the access to the
+	 * group.
 	 */
 	public static Duration useInterval(Duration timeout) {
 		return timeout.dividedBy(USE_INTERVALS);
 	}
 
 	/**
-	 * When a session ends if the group hears of no use until then. It may have been used
-	 * after the last use that the group was told of.
-	 * @return the time; {@code null} if that is never
+	 * Return when a session expires if no further access is reported. The result allows
+	 * for unreported accesses after the last reported one.
+	 * @return the expiry time, or {@code null} if the session never expires
 	 */
 	public static @Nullable Instant end(Instant usedAt, Duration timeout) {
 		return (timeout.isNegative() || timeout.isZero()) ? null : usedAt.plus(timeout).plus(useInterval(timeout));
@@ -50,10 +56,10 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 	}
 
 	/**
-	 * The session after a request.
-	 * @param command what the request has changed
+	 * Return this session with a request's changes applied.
+	 * @param command the request's changes
 	 * @param now the time of the command
-	 * @param moreBytes by how much its attributes have grown
+	 * @param moreBytes the change in the size of the attributes
 	 */
 	StoredSession changedBy(SaveSession command, Instant now, int moreBytes) {
 		Instant used = now.minusMillis(command.idleMillis());

@@ -1,6 +1,6 @@
 /**
- * HTTP sessions in replicated maps: a repository for Spring Session, and the handlers of
- * its commands.
+ * HTTP sessions stored in replicated maps: the support classes for the Spring Session
+ * repository, and the handlers for its commands.
  */
 @NullMarked
 package dev.viewstamped.internal.feature.session;

@@ -16,21 +16,27 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fires scheduled commands at the primary: waits until timers are due, and submits one
- * trigger command for each. The replicas decide what is due, so that it may send too
- * many.
+ * Fires scheduled commands on the primary. Waits until timers are due, and submits one
+ * trigger command for each. The replicated state determines which timers are due, so
+ * surplus triggers are harmless.
  */
 public final class TimerDispatcher implements LongConsumer {
 
-	/** The wall clock may be set, or others may have to tell the group's time. */
+	/**
+	 * Bounds each wait, because the wall clock may be adjusted, or the group's time may
+	 * come from other members' clocks.
+	 */
 	private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** How soon a new primary finds out that it has to see to what is due. */
+	/**
+	 * The polling interval on a backup, which determines how quickly a new primary takes
+	 * over due timers.
+	 */
 	private static final long TAKEOVER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private static final int MOST_AT_ONCE = 64;
 
-	/** Commands of users wait this long at most for timers that are late, as a rule. */
+	/** The typical maximum time for which overdue timers delay application commands. */
 	private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private static final Log logger = LogFactory.getLog(TimerDispatcher.class);
@@ -45,7 +51,7 @@ public final class TimerDispatcher implements LongConsumer {
 
 	private volatile long dueNanos = Long.MAX_VALUE;
 
-	/** Whether the timers have changed since a batch was sent. */
+	/** Whether the timers have changed since the last batch was sent. */
 	private volatile boolean changed;
 
 	private volatile @Nullable Thread thread;
@@ -58,16 +64,19 @@ public final class TimerDispatcher implements LongConsumer {
 
 	private long sentNanos;
 
-	/** What the quickest batch took since the last one of a single timer. */
+	/**
+	 * The shortest batch duration since the last single-timer batch, as an estimate of
+	 * the commit latency.
+	 */
 	private long commitNanos;
 
 	/**
-	 * Create a dispatcher.
-	 * @param client sends the commands
-	 * @param timeout how long each of them waits for an answer
-	 * @param primary whether the replica of this process is the primary
-	 * @param wallClockNanos the wall clock as far as a quorum agrees, in nanoseconds of
-	 * the Unix epoch
+	 * Create a new dispatcher.
+	 * @param client the client that sends the trigger commands
+	 * @param timeout the timeout for each trigger command
+	 * @param primary returns whether the local replica is the primary
+	 * @param wallClockNanos the wall-clock time that a quorum agrees on, in nanoseconds
+	 * since the Unix epoch
 	 */
 	public TimerDispatcher(VrClient client, Duration timeout, BooleanSupplier primary, LongSupplier wallClockNanos) {
 		this.client = client;
@@ -77,8 +86,8 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * The timers have changed.
-	 * @param nextNanos when the next one is due, in nanoseconds of the Unix epoch
+	 * Handle a change to the timers.
+	 * @param nextNanos when the next timer is due, in nanoseconds since the Unix epoch
 	 */
 	@Override
 	public void accept(long nextNanos) {
@@ -95,8 +104,8 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * Wait until there may be something to do, and do it. To be called again and again,
-	 * on one thread.
+	 * Wait until timers may be due, and fire them. Must be called in a loop, from a
+	 * single thread.
 	 */
 	public void run() {
 		this.thread = Thread.currentThread();
@@ -105,9 +114,9 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * Send commands for what is due. {@link #run()} calls this when it is time to, and
-	 * earlier calls do no harm.
-	 * @return nanoseconds for which there is nothing to do, unless something happens
+	 * Send trigger commands for the timers that are due. {@link #run()} calls this at the
+	 * right time, and earlier calls are harmless.
+	 * @return how long the caller may sleep unless it is woken, in nanoseconds
 	 */
 	public long send() {
 		if (!this.batch.isDone()) {
@@ -120,7 +129,7 @@ public final class TimerDispatcher implements LongConsumer {
 			return Math.min(early, LONGEST_WAIT_NANOS);
 		}
 		if (this.size > 0 && !this.changed && now - this.sentNanos >= 0 && now - this.sentNanos < LONGEST_WAIT_NANOS) {
-			// What was sent was in vain
+			// The last batch had no effect, so back off
 			return LONGEST_WAIT_NANOS - (now - this.sentNanos);
 		}
 		if (!this.primary.getAsBoolean()) {
@@ -142,9 +151,10 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * As many as take little longer than two commits, which hold up nobody: the first
-	 * timer may begin a flush of the disk that the others have to wait for.
-	 * @param tookNanos what the last batch took
+	 * Return the size of the next batch, such that it takes only slightly longer than two
+	 * commits. Two are allowed because the first timer may start a disk flush that the
+	 * others must wait for, which does not delay other commands.
+	 * @param tookNanos the duration of the last batch
 	 */
 	private int nextSize(long tookNanos) {
 		this.commitNanos = (this.size == 1) ? tookNanos : Math.min(this.commitNanos, tookNanos);

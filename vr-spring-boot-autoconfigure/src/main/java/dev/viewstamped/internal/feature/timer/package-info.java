@@ -1,5 +1,5 @@
 /**
- * Timers: has the primary execute commands whose time has come.
+ * Timers, which make the primary execute scheduled commands when they are due.
  */
 @NullMarked
 package dev.viewstamped.internal.feature.timer;

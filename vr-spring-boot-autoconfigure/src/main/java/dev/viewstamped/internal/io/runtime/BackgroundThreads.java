@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thread pools that run a replica's work off its event loop: long tasks, short tasks,
- * queries and commands. Each incarnation has its own. Results come back through the
- * mailbox. Once closed, it begins no more work and hands over no more results.
+ * queries and commands. Each incarnation has its own pools. Results return through the
+ * mailbox. Once closed, the pools start no new work and deliver no more results.
  */
 final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 
@@ -104,8 +104,8 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 	}
 
 	/**
-	 * Begin no more work. What is being worked at goes on and has no effect. Called on
-	 * the loop, as {@link #run}.
+	 * Stop starting new work. Running tasks continue, but their results are discarded.
+	 * Must be called on the loop, like {@link #run}.
 	 */
 	@Override
 	public void close() {

@@ -3,35 +3,37 @@ package dev.viewstamped.internal.io.runtime;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
 /**
- * Keeps a replica from bootstrapping a new, empty group when a record outside the members
- * shows that the group already existed. When all members start without state, none of
- * them can tell a new group from one that has lost its state.
+ * Prevents a replica from bootstrapping a new, empty group when an external record shows
+ * that the group already existed. When all members start without state, none of them can
+ * distinguish a new group from one that has lost its state.
  */
 @FunctionalInterface
 public interface BootstrapGuard {
 
 	/**
-	 * Whether this replica may take part in forming a new, empty group, as far as this
-	 * guard knows. Asked once, when the replica is created; may block for some seconds.
-	 * @return {@code false} if there was a group
+	 * Return whether this guard allows the replica to take part in bootstrapping a new,
+	 * empty group. Called once, when the replica is created, and may block for a few
+	 * seconds.
+	 * @return {@code false} if a group already existed
 	 */
 	boolean mayForm();
 
 	/**
-	 * Whether nobody else can know of a group that this guard does not know of. If so,
-	 * the replica does not wait for others that do.
-	 * @return {@code false} unless overridden
+	 * Return whether this guard is authoritative, meaning that no member can know of a
+	 * group that the guard does not. If so, the replica does not wait for other members
+	 * that might know of one.
+	 * @return {@code false} by default
 	 */
 	default boolean knowsAll() {
 		return false;
 	}
 
 	/**
-	 * Whether a replica may take traffic as far as this guard goes. If commands were
-	 * acknowledged before it knows of a new group, and all members lost their state,
-	 * nothing would tell of it.
-	 * @param replica the replica
-	 * @return {@code true} unless overridden
+	 * Return whether this guard allows the replica to accept traffic. If commands were
+	 * acknowledged before the guard recorded a new group, and all members then lost their
+	 * state, the loss would go undetected.
+	 * @param replica the replica's report
+	 * @return {@code true} by default
 	 */
 	default boolean admitsTraffic(ReplicaReport replica) {
 		return true;

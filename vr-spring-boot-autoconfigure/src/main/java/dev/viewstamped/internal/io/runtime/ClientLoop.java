@@ -14,8 +14,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event loop handler of a client-only application: feeds calls, replies and timer ticks
- * to its client session, and publishes its status.
+ * Event loop handler for a client-only application. Feeds calls, replies and timer ticks
+ * to the client session, and publishes its status.
  */
 final class ClientLoop implements EventLoop.Handler {
 

@@ -24,8 +24,8 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
- * Runtime of an application without a replica: a client of the group with its links and
- * its event loop. Safe for use by any thread.
+ * Runtime for an application without a replica: a client of the group, with its
+ * connections and event loop. Thread-safe.
  */
 public final class ClientRuntime implements NodeRuntime {
 
@@ -104,7 +104,7 @@ public final class ClientRuntime implements NodeRuntime {
 	}
 
 	/**
-	 * Refuse what operators ask: members would not take it from a client.
+	 * Reject all operator requests, because members do not accept them from a client.
 	 */
 	@Override
 	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,

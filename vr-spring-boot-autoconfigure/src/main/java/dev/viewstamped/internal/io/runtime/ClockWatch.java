@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import org.apache.commons.logging.Log;
 
 /**
- * Logs which members' wall clocks differ from those of a quorum.
+ * Logs a warning when a member's wall clock deviates from those of a quorum.
  */
 final class ClockWatch {
 

@@ -34,8 +34,8 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Add a completion; it begins with the next {@link #flush()}.
-	 * @param completion what completes a future
+	 * Queue a completion to run on the next {@link #flush()}.
+	 * @param completion the task that completes a future
 	 */
 	void add(Runnable completion) {
 		this.pending.add(completion);
@@ -62,7 +62,7 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Let the threads end once all completions have run.
+	 * Let the threads exit once all completions have run.
 	 */
 	void close() {
 
@@ -79,7 +79,7 @@ final class CompletionThreads {
 		}
 
 		catch (OutOfMemoryError ex) {
-			// There is no thread to be had now. The next tick asks again
+			// No thread can be created right now. The next tick retries
 			this.runners.decrementAndGet();
 		}
 	}

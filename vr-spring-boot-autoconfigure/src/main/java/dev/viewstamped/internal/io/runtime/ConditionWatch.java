@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Logs why a replica or client is unavailable once the problem has outlasted a grace
- * period, and logs when it is resolved. Every start and every restart recovers, so that
- * is no warning before it takes long. What takes long is followed by its progress.
+ * period, and logs when it is resolved. Recovery is part of every start, so it is logged
+ * as a warning only if it takes a long time. Progress is logged while a condition
+ * persists.
  */
 final class ConditionWatch {
 
@@ -38,8 +39,8 @@ final class ConditionWatch {
 
 	/**
 	 * Create a watch.
-	 * @param log where to write
-	 * @param graceNanos how long a condition must last to be worth a line
+	 * @param log the log to write to
+	 * @param graceNanos how long a condition must last before it is logged
 	 */
 	ConditionWatch(Log log, long graceNanos) {
 		this.log = log;

@@ -3,21 +3,21 @@ package dev.viewstamped.internal.io.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Status of a controller that manages the group, such as a Kubernetes reconciler: its
- * last action, and what blocks it.
+ * Status of a controller that manages the group, such as a Kubernetes reconciler.
  *
- * @param name name of the controller
- * @param lastAction what it has done last; {@code null} if nothing yet
- * @param blocked what keeps it from what there is to do; {@code null} if nothing does, or
- * there is nothing to do here
+ * @param name the name of the controller
+ * @param lastAction the controller's most recent action, or {@code null} if there has
+ * been none
+ * @param blocked the reason why it cannot proceed, or {@code null} if it is not blocked
+ * or has nothing to do on this replica
  */
 public record ControllerReport(String name, @Nullable String lastAction, @Nullable Blocked blocked) {
 
 	/**
-	 * What keeps a controller from going on.
+	 * The reason why a controller cannot proceed.
 	 *
-	 * @param code a short name of the reason
-	 * @param message what was found, and what to do about it
+	 * @param code a short identifier for the reason
+	 * @param message a description of the problem and its remedy
 	 */
 	public record Blocked(String code, String message) {
 

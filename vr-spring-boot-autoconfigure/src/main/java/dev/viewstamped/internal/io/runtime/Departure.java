@@ -1,15 +1,17 @@
 package dev.viewstamped.internal.io.runtime;
 
 /**
- * Tells whether a member that stops leaves the group for good, or is restarted.
+ * Determines whether a stopping member is leaving the group permanently or is only
+ * restarting.
  */
 @FunctionalInterface
 public interface Departure {
 
 	/**
-	 * Whether the member is to be replaced, as far as is known now. Never blocks for
+	 * Return whether the member is currently expected to be replaced. Never blocks for
 	 * long.
-	 * @return {@code true} if it should stay until the group has gone on without it
+	 * @return {@code true} if the member should keep running until the group has removed
+	 * it
 	 */
 	boolean isExpected();
 

@@ -12,8 +12,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Delays the application's shutdown, up to a timeout, until this replica can stop safely,
- * and first hands over the primary's role.
+ * Delays the application's shutdown, up to a timeout, until this replica can stop safely.
+ * A primary transfers leadership first.
  */
 final class Drain {
 
@@ -35,10 +35,10 @@ final class Drain {
 
 	/**
 	 * Create a drain.
-	 * @param reports the node at this moment
-	 * @param handOver makes the replica give its role to another member
-	 * @param rule what is to be done
-	 * @param running whether the replica still runs
+	 * @param reports the supplier of the node's current report
+	 * @param handOver the callback that transfers leadership to another member
+	 * @param rule the policy that decides the next step
+	 * @param running whether the replica is still running
 	 * @param nanoTime a monotonic clock in nanoseconds
 	 */
 	Drain(Supplier<NodeReport> reports, Runnable handOver, DrainRule rule, BooleanSupplier running,
@@ -51,9 +51,9 @@ final class Drain {
 	}
 
 	/**
-	 * Wait.
-	 * @param timeout how long at most
-	 * @return whether the others can do without the replica
+	 * Wait until the replica can stop safely.
+	 * @param timeout the maximum time to wait
+	 * @return whether the other members can continue without this replica
 	 */
 	boolean await(Duration timeout) {
 		long begin = this.nanoTime.getAsLong();

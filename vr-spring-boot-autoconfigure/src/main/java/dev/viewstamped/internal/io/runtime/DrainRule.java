@@ -11,8 +11,8 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
- * Graceful shutdown policy: decides whether a stopping replica must hand over the primary
- * role, wait for other members, or may exit.
+ * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,
+ * must wait for other members, or may exit.
  */
 final class DrainRule {
 
@@ -24,8 +24,9 @@ final class DrainRule {
 
 	/**
 	 * Create a rule.
-	 * @param viewChangeTimeoutNanos silence after which a member counts as out of contact
-	 * @param departure whether the group is to go on without this member
+	 * @param viewChangeTimeoutNanos the time without a message after which a member
+	 * counts as out of contact
+	 * @param departure whether this member is leaving the group permanently
 	 */
 	DrainRule(long viewChangeTimeoutNanos, Departure departure) {
 		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
@@ -33,8 +34,8 @@ final class DrainRule {
 	}
 
 	/**
-	 * What is to be done now.
-	 * @param report the node
+	 * Decide the next step.
+	 * @param report the node's current report
 	 * @return the step
 	 */
 	Step next(NodeReport report) {
@@ -54,11 +55,11 @@ final class DrainRule {
 	private Step restart(NodeReport report, ReplicaReport replica) {
 		List<String> missing = new ArrayList<>();
 		List<Integer> others = others(report, replica, missing);
-		// Those that are heard and have no state do not count
+		// Members that are in contact but have no state do not count
 		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
 		int needed = Math.min(replica.quorum().needed(), replica.configuration().size() - 1);
 		boolean allStop = areAllStopping(replica);
-		// Once is enough: those that stop together must not wait for each other
+		// Latch the result, so that members that stop together do not wait for each other
 		this.othersSuffice |= normal >= needed || allStop;
 		if (!this.othersSuffice && !canBeReplaced(replica, others.size(), needed)) {
 			return Step.done("the members needed for a quorum without it are not expected to return");
@@ -74,7 +75,8 @@ final class DrainRule {
 	}
 
 	/**
-	 * Whether those that are heard, be it for the last time, all stop.
+	 * Return whether all members in recent contact are stopping, including any that have
+	 * already sent their last message.
 	 */
 	private boolean areAllStopping(ReplicaReport replica) {
 		List<PeerReport> heard = replica.peers()
@@ -85,9 +87,10 @@ final class DrainRule {
 	}
 
 	/**
-	 * Whether members that are away may come back and take the state from those that are
-	 * here. Too few of these have nothing to give. And where all members are on one
-	 * machine, it is people who start them, and who wait for this one to stop.
+	 * Return whether absent members can be expected to return and recover from the
+	 * remaining ones. They cannot recover if too few members remain. If all members are
+	 * on one machine, absent ones are assumed to be started manually, by a person who is
+	 * waiting for this member to stop.
 	 */
 	private static boolean canBeReplaced(ReplicaReport replica, int others, int needed) {
 		return replica.quorum().reachable() >= needed && (others >= needed || !isOnOneMachine(replica.configuration()));
@@ -102,7 +105,7 @@ final class DrainRule {
 	}
 
 	/**
-	 * Whether the others would lose anything with this replica.
+	 * Return whether the other members depend on this replica in any way.
 	 */
 	private static boolean isOfUse(ReplicaReport replica) {
 		boolean member = replica.configuration().contains(replica.memberId())
@@ -146,26 +149,26 @@ final class DrainRule {
 	}
 
 	/**
-	 * What a step is.
+	 * The kind of a step.
 	 */
 	enum Kind {
 
-		/** Give the role of the primary to another member. */
+		/** Transfer leadership to another member. */
 		HAND_OVER,
 
-		/** Go on as a member. */
+		/** Keep running as a member. */
 		WAIT,
 
-		/** Nothing is left to do. */
+		/** Stop now. */
 		DONE
 
 	}
 
 	/**
-	 * A step.
+	 * A step of the drain.
 	 *
-	 * @param kind what it is
-	 * @param reason what is waited for, or why nothing is
+	 * @param kind the kind of step
+	 * @param reason what the replica is waiting for, or why it does not need to wait
 	 */
 	record Step(Kind kind, String reason) {
 

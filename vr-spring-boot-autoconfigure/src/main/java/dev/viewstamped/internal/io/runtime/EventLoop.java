@@ -18,13 +18,13 @@ final class EventLoop {
 	static final long TICK_NANOS = 5_000_000;
 
 	/**
-	 * What {@link Handler#batch()} is unless a handler knows better.
+	 * The default for {@link Handler#batch()}.
 	 */
 	static final int BATCH = 128;
 
 	/**
-	 * So many are taken at once where the loop is behind with its work, so that messages
-	 * of other members do not wait for all of it.
+	 * The batch size when the loop has a backlog. It is bounded so that messages from
+	 * other members do not wait for the entire backlog.
 	 */
 	static final int LARGEST_BATCH = 1024;
 
@@ -42,7 +42,7 @@ final class EventLoop {
 
 	private long lastTickNanos;
 
-	/** Whether the last round has left something to do without further events. */
+	/** Whether the last round left work that does not depend on further events. */
 	private boolean unfinished;
 
 	/**
@@ -67,22 +67,22 @@ final class EventLoop {
 	}
 
 	/**
-	 * Whether somebody takes events.
-	 * @return {@code true} from the start until the loop stops
+	 * Return whether the loop is processing events.
+	 * @return {@code true} if the loop has been started and has not stopped
 	 */
 	boolean isRunning() {
 		return this.running && this.thread.getState() != Thread.State.NEW;
 	}
 
 	/**
-	 * Events have been put into the mailbox.
+	 * Wake the loop after events were added to the mailbox.
 	 */
 	void wake() {
 		this.mailbox.wake();
 	}
 
 	/**
-	 * Let the current round be the last one. Does not wait.
+	 * Stop the loop after the current round, without waiting.
 	 */
 	void requestStop() {
 		this.running = false;
@@ -90,9 +90,9 @@ final class EventLoop {
 	}
 
 	/**
-	 * Let the current round end and wait for the thread.
-	 * @param timeout how long to wait
-	 * @return whether the thread has ended
+	 * Stop the loop after the current round and wait for its thread to exit.
+	 * @param timeout the maximum time to wait
+	 * @return whether the thread has exited
 	 */
 	boolean stop(Duration timeout) {
 		requestStop();
@@ -113,8 +113,8 @@ final class EventLoop {
 		try {
 			this.time.look();
 			this.handler.start();
-			// The first batch is a part of the start too: it does for the first time all
-			// that is done in each round, after whatever was found on disk
+			// Count the first flush as part of startup, not as a gap. It performs the
+			// work of a round for the first time, on whatever state was loaded from disk
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.look();
 			while (this.running) {
@@ -134,8 +134,8 @@ final class EventLoop {
 	}
 
 	/**
-	 * Hand over a batch of events, and tick when it is time.
-	 * @return whether there is more to do at once
+	 * Dispatch a batch of events, and tick if a tick is due.
+	 * @return whether more work is ready
 	 */
 	boolean round() {
 		boolean behind = this.unfinished || this.mailbox.size() > LARGEST_BATCH;
@@ -158,8 +158,8 @@ final class EventLoop {
 	}
 
 	/**
-	 * Look at the clock, for the event that is next.
-	 * @return {@code false} if no round ran for long, so that another event may be next
+	 * Read the clock for the next event, and report a gap if there was one.
+	 * @return {@code false} after a gap, since the next event may then have been dropped
 	 */
 	private boolean look() {
 		long lastNanos = this.time.inputNanos();
@@ -178,48 +178,50 @@ final class EventLoop {
 	interface Handler {
 
 		/**
-		 * The first call.
+		 * Called once, before any other method.
 		 */
 		void start();
 
 		/**
-		 * An event.
+		 * Handle an event.
 		 * @param event the event
 		 */
 		void handle(LoopEvent event);
 
 		/**
-		 * After so many events goes out what they led to, so that others work on that
-		 * while this loop has more. Without it, all that is under way comes to move
-		 * through the group as one, and cores wait for each other.
-		 * @return the number of events
+		 * Return the number of events after which to flush, so that other replicas can
+		 * process the output while this loop continues. Without this limit, all in-flight
+		 * work ends up moving through the group as a single batch, and CPU cores wait for
+		 * each other.
+		 * @return the number of events per batch
 		 */
 		default int batch() {
 			return BATCH;
 		}
 
 		/**
-		 * Some milliseconds have passed.
+		 * Called every few milliseconds.
 		 */
 		void tick();
 
 		/**
-		 * The events at hand have been handed over.
-		 * @return whether there is more to do without further events
+		 * Called after each batch of events.
+		 * @return whether there is remaining work that does not depend on further events
 		 */
 		boolean flush();
 
 		/**
-		 * The loop did not run for long.
-		 * @param mailbox what has waited meanwhile
-		 * @param nanos for how long it did not
+		 * Called when the loop has not run for a long time.
+		 * @param mailbox the events that were queued in the meantime
+		 * @param nanos the length of the gap
 		 */
 		void gap(Mailbox mailbox, long nanos);
 
 		/**
-		 * The last call.
-		 * @param mailbox what nobody took
-		 * @param failure what ended the loop; {@code null} if it was asked to
+		 * Called once, when the loop stops.
+		 * @param mailbox the unprocessed events
+		 * @param failure the failure that stopped the loop, or {@code null} if the stop
+		 * was requested
 		 */
 		void end(Mailbox mailbox, @Nullable Throwable failure);
 

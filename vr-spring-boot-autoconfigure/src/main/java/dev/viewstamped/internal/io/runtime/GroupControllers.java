@@ -3,15 +3,15 @@ package dev.viewstamped.internal.io.runtime;
 import java.util.List;
 
 /**
- * Provides status reports of the controllers that manage the group, such as the
- * Kubernetes reconcilers. Safe for use by any thread.
+ * Provides status reports for the controllers that manage the group, such as the
+ * Kubernetes reconcilers. Implementations must be thread-safe.
  */
 @FunctionalInterface
 public interface GroupControllers {
 
 	/**
-	 * The controllers at a recent moment, always the same ones in the same order. Never
-	 * blocks.
+	 * Return a recent report for each controller, always for the same controllers in the
+	 * same order. Never blocks.
 	 * @return the reports
 	 */
 	List<ControllerReport> reports();

@@ -13,9 +13,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event loop handler of a replica that is not in the group yet: connects to the members
- * as a client and asks to join. Runs at the first start, or after the replica was
- * removed.
+ * Event loop handler for a replica that is not yet in the group. It connects to the
+ * members as a client and requests to join. Runs on the first start, or after the replica
+ * was removed.
  */
 final class JoiningMember implements EventLoop.Handler {
 
@@ -107,7 +107,7 @@ final class JoiningMember implements EventLoop.Handler {
 	}
 
 	/**
-	 * Elsewhere, since it may wait for the other ends.
+	 * Close the connections on another thread, because closing may wait for the peers.
 	 */
 	private void closeLinks() {
 		this.threads.newThread("join-closer", this.transport::close).start();

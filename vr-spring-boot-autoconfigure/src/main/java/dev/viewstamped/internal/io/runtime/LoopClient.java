@@ -29,8 +29,8 @@ final class LoopClient implements VrClient {
 	private static final Duration LONGEST = Duration.ofDays(1);
 
 	/**
-	 * So much earlier a call ends that its caller has the outcome within the time-out,
-	 * even on a machine that is busy.
+	 * The maximum time by which a call times out early, so that the caller receives the
+	 * outcome within its timeout even on a busy machine.
 	 */
 	private static final long MAX_LEAD_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -62,7 +62,10 @@ final class LoopClient implements VrClient {
 		this.waiting = new LoopClient(this);
 	}
 
-	/** A client whose futures nothing depends on, so that the loop completes them. */
+	/**
+	 * Create a variant for futures without continuations, which the loop can complete
+	 * directly.
+	 */
 	private LoopClient(LoopClient client) {
 		this.loop = client.loop;
 		this.threads = null;
@@ -90,12 +93,12 @@ final class LoopClient implements VrClient {
 	}
 
 	/**
-	 * Ask something of the primary on an operator's behalf.
-	 * @param command what is asked
-	 * @param expectedEpoch the epoch that is to end
-	 * @param members addresses of the members of the new configuration
-	 * @param timeout how long to wait
-	 * @return the answer to come
+	 * Send an operator command to the primary.
+	 * @param command the command
+	 * @param expectedEpoch the epoch that a reconfiguration is expected to end
+	 * @param members the member addresses of the new configuration
+	 * @param timeout the maximum time to wait
+	 * @return a future for the reply
 	 */
 	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			Duration timeout) {
@@ -175,9 +178,10 @@ final class LoopClient implements VrClient {
 		}
 
 		/**
-		 * Decide who ends the call: the session once it has it, for it may have sent it,
-		 * or whoever finds that the session never will.
-		 * @return {@code true} for the first to ask
+		 * Take responsibility for completing this call. Once the session has the call,
+		 * only the session may complete it, because the call may have been sent.
+		 * Otherwise the thread that finds it undeliverable fails it.
+		 * @return {@code true} for the first caller only
 		 */
 		boolean claim() {
 			return this.claimed.compareAndSet(false, true);

@@ -29,25 +29,27 @@ sealed interface LoopEvent {
 	int BYTES_PER_ENTRY = 128;
 
 	/**
-	 * What the event keeps in memory, without what all events do.
-	 * @return the number of bytes
+	 * Return the memory that this event retains, excluding the overhead common to all
+	 * events.
+	 * @return the size in bytes
 	 */
 	default long bytes() {
 		return 0;
 	}
 
 	/**
-	 * Whether the event is still worth something when the loop has not run for long: it
-	 * comes from this process and says nothing of others.
-	 * @return {@code true} if it is
+	 * Return whether this event is still valid after the loop has stalled. That is the
+	 * case if it originated in this process and carries no information about other
+	 * processes.
+	 * @return {@code true} if the event is still valid
 	 */
 	default boolean outlivesGap() {
 		return true;
 	}
 
 	/**
-	 * Nobody will take the event.
-	 * @param why the reason, as the caller reads it
+	 * Reject this event, which will never be handled.
+	 * @param why the reason to report to the caller
 	 */
 	default void refuse(String why) {
 	}
@@ -90,13 +92,13 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * An event that the replica handles, and that is lost on a process without one.
+	 * An event for the replica. It is dropped if the process has no replica.
 	 */
 	@FunctionalInterface
 	non-sealed interface ForReplica extends LoopEvent {
 
 		/**
-		 * Tell the replica.
+		 * Deliver this event to the replica.
 		 * @param replica the replica
 		 */
 		void handle(Replica replica);
@@ -104,7 +106,7 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * A message of another member.
+	 * A message from another member.
 	 *
 	 * @param message the message
 	 */
@@ -128,9 +130,9 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * A message of a client at a link.
+	 * A message from a client.
 	 *
-	 * @param link the link
+	 * @param link the ID of the client's connection
 	 * @param message the message
 	 */
 	record FromClient(long link, ClientMessage message) implements ForReplica {
@@ -153,9 +155,9 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * What a link has found out about another member.
+	 * A notification from the transport about another member.
 	 *
-	 * @param finding tells the replica
+	 * @param finding the callback that notifies the replica
 	 */
 	record AboutPeer(Consumer<Replica> finding) implements ForReplica {
 
@@ -172,9 +174,9 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * The disk has what was handed over to it.
+	 * Notification that submitted writes are durable.
 	 *
-	 * @param sequence the number of a flush
+	 * @param sequence the sequence number of the flush
 	 */
 	record Stored(long sequence) implements ForReplica {
 
@@ -186,34 +188,34 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * The disk has failed.
+	 * Notification that the storage has failed.
 	 *
-	 * @param message what has happened, and what the operator can do
+	 * @param message a description of the failure and its remedy
 	 */
 	record StorageFailed(String message) implements LoopEvent {
 
 	}
 
 	/**
-	 * A newer process has this member's place.
+	 * Notification that a newer process has taken over this member ID.
 	 *
-	 * @param why what was found
+	 * @param why a description of what was detected
 	 */
 	record Superseded(String why) implements LoopEvent {
 
 	}
 
 	/**
-	 * The operator wants a replica that has stopped to begin anew.
+	 * An operator's request that a stopped replica discard its state and recover.
 	 */
 	record Repair() implements LoopEvent {
 
 	}
 
 	/**
-	 * A message of a member to this client.
+	 * A message from a member to this client.
 	 *
-	 * @param target the member
+	 * @param target the member that sent the message
 	 * @param message the message
 	 */
 	record FromMember(int target, ClientMessage message) implements LoopEvent {
@@ -231,7 +233,7 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * A call of this application.
+	 * A call from this application.
 	 */
 	non-sealed interface Call extends LoopEvent {
 
@@ -242,7 +244,7 @@ sealed interface LoopEvent {
 		void begin(ClientSession session);
 
 		/**
-		 * Fail the call, which never reached the session.
+		 * Fail this call, which never reached the client session.
 		 */
 		@Override
 		void refuse(String why);

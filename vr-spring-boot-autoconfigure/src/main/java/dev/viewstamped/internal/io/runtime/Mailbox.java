@@ -131,7 +131,7 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	/**
-	 * Wake the loop if it sleeps.
+	 * Wake the loop if it is parked.
 	 */
 	void wake() {
 		Thread thread = this.sleeper;
@@ -142,8 +142,8 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	/**
-	 * Sleep until there is an event, someone wakes the loop, or time is up.
-	 * @param nanos the time
+	 * Park until an event arrives, the loop is woken, or the timeout elapses.
+	 * @param nanos the timeout
 	 */
 	void await(long nanos) {
 		this.sleeper = Thread.currentThread();
@@ -154,8 +154,8 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	/**
-	 * Take the next event.
-	 * @return the event; {@code null} if there is none
+	 * Remove and return the next event.
+	 * @return the event, or {@code null} if the mailbox is empty
 	 */
 	@Nullable LoopEvent poll() {
 		LoopEvent event = this.events.poll();
@@ -196,8 +196,8 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	/**
-	 * Take all events that are there now.
-	 * @param consumer what to do with each
+	 * Remove all events that are currently queued.
+	 * @param consumer the consumer of the removed events
 	 */
 	void drain(Consumer<LoopEvent> consumer) {
 		for (int left = this.size.get(); left > 0; left--) {

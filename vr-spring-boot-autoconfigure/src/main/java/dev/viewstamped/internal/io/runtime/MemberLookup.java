@@ -8,23 +8,23 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 
 /**
- * Static lookups in the group's membership: the member id of this process, and the other
- * members and standbys to connect to.
+ * Static lookups in the group's membership, to find the member ID of this process and the
+ * other members and standbys to connect to.
  */
 final class MemberLookup {
 
-	/** Has no place. */
+	/** Indicates that the process has no member ID. */
 	static final int NONE = -1;
 
 	private MemberLookup() {
 	}
 
 	/**
-	 * The member that a process is.
-	 * @param membership who takes part in the group
-	 * @param memberId the id that the process has had; ids are never reused
-	 * @param address where the process is reached
-	 * @return the member id, {@link #NONE} if it is none
+	 * Find the member ID of a process.
+	 * @param membership the group's membership
+	 * @param memberId the previous ID of the process; IDs are never reused
+	 * @param address the address of the process
+	 * @return the member ID, or {@link #NONE} if the process is not a member
 	 */
 	static int member(Membership membership, int memberId, String address) {
 		if (membership.configuration().contains(memberId)) {
@@ -39,10 +39,10 @@ final class MemberLookup {
 	}
 
 	/**
-	 * The replicas that a replica exchanges messages with when it begins.
-	 * @param membership who takes part in the group
-	 * @param memberId its own id
-	 * @return the others, by ascending id
+	 * Return the peers that a replica exchanges messages with when it starts.
+	 * @param membership the group's membership
+	 * @param memberId the replica's own ID
+	 * @return the other members and standbys, in ascending ID order
 	 */
 	static List<Member> others(Membership membership, int memberId) {
 		Map<Integer, Member> others = new TreeMap<>();

@@ -25,9 +25,9 @@ final class MembershipWatch {
 
 	/**
 	 * Create a watch.
-	 * @param memberId the place, of a member or of a standby
-	 * @param ownAddress where the process is reached
-	 * @param mayJoin whether the process asks for another place when it has none
+	 * @param memberId the replica's ID as a member or standby
+	 * @param ownAddress the address of this process
+	 * @param mayJoin whether the process rejoins the group after being removed
 	 */
 	MembershipWatch(int memberId, String ownAddress, boolean mayJoin) {
 		this.memberId = memberId;
@@ -36,10 +36,11 @@ final class MembershipWatch {
 	}
 
 	/**
-	 * The group has gone to where this life cannot follow.
-	 * @param location where that is
-	 * @return the member that the process is there, {@link MemberLookup#NONE} if it is
-	 * none
+	 * Record that the group has moved to an epoch in which this incarnation cannot take
+	 * part.
+	 * @param location the group's current location
+	 * @return the member ID of this process in that epoch, or {@link MemberLookup#NONE}
+	 * if it is not a member
 	 */
 	int moved(GroupLocation location) {
 		int found = MemberLookup.member(location.membership(), this.memberId, this.ownAddress);
@@ -48,9 +49,10 @@ final class MembershipWatch {
 	}
 
 	/**
-	 * A report that says so if the process has no place and does not ask for one.
-	 * @param report the report of the replica, which only waits
-	 * @return the report
+	 * Mark the report as retired if this process was removed from the group and will not
+	 * rejoin.
+	 * @param report the report of the replica, which is merely waiting in that case
+	 * @return the report to publish
 	 */
 	ReplicaReport report(ReplicaReport report) {
 		Membership membership = this.without;
@@ -63,10 +65,10 @@ final class MembershipWatch {
 	}
 
 	/**
-	 * Whether a process that asks for its place by itself has come back too late for the
-	 * one that it had: it never was a member since it started.
-	 * @param report the report of the replica
-	 * @return {@code true} if it should ask for another one
+	 * Return whether a process that can rejoin by itself came back after its member had
+	 * already been removed, so that it has never been a member since it started.
+	 * @param report the replica's report
+	 * @return {@code true} if the process should rejoin under a new ID
 	 */
 	boolean isLost(ReplicaReport report) {
 		this.wasMember |= report.status() == Status.NORMAL && report.configuration().contains(this.memberId);

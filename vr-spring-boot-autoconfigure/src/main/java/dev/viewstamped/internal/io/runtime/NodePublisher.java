@@ -18,8 +18,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the local replica's status report, publishes it to other threads, and logs what
- * has changed. Belongs to the loop.
+ * Builds the local replica's status report, publishes it to other threads, and logs
+ * changes. Confined to the event loop.
  */
 final class NodePublisher {
 
@@ -47,13 +47,14 @@ final class NodePublisher {
 
 	/**
 	 * Create a publisher.
-	 * @param group name of the group
-	 * @param transport links of the replica
-	 * @param storage what the replica keeps on disk
+	 * @param group the name of the group
+	 * @param transport the replica's connections
+	 * @param storage the replica's on-disk storage
 	 * @param time the clock
-	 * @param viewChangeTimeoutNanos silence after which a member counts as out of contact
-	 * @param first the replica before it has started
-	 * @param publisher takes the reports
+	 * @param viewChangeTimeoutNanos the time without a message after which a member
+	 * counts as out of contact
+	 * @param first the replica's report before it has started
+	 * @param publisher the consumer of the reports
 	 */
 	NodePublisher(String group, ReplicaTransport transport, NodeStorage storage, Time time, long viewChangeTimeoutNanos,
 			ReplicaReport first, Consumer<NodeReport> publisher) {
@@ -72,7 +73,7 @@ final class NodePublisher {
 	}
 
 	/**
-	 * The process in messages to people.
+	 * Return the name of this process for use in messages.
 	 * @return the name
 	 */
 	String name() {
@@ -80,7 +81,7 @@ final class NodePublisher {
 	}
 
 	/**
-	 * What was published last.
+	 * Return the most recently published report.
 	 * @return the report
 	 */
 	ReplicaReport last() {
@@ -95,15 +96,15 @@ final class NodePublisher {
 	}
 
 	/**
-	 * The replica begins a new life.
+	 * Record that the replica is starting a new incarnation.
 	 */
 	void newIncarnation() {
 		this.watch.newIncarnation();
 	}
 
 	/**
-	 * Publish what a replica is.
-	 * @param report the replica
+	 * Publish the status of the replica.
+	 * @param report the replica's report
 	 */
 	void publish(ReplicaReport report) {
 		List<ConnectionReport> links = this.transport.links();
@@ -120,9 +121,9 @@ final class NodePublisher {
 	}
 
 	/**
-	 * Publish what a node is that looks for its group.
-	 * @param report the replica that it will be
-	 * @param links the links on which it looks
+	 * Publish the status of a node that is still locating its group.
+	 * @param report a placeholder report for the future replica
+	 * @param links the connections that are used to locate the group
 	 */
 	void publish(ReplicaReport report, ClientTransport links) {
 		List<ConnectionReport> reports = links.links();

@@ -28,9 +28,10 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 		List<ConnectionReport> links, TransportCounters counters, @Nullable StorageReport storage) {
 
 	/**
-	 * Whether this node can serve: its replica is available, and the primary takes
-	 * commands from it; or, in an application that is only a client, a primary is known.
-	 * @return {@code true} if it can serve
+	 * Return whether this node can serve requests. A replica must be available and able
+	 * to forward commands to the primary. A client-only application must know the
+	 * primary.
+	 * @return {@code true} if the node can serve requests
 	 */
 	public boolean isAvailable() {
 		return (this.replica != null) ? this.replica.available() && !isCutOff(this.replica, this.links)
@@ -68,16 +69,18 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	}
 
 	/**
-	 * What has to be added to this machine's wall clock to get the time of the group.
-	 * @return nanoseconds, 0 unless a quorum contradicts that clock
+	 * Return the offset to add to this machine's wall clock to obtain the group's time.
+	 * @return the offset in nanoseconds, which is 0 unless a quorum disagrees with the
+	 * local clock
 	 */
 	public long clockCorrectionNanos() {
 		return (this.replica != null) ? this.replica.figures().clockCorrectionNanos() : 0;
 	}
 
 	/**
-	 * Whether nothing can be sent to the primary, though it is heard: each of two members
-	 * dials the other one, and the primary may not know yet where this one is.
+	 * Return whether this replica cannot send to the primary even though it receives the
+	 * primary's messages. Each pair of members connects in both directions, and the
+	 * primary may not yet know this replica's address.
 	 */
 	static boolean isCutOff(ReplicaReport replica, List<ConnectionReport> links) {
 		return links.stream().anyMatch((link) -> link.memberId() == replica.primary() && !link.connected());

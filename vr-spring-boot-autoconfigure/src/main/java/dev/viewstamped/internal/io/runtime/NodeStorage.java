@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the lock on a replica's storage directory, and opens and closes the durable
- * storage of each incarnation; does nothing in memory mode. What the disk has to say
- * comes through the mailbox.
+ * storage of each incarnation. Does nothing in memory mode. Storage notifications are
+ * delivered through the mailbox.
  */
 final class NodeStorage implements AutoCloseable {
 
@@ -65,9 +65,9 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Which member of the group has its state in the directory. Changes nothing there.
-	 * @return its id, {@link MemberLookup#NONE} if there is no state
-	 * @throws StorageException if the state is that of another group
+	 * Return the member whose state is in the directory, without modifying the directory.
+	 * @return the member ID, or {@link MemberLookup#NONE} if there is no state
+	 * @throws StorageException if the state belongs to another group
 	 */
 	int storedMember() {
 		StorageIdentity identity = (this.directory != null) ? StorageIdentity.peek(this.directory) : null;
@@ -86,9 +86,9 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Open the storage of a member that has its state there, or none. Nothing is read
-	 * yet.
-	 * @param memberId the member
+	 * Open the storage without reading it. The directory must be empty or hold the given
+	 * member's state.
+	 * @param memberId the member ID
 	 */
 	void open(int memberId) {
 		if (this.settings != null && this.directory != null) {
@@ -102,11 +102,11 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Open the storage of a replica that has found its place in the group. What is there
-	 * is kept only if it is of the life that the group counts on: a standby may have
-	 * become a member while its process was down.
-	 * @param location where the group is
-	 * @param memberId the id there, of a member or of a standby
+	 * Open the storage of a replica that has been assigned its ID in the group. Existing
+	 * state is retained only if it belongs to the incarnation that the group expects.
+	 * That can happen when a standby became a member while its process was down.
+	 * @param location the group's current location
+	 * @param memberId the replica's ID as a member or standby
 	 */
 	void openIn(GroupLocation location, int memberId) {
 		if (storedMember() == memberId) {
@@ -124,8 +124,8 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * What the storage that was opened holds.
-	 * @return the state; {@code null} if there is none
+	 * Read the state from the open storage.
+	 * @return the state, or {@code null} if there is none
 	 */
 	@Nullable StoredState readAhead() {
 		DurableStorage current = this.durable;
@@ -133,23 +133,23 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Close the storage that was opened, once what it writes is written. The directory
-	 * stays locked, and as it is.
+	 * Close the open storage after its current write completes. The directory remains
+	 * locked and unchanged.
 	 */
 	void leave() {
 		DurableStorage before = this.durable;
 		if (before != null) {
 			before.close();
 			this.durable = null;
-			// What it has said means nothing to the next one
+			// Events from this storage are meaningless to the next one
 			this.mailbox
 				.removeIf((event) -> event instanceof LoopEvent.Stored || event instanceof LoopEvent.StorageFailed);
 		}
 	}
 
 	/**
-	 * Close the storage that was opened, and distrust what it holds, so that the next
-	 * life finds nothing.
+	 * Close the open storage and invalidate its contents, so that the next incarnation
+	 * starts without state.
 	 * @throws StorageException if the disk fails
 	 */
 	void giveUp() {
@@ -165,9 +165,9 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * What operators see of it. For any thread.
-	 * @return the report; {@code null} in memory mode, and while it is not known whose
-	 * storage it is
+	 * Return the storage status for operators. May be called on any thread.
+	 * @return the report, or {@code null} in memory mode or while the member ID is
+	 * unknown
 	 */
 	@Nullable StorageReport report() {
 		DurableStorage current = this.durable;
@@ -175,8 +175,9 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Shorten the next start, once the loop has ended.
-	 * @param timeout how long that may take
+	 * Write a final checkpoint, if worthwhile, to speed up the next start. Call this
+	 * after the loop has stopped.
+	 * @param timeout the maximum time to spend
 	 */
 	void finish(Duration timeout) {
 		DurableStorage current = this.durable;
@@ -186,7 +187,8 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Let go of the disk, once the replica has stopped.
+	 * Close the storage and unlock the directory. Call this after the replica has
+	 * stopped.
 	 */
 	@Override
 	public void close() {

@@ -30,15 +30,15 @@ final class NodeWatch {
 
 	private @Nullable NodeReport last;
 
-	/** Member whose storage was named. */
+	/** The member whose storage mode has been logged. */
 	private int stored = -1;
 
 	private UUID group = Header.NO_GROUP;
 
 	/**
 	 * Create a watch.
-	 * @param log where to write
-	 * @param graceNanos how long a condition must last to be worth a line
+	 * @param log the log to write to
+	 * @param graceNanos how long a condition must last before it is logged
 	 */
 	NodeWatch(Log log, long graceNanos) {
 		this.log = log;
@@ -48,16 +48,16 @@ final class NodeWatch {
 	}
 
 	/**
-	 * The replica begins a new life: it says again where it has the state from.
+	 * Reset for a new incarnation, so that the source of its state is logged again.
 	 */
 	void newIncarnation() {
 		this.group = Header.NO_GROUP;
 	}
 
 	/**
-	 * Compare a report with the one before.
+	 * Compare a report with the previous one and log any changes.
 	 * @param report the report
-	 * @param now the time
+	 * @param now the current time
 	 */
 	void accept(NodeReport report, long now) {
 		ReplicaReport replica = report.replica();
@@ -157,9 +157,9 @@ final class NodeWatch {
 	}
 
 	/**
-	 * A node as operators know it.
-	 * @param report the node
-	 * @return what begins a sentence about it
+	 * Return the name of a node as shown to operators.
+	 * @param report the node's report
+	 * @return the name, capitalized to start a sentence
 	 */
 	static String name(NodeReport report) {
 		return name(report.group(), report.replica());

@@ -10,12 +10,15 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs when the state or one of its shares approaches its limit, and when it has room
- * again.
+ * Logs when the state or one of its shares approaches its limit, and when usage has
+ * dropped again.
  */
 final class QuotaWatch {
 
-	/** Lower than the warning, so that a size that hovers around it is logged once. */
+	/**
+	 * Lower than the warning threshold, so that usage hovering around that threshold is
+	 * logged only once.
+	 */
 	private static final int RECOVERED_PERCENT = 70;
 
 	private final Log log;

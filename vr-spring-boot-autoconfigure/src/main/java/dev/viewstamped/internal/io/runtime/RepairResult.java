@@ -2,10 +2,10 @@ package dev.viewstamped.internal.io.runtime;
 
 /**
  * Result of an operator's request that a diverged replica discard its state and recover
- * from the others: whether the repair has begun and, if not, why.
+ * from the other members.
  *
- * @param begun whether a repair has begun
- * @param message what was begun, or why nothing was
+ * @param begun whether the repair has started
+ * @param message a description of the repair, or the reason why it did not start
  */
 public record RepairResult(boolean begun, String message) {
 

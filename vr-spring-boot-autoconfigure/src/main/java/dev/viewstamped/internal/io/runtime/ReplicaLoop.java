@@ -20,10 +20,10 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event handler that passes events to the replica's present incarnation, a member of the
- * group or a process that joins it, and starts the next one when that ends. The first
- * incarnation goes on from what an earlier process has left, and later ones take all from
- * the other members.
+ * Event handler that passes events to the replica's current incarnation, which is either
+ * in the group or joining it, and starts the next incarnation when the current one ends.
+ * The first incarnation resumes from any state that an earlier process left behind. Later
+ * ones obtain all state from the other members.
  */
 final class ReplicaLoop implements EventLoop.Handler {
 
@@ -88,9 +88,10 @@ final class ReplicaLoop implements EventLoop.Handler {
 	}
 
 	/**
-	 * Begin the next incarnation if the current one is over. That comes before another
-	 * event leaves the mailbox: what was meant for the old one is dropped there.
-	 * @return whether there is another one
+	 * Start the next incarnation if the current one has ended. This must happen before
+	 * the next event is dequeued, so that events for the old incarnation can be dropped
+	 * from the mailbox.
+	 * @return whether a new incarnation was started
 	 */
 	private boolean beginNext() {
 		boolean begun = false;
@@ -111,7 +112,8 @@ final class ReplicaLoop implements EventLoop.Handler {
 	}
 
 	/**
-	 * More than at a client: each frame of a member takes time of all members.
+	 * Larger than a client's batch, because each frame from a member costs time on all
+	 * members.
 	 */
 	@Override
 	public int batch() {
@@ -146,7 +148,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 			}
 		}
 		finally {
-			// Also if a listener of the application has failed, perhaps for the second
+			// Close even if an application listener has failed, possibly for the second
 			// time
 			close(mailbox, failure);
 		}
@@ -190,33 +192,33 @@ final class ReplicaLoop implements EventLoop.Handler {
 	}
 
 	/**
-	 * Whether this process asks for a place when it has none.
-	 * @return {@code true} if it does
+	 * Return whether this process requests to join the group when it is not part of it.
+	 * @return {@code true} if the process can join by itself
 	 */
 	boolean mayJoin() {
 		return this.joinLinks != null;
 	}
 
 	/**
-	 * Go on without a place in the group, and ask for one.
+	 * Replace the current incarnation with one that requests to join the group.
 	 */
 	void rejoin() {
 		replaceWith(() -> joining(newBoot()));
 	}
 
 	/**
-	 * Go on as a replica in another place of the group.
-	 * @param location where the group is
-	 * @param newMemberId the id there, of a member or of a standby
+	 * Replace the current incarnation with one at the group's new location.
+	 * @param location the group's current location
+	 * @param newMemberId the replica's ID there, as a member or standby
 	 */
 	void moveTo(GroupLocation location, int newMemberId) {
 		replaceWith(() -> inGroup(location, newMemberId, newBoot()));
 	}
 
 	/**
-	 * Go on as a replica in the same place, as blank as after a restart that has found
-	 * nothing: for the others it is another process. It never takes part in forming a new
-	 * group, since there was one.
+	 * Replace the current incarnation with one that has the same member ID and no state.
+	 * To the other members, it looks like a restarted process. It never takes part in a
+	 * bootstrap, since the group already exists.
 	 */
 	void startOver() {
 		replaceWith(() -> {

@@ -18,14 +18,14 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Routes a replica's messages: through in-memory queues to and from the client in the
- * same process, and through the transport to everyone else. What the two say to each
- * other waits until the call that said it has returned, so neither is called by the
- * other.
+ * Routes a replica's messages. Messages to and from the local client use in-memory
+ * queues, and all others use the transport. Local messages are delivered only after the
+ * sending call has returned, so the replica and the client never call each other
+ * reentrantly.
  */
 final class ReplicaNetwork implements Network, ClientNetwork {
 
-	/** Named after the package of the protocol, which has no logger of its own. */
+	/** Uses the protocol's log category, since the protocol has no logger of its own. */
 	private static final Log logger = LogFactory.getLog(Replica.class);
 
 	private static final int ONLY_TARGET = 0;
@@ -105,10 +105,10 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 	}
 
 	/**
-	 * Deliver what waits now. What that causes waits for the next call, so an exchange
-	 * without end cannot hold the loop.
+	 * Deliver the currently queued messages. Any messages that they trigger wait for the
+	 * next call, so that an endless exchange cannot starve the loop.
 	 * @param replica the replica
-	 * @param session the client
+	 * @param session the local client session
 	 */
 	void deliver(Replica replica, ClientSession session) {
 		for (int left = this.toSession.size(); left > 0; left--) {
@@ -120,8 +120,8 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 	}
 
 	/**
-	 * Whether there is nothing to deliver.
-	 * @return {@code true} if nothing waits
+	 * Return whether there is nothing to deliver.
+	 * @return {@code true} if both queues are empty
 	 */
 	boolean isEmpty() {
 		return this.toSession.isEmpty() && this.toReplica.isEmpty();

@@ -20,13 +20,13 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
- * Static helpers for replica status reports: build them for a replica that is not
+ * Static helpers for replica status reports. They build reports for a replica that is not
  * running, fill in current addresses, and classify why a replica has stopped.
  */
 final class ReplicaReports {
 
 	/**
-	 * What a replica waits for that was not started.
+	 * The condition of a replica that has not been started.
 	 */
 	static final Condition NOT_STARTED = new Condition.Recovering(Phase.NOT_STARTED);
 
@@ -36,10 +36,10 @@ final class ReplicaReports {
 	}
 
 	/**
-	 * Whether a replica has stopped because its state cannot be trusted, so that it helps
-	 * to take that of the other members.
-	 * @param report its report
-	 * @return {@code true} if it has
+	 * Return whether a replica stopped because its state cannot be trusted, so that
+	 * recovering the state from the other members would fix it.
+	 * @param report the replica's report
+	 * @return {@code true} if the replica can be repaired
 	 */
 	static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
@@ -47,11 +47,12 @@ final class ReplicaReports {
 	}
 
 	/**
-	 * Whether a replica has stopped because of what happened in its process, such as a
-	 * lack of memory. A new process takes the state from the others, or from its disk. A
-	 * disk that fails, or a later process with the same identity, would be there again.
-	 * @param report its report
-	 * @return {@code true} if it has
+	 * Return whether a replica stopped because of a failure in its own process, such as
+	 * running out of memory. A new process can then recover the state from the other
+	 * members or from disk. A restart would not fix a failing disk or a newer process
+	 * with the same identity.
+	 * @param report the replica's report
+	 * @return {@code true} if a restart would fix the failure
 	 */
 	static boolean isMendedByRestart(ReplicaReport report) {
 		Condition condition = report.condition();
@@ -59,8 +60,8 @@ final class ReplicaReports {
 	}
 
 	/**
-	 * A replica that was not started.
-	 * @param options its settings
+	 * Create the report of a replica that has not been started.
+	 * @param options the replica options
 	 * @return the report
 	 */
 	static ReplicaReport beforeStart(ReplicaOptions options) {
@@ -71,10 +72,10 @@ final class ReplicaReports {
 	}
 
 	/**
-	 * A process that has no place in its group yet.
-	 * @param address where it is reached
-	 * @param condition what it waits for
-	 * @return the report, with no member id
+	 * Create the report of a process that has not joined its group yet.
+	 * @param address the address of the process
+	 * @param condition the condition that describes what it is waiting for
+	 * @return a report without a member ID
 	 */
 	static ReplicaReport withoutPlace(String address, Condition condition) {
 		Configuration itself = new Configuration(0, List.of(new Member(UNKNOWN, address)));
@@ -83,8 +84,8 @@ final class ReplicaReports {
 	}
 
 	/**
-	 * What has ended the loop of a replica.
-	 * @param failure what was thrown
+	 * Describe the failure that stopped a replica's loop.
+	 * @param failure the exception or error
 	 * @return the condition
 	 */
 	static Condition failure(Throwable failure) {
@@ -95,11 +96,11 @@ final class ReplicaReports {
 	}
 
 	/**
-	 * A report with the addresses that are in use now.
-	 * @param report the report
+	 * Return a copy of a report with the addresses that are currently in use.
+	 * @param report the original report
 	 * @param ownAddress the replica's own address
-	 * @param links its links
-	 * @return the report
+	 * @param links the replica's connections
+	 * @return the updated report
 	 */
 	static ReplicaReport withAddresses(ReplicaReport report, String ownAddress, List<ConnectionReport> links) {
 		List<Member> members = new ArrayList<>();

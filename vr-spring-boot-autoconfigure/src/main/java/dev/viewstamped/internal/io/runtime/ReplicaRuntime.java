@@ -32,9 +32,9 @@ import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runtime of a replica: its links, its event loop, its storage, and a client of its
- * group. Safe for use by any thread. It is started once: its state is that of one
- * process.
+ * Runtime of a replica, consisting of its connections, its event loop, its storage and a
+ * client of its group. This class is thread-safe. It can be started only once, because
+ * its state represents a single process.
  */
 public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
@@ -120,7 +120,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Links on which a process without a place in its group looks for it.
+	 * Create the transport that a process uses to locate the group before it has joined.
 	 */
 	private static ClientTransport joinLinks(TransportSettings settings, MemberAddresses seeds,
 			ClientTransportListener listener, RandomGenerator random, Time time, GroupThreads threads) {
@@ -176,7 +176,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * The links, for the endpoints that accept them.
+	 * Return the transport, for the endpoints that accept connections.
 	 * @return the transport
 	 */
 	public ReplicaTransport transport() {
@@ -195,13 +195,13 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Hold back the stop of this application until the other members of the group can do
-	 * without its replica: until another one is the primary and, if this is a restart, a
-	 * quorum of others is normal, or, if the member is being replaced, the group has gone
-	 * on without it. The replica goes on meanwhile. Nothing if it does not run.
-	 * @param timeout how long to wait at most
-	 * @param departure whether the member is to be replaced
-	 * @return whether the others can do without it
+	 * Block until the other members can continue without this replica. Another member
+	 * must be the primary. For a restart, the other members must also have a quorum in
+	 * normal status. For a replacement, the group must have removed this member. The
+	 * replica keeps running in the meantime. Does nothing if the replica is not running.
+	 * @param timeout the maximum time to wait
+	 * @param departure whether the member is being replaced
+	 * @return whether the other members can continue without this replica
 	 */
 	public boolean drain(Duration timeout, Departure departure) {
 		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
@@ -214,8 +214,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Give the role of the primary away for good, if this replica has it and another one
-	 * can take it: the application is about to stop, or should. Does not wait for that.
+	 * Transfer leadership permanently, if this replica is the primary and another member
+	 * can take over. Call this when the application is about to stop or needs to. Does
+	 * not wait for the transfer.
 	 */
 	public void handOver() {
 		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
@@ -223,10 +224,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Stop the replica, fail the calls that are pending, close the links, and let go of
-	 * the disk.
-	 * @param timeout how long to wait for what runs on the loop, and after it how long
-	 * the disk may take for a shorter start
+	 * Stop the replica, fail pending calls, close the connections and release the
+	 * storage.
+	 * @param timeout the maximum time to wait for the loop, and then again for a final
+	 * checkpoint that speeds up the next start
 	 */
 	@Override
 	public synchronized void stop(Duration timeout) {
@@ -242,7 +243,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Stop the replica, also one that was never started: that has its directory locked.
+	 * Stop the replica. This is required even if it was never started, because it holds
+	 * the lock on its directory.
 	 */
 	@Override
 	public void close() {
@@ -250,8 +252,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Whether the loop runs.
-	 * @return {@code true} from the start until the replica stops
+	 * Return whether the loop is running.
+	 * @return {@code true} if the replica has been started and has not stopped
 	 */
 	public synchronized boolean isRunning() {
 		return this.started && this.loop.isRunning();

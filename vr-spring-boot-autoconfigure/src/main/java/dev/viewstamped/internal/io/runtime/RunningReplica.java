@@ -20,8 +20,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event loop handler for one incarnation of a member or standby: feeds messages, calls
- * and timer ticks to the replica and to the client in the same process.
+ * Event loop handler for one incarnation of a member or standby. Feeds messages, calls
+ * and timer ticks to the replica and to the local client.
  */
 final class RunningReplica implements EventLoop.Handler {
 
@@ -112,7 +112,7 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
-	 * Stop for a reason that no repair can mend.
+	 * Stop for a reason that a repair cannot fix.
 	 */
 	private void fail(Condition condition) {
 		this.replica.stop(condition);
@@ -123,7 +123,8 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
-	 * Begin anew without the state, if the replica has stopped.
+	 * Start a new incarnation without state, if the replica has stopped and is awaiting
+	 * repair.
 	 */
 	private void repair() {
 		if (this.resting) {
@@ -135,8 +136,9 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
-	 * Deliver what the replica and the client have said. The group may have gone to where
-	 * this replica cannot follow, but another incarnation can.
+	 * Deliver the messages between the replica and the local client. Then switch
+	 * incarnations if the group has moved to an epoch that only a new incarnation can
+	 * take part in.
 	 */
 	private void deliver() {
 		this.exchange.deliver(this.replica, this.session);
@@ -155,7 +157,7 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
-	 * End this incarnation, for one in another place.
+	 * End this incarnation and schedule its successor.
 	 */
 	private void leave(String why, Runnable next) {
 		NodePublisher publisher = this.context.publisher();
@@ -213,8 +215,8 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
-	 * End what is under way: the calls of this application fail, and nothing comes from
-	 * the background any more.
+	 * Abort all work in progress. This application's pending calls fail, and background
+	 * tasks deliver no further results.
 	 */
 	private void close() {
 
@@ -235,7 +237,8 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
-	 * The loop goes on only for a replica that the operator may want to repair.
+	 * Handle a stopped replica. The loop keeps running only if an operator can repair the
+	 * replica.
 	 */
 	private void rest(ReplicaReport report) {
 		if (!ReplicaReports.isRepairable(report)) {

@@ -6,11 +6,11 @@ import dev.viewstamped.internal.io.storage.DurableOptions;
 import dev.viewstamped.internal.io.storage.StorageDirectory;
 
 /**
- * Settings of a replica's durable storage: group name, directory and size limits.
+ * Settings of a replica's durable storage.
  *
- * @param groupName name of the group
- * @param directory opens the directory and locks it for this process
- * @param options sizes
+ * @param groupName the name of the group
+ * @param directory the supplier that opens the directory and locks it for this process
+ * @param options the size limits
  */
 public record StorageSettings(String groupName, Supplier<StorageDirectory> directory, DurableOptions options) {
 

@@ -9,36 +9,39 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 
 /**
- * Management interface of the replica or client in this application: its status, and
- * commands of operators. Safe for use by any thread.
+ * Management interface of this application's replica or client, which provides its status
+ * and accepts operator commands. Implementations must be thread-safe.
  */
 public interface VrNode {
 
 	/**
-	 * The node at a recent moment. Never blocks.
+	 * Return a recent status snapshot of this node. Never blocks.
 	 * @return the report
 	 */
 	NodeReport report();
 
 	/**
-	 * Give a replica whose state cannot be trusted a new life: it discards what it has
-	 * and recovers from the other members. Never blocks.
-	 * @return whether the repair has begun
+	 * Repair a replica whose state cannot be trusted. It discards its state and recovers
+	 * from the other members as a new incarnation. Never blocks.
+	 * @return the result, which indicates whether the repair has started
 	 */
 	default RepairResult repair() {
 		return new RepairResult(false, "This application has no replica to repair");
 	}
 
 	/**
-	 * Ask the primary for something, from whichever node this is. Never blocks.
-	 * @param command what is asked
-	 * @param expectedEpoch the epoch that is to end; of no meaning to other commands
-	 * @param members addresses of the members of the new configuration; empty for other
+	 * Send an operator command to the primary. Can be called on any node, and never
+	 * blocks.
+	 * @param command the command
+	 * @param expectedEpoch the epoch that a reconfiguration is expected to end; ignored
+	 * by other commands
+	 * @param members the member addresses of the new configuration; empty for other
 	 * commands
-	 * @param timeout how long to wait for an answer
-	 * @return the answer to come. Fails with
-	 * {@link dev.viewstamped.ReplicaUnavailableException} if no primary answered in time:
-	 * a change may be under way nevertheless, which {@link OperatorCommand#REPORT} shows
+	 * @param timeout the maximum time to wait for a reply
+	 * @return a future for the reply. It fails with
+	 * {@link dev.viewstamped.ReplicaUnavailableException} if no primary responds in time.
+	 * The change may still be in progress in that case, which
+	 * {@link OperatorCommand#REPORT} reveals
 	 */
 	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			Duration timeout) {

@@ -1,5 +1,5 @@
 /**
- * The event loops that own a replica or a client, and their life cycle.
+ * The event loops that own a replica or a client, and their lifecycle.
  */
 @NullMarked
 package dev.viewstamped.internal.io.runtime;

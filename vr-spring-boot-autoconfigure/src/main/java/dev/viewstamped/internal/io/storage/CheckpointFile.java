@@ -5,10 +5,11 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 /**
  * Metadata of a checkpoint file.
  *
- * @param id the checkpoint
- * @param generation number of the journal that follows it
- * @param bytes size of the file
- * @param writtenAtMillis when it was written, milliseconds of the Unix epoch
+ * @param id the checkpoint ID
+ * @param generation the generation of the journal that follows the checkpoint
+ * @param bytes the size of the file
+ * @param writtenAtMillis the time at which it was written, in milliseconds since the Unix
+ * epoch
  */
 record CheckpointFile(CheckpointId id, long generation, long bytes, long writtenAtMillis) {
 
@@ -27,9 +28,9 @@ record CheckpointFile(CheckpointId id, long generation, long bytes, long written
 	}
 
 	/**
-	 * Whether a file is one of a checkpoint, complete or not.
-	 * @param fileName name of the file
-	 * @return {@code true} if it is
+	 * Return whether a file is a checkpoint file, complete or not.
+	 * @param fileName the name of the file
+	 * @return {@code true} if it is a checkpoint file
 	 */
 	static boolean isName(String fileName) {
 		return fileName.startsWith(PREFIX);

@@ -7,11 +7,13 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 /**
- * Writes and reads checkpoint files. A file is written aside, synchronized, and only then
- * gets its name. Each holds a whole checkpoint: it is written when the journal since the
- * last one has outgrown half of the state, so that what is written of the state is at
- * most about twice what is written of commands. It needs no checksums: the superblock has
- * the digest of the checkpoint, and that has those of all its pages.
+ * Writes and reads checkpoint files. A file is written under a temporary name, synced,
+ * and only then renamed.
+ * <p>
+ * Each file holds a full checkpoint. It is written once the journal since the previous
+ * checkpoint exceeds half the size of the state, so checkpoint writes amount to at most
+ * about twice the journal writes. The file needs no checksums, because the superblock
+ * holds the digest of the checkpoint, which covers the digests of all its pages.
  */
 final class CheckpointFiles {
 
@@ -28,13 +30,13 @@ final class CheckpointFiles {
 	}
 
 	/**
-	 * Write a checkpoint aside.
+	 * Write a checkpoint to a temporary file.
 	 * @param checkpoint the checkpoint
-	 * @param generation number of the journal that it goes with
-	 * @param nowMillis the time of day
-	 * @param progress told how far it is
-	 * @return the file that will be
-	 * @throws IOException if that fails
+	 * @param generation the generation of the journal that it belongs to
+	 * @param nowMillis the current wall-clock time
+	 * @param progress the progress callback
+	 * @return the metadata of the file, which has yet to be published
+	 * @throws IOException if an I/O error occurs
 	 */
 	CheckpointFile write(Checkpoint checkpoint, long generation, long nowMillis, SequentialOutput.Progress progress)
 			throws IOException {
@@ -48,9 +50,9 @@ final class CheckpointFiles {
 	}
 
 	/**
-	 * Make a file durable that was written aside, and give it its name.
+	 * Sync a temporary checkpoint file and rename it to its final name.
 	 * @param file the file
-	 * @throws IOException if that fails
+	 * @throws IOException if an I/O error occurs
 	 */
 	void publish(CheckpointFile file) throws IOException {
 		this.directory.sync(file.fileName() + ASIDE);

@@ -4,19 +4,19 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Version of the file formats in a storage directory. It follows the version of the
- * protocol that the log has come to, not the release that writes: until its group has
- * agreed on more, the release before can go on from the directory. This release reads all
- * of them.
+ * Version of the file formats in a storage directory. It follows the protocol version
+ * that the log has reached, not the release that writes the files. The previous release
+ * can therefore use the directory until the group agrees on a newer protocol version.
+ * This release reads all listed formats.
  */
 enum DirectoryFormat {
 
 	FORMAT_2(2, Versions.OLDEST_PROTOCOL, "0.1.0"),
 
-	/** Has entries that agree on {@link Versions}. */
+	/** Adds log entries that record an agreement on {@link Versions}. */
 	FORMAT_3(3, 10, "0.2.0"),
 
-	/** Has fencing tokens that are derived from the replicated time. */
+	/** Adds fencing tokens that are derived from the replicated time. */
 	FORMAT_4(4, 11, "0.2.0"),
 
 	/** Encodes checkpoints and membership entries with varints. */
@@ -29,9 +29,11 @@ enum DirectoryFormat {
 	private final String release;
 
 	/**
-	 * @param number what the superblock says
-	 * @param protocol the first version of the protocol that needs it
-	 * @param release the first release of this library that reads it
+	 * Create a format.
+	 *
+	 * @param number the format number stored in the superblock
+	 * @param protocol the first protocol version that requires this format
+	 * @param release the first release of this library that can read this format
 	 */
 	DirectoryFormat(int number, int protocol, String release) {
 		this.number = number;
@@ -56,10 +58,10 @@ enum DirectoryFormat {
 	}
 
 	/**
-	 * The format for a version of the protocol.
-	 * @param protocol the version, perhaps one that this release does not know: it stops
-	 * at the entry that agrees on it
-	 * @return the latest format that goes with it
+	 * Return the format for a protocol version.
+	 * @param protocol the protocol version. It may be unknown to this release, in which
+	 * case the replica stops at the entry that introduces it
+	 * @return the latest format that matches the version
 	 */
 	static DirectoryFormat of(int protocol) {
 		DirectoryFormat latest = FORMAT_2;
@@ -70,9 +72,9 @@ enum DirectoryFormat {
 	}
 
 	/**
-	 * The format that a superblock names.
-	 * @param number its number
-	 * @return the format, {@code null} if this release does not read it
+	 * Return the format with the given number.
+	 * @param number the format number from a superblock
+	 * @return the format, or {@code null} if this release cannot read it
 	 */
 	static @Nullable DirectoryFormat numbered(int number) {
 		for (DirectoryFormat format : values()) {

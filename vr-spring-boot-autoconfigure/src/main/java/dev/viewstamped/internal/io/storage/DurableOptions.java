@@ -1,15 +1,15 @@
 package dev.viewstamped.internal.io.storage;
 
 /**
- * Options of a durable storage: sizes of segments, batches and checkpoint files.
+ * Size limits of a durable storage.
  *
- * @param segmentBytes size of a file of the journal, unless one write needs more
- * @param batchBytes bytes for which one synchronization of the journal is made at most,
- * unless one call needs more
- * @param checkpointBytes bytes of journal after which a checkpoint is worth a file; more
- * if the state is larger than twice that
- * @param checkpointBytesPerSecond bytes of checkpoint files written per second, so that
- * the disk stays free for the journal
+ * @param segmentBytes the size of a journal segment, unless a single write needs more
+ * @param batchBytes the maximum number of bytes per journal fsync, unless a single call
+ * needs more
+ * @param checkpointBytes the journal growth after which a checkpoint is written to disk,
+ * or half the size of the state if that is larger
+ * @param checkpointBytesPerSecond the rate limit for writing checkpoint files, which
+ * leaves disk bandwidth for the journal
  */
 public record DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond) {
 
@@ -20,8 +20,8 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	}
 
 	/**
-	 * What suits most disks.
-	 * @return the options
+	 * Return options that suit most disks.
+	 * @return the default options
 	 */
 	public static DurableOptions defaults() {
 		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20);

@@ -15,16 +15,23 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's on-disk storage: a write-ahead journal with group commit, and checkpoint
- * files that bound its length. It serves one life of a replica. All methods but
- * {@link #report()} and {@link #close()} are called on the replica's loop.
+ * A replica's on-disk storage, consisting of a write-ahead journal with group commit and
+ * of checkpoint files that bound the journal's length. Each instance serves one
+ * incarnation of a replica. All methods except {@link #report()} and {@link #close()} are
+ * called on the replica's loop.
  */
 public final class DurableStorage implements Storage, AutoCloseable {
 
-	/** A checkpoint is written when the journal since the last has this part of it. */
+	/**
+	 * A checkpoint is written once the journal has grown by the size of the previous
+	 * checkpoint file divided by this value.
+	 */
 	private static final int LOG_SHARE = 2;
 
-	/** To write one then takes less time than to execute the log again. */
+	/**
+	 * The divisor at shutdown. Above this threshold, writing a checkpoint is faster than
+	 * replaying the log.
+	 */
 	private static final int LOG_SHARE_AT_END = 8;
 
 	private final StorageDirectory directory;
@@ -73,14 +80,14 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	/**
 	 * Open the storage of a replica.
-	 * @param directory where it is
-	 * @param identity whose it is
-	 * @param options sizes
-	 * @param lanes where the work is done; closed with the storage
-	 * @param listener told what becomes of it
+	 * @param directory the storage directory
+	 * @param identity the replica that owns the storage
+	 * @param options the size limits
+	 * @param lanes the executors for disk operations, which are closed with the storage
+	 * @param listener the listener for storage events
 	 * @return the storage
-	 * @throws StorageException if the directory is another replica's, was written by
-	 * another version, or cannot be read; it is left as it was
+	 * @throws StorageException if the directory belongs to another replica, was written
+	 * by an incompatible version, or cannot be read. The directory is left unchanged
 	 */
 	public static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
 			StorageLanes lanes, StorageListener listener) {
@@ -95,7 +102,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	/**
 	 * {@inheritDoc}
-	 * @throws StorageException as {@link #readAhead()} does
+	 * @throws StorageException in the same cases as {@link #readAhead()}
 	 */
 	@Override
 	public @Nullable StoredState load() {
@@ -105,11 +112,11 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * Find out what {@link #load()} is going to return.
-	 * @return the state; {@code null} if there is none
-	 * @throws StorageException if what is there cannot be made durable, or another
-	 * version of this library has written it: the replica must not start then, and
-	 * nothing is lost
+	 * Read the state that {@link #load()} will return.
+	 * @return the state, or {@code null} if there is none
+	 * @throws StorageException if the existing state cannot be made durable or was
+	 * written by an incompatible version of this library. The replica must not start in
+	 * that case, and no data is lost
 	 */
 	public @Nullable StoredState readAhead() {
 		if (this.worker == null) {
@@ -190,11 +197,11 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * Shorten the next start: write the latest checkpoint, unless there is little to
-	 * execute again after the one on disk. To be called before a planned end, when the
-	 * loop has ended.
-	 * @param timeout how long that may take. What is not complete then is given up, and
-	 * what is known to take longer is not begun
+	 * Write the latest checkpoint to speed up the next start, unless there is little log
+	 * to replay after the checkpoint on disk. Call this during a graceful shutdown, after
+	 * the loop has stopped.
+	 * @param timeout the maximum time to spend. A write that is incomplete by then is
+	 * abandoned, and one that is known to take longer is not started
 	 */
 	public void finish(Duration timeout) {
 		StorageWorker current = this.worker;
@@ -227,7 +234,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * What operators see. For any thread.
+	 * Return the storage status for operators. May be called on any thread.
 	 * @return the report
 	 */
 	public StorageReport report() {
@@ -243,7 +250,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * End what is being written, and drop the rest. The directory stays open.
+	 * Finish the current write and discard all queued ones. The directory remains open.
 	 */
 	@Override
 	public void close() {
@@ -252,8 +259,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	private void add(StorageQueue.Task task) {
-		// Also after a failure: until the replica has stopped, it must not take what
-		// it hands over for what was stored before
+		// Queue the task even after a failure, so that the replica does not mistake new
+		// writes for already stored ones before it stops
 		this.handedBytes += task.bytes();
 		this.queue.add(task);
 	}

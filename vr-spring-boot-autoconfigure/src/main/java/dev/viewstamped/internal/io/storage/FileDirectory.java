@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File system implementation of a replica's storage directory, with a file lock that
- * keeps other processes out.
+ * File system implementation of a replica's storage directory. A file lock prevents other
+ * processes from using it.
  */
 public final class FileDirectory implements StorageDirectory {
 
@@ -33,13 +33,13 @@ public final class FileDirectory implements StorageDirectory {
 
 	private static final String PROPERTY = "vr.storage.directory";
 
-	/** After so long without progress on disk a replica stops by itself. */
+	/** A replica stops itself after this long without progress on disk. */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
-	 * The directories that this process has, by their real paths. Their lock files must
-	 * not be opened again: on POSIX systems, closing any channel to a file releases the
-	 * process's lock on it.
+	 * The directories that this process has locked, by real path. Their lock files must
+	 * not be opened again, because on POSIX systems closing any channel to a file
+	 * releases the process's lock on it.
 	 */
 	private static final Map<Path, FileChannel> LOCKS = new ConcurrentHashMap<>();
 
@@ -52,8 +52,8 @@ public final class FileDirectory implements StorageDirectory {
 	private final Map<String, FileChannel> channels = new ConcurrentHashMap<>();
 
 	/**
-	 * Shared by the operations that are under way, and taken for good by the end: then
-	 * another process may have the directory.
+	 * Operations in progress hold the read lock. Closing takes the write lock
+	 * permanently, since another process may own the directory afterwards.
 	 */
 	private final StampedLock use = new StampedLock();
 
@@ -64,11 +64,11 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * Open a directory, which is created if there is none, and lock it.
-	 * @param path where it is
+	 * Open and lock a directory, creating it if necessary.
+	 * @param path the path of the directory
 	 * @return the directory
-	 * @throws StorageException if it cannot be read and written, or another process has
-	 * it
+	 * @throws StorageException if the directory is not readable and writable, or is
+	 * already in use
 	 */
 	public static synchronized FileDirectory open(Path path) {
 		Path directory = path.toAbsolutePath().normalize();
@@ -194,7 +194,7 @@ public final class FileDirectory implements StorageDirectory {
 	@Override
 	public void rename(String from, String to) throws IOException {
 		use(() -> {
-			// Windows does not rename open files
+			// Windows cannot rename open files
 			letGo(from);
 			letGo(to);
 			Files.move(this.path.resolve(from), this.path.resolve(to), StandardCopyOption.ATOMIC_MOVE,
@@ -213,7 +213,8 @@ public final class FileDirectory implements StorageDirectory {
 	@Override
 	public void syncDirectory() throws IOException {
 		if (File.separatorChar == '\\') {
-			// Windows has no such operation, and its file system logs changes of names
+			// Windows cannot sync a directory, and its file system journals changes to
+			// file names
 			return;
 		}
 		use(() -> {
@@ -230,8 +231,8 @@ public final class FileDirectory implements StorageDirectory {
 
 	/**
 	 * {@inheritDoc}
-	 * @throws StorageException if an operation does not end; the directory stays locked
-	 * until this process ends
+	 * @throws StorageException if an operation does not complete in time, in which case
+	 * the directory remains locked until this process exits
 	 */
 	@Override
 	public void close() {
@@ -281,7 +282,7 @@ public final class FileDirectory implements StorageDirectory {
 									OwnerOnly.FILE.attributes(file)))
 					: open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
 			this.channels.put(name, channel);
-			// An earlier release, or whoever has copied it, may have left it open
+			// An earlier release or a manual copy may have left the permissions too broad
 			OwnerOnly.FILE.apply(file);
 		}
 		return channel;
@@ -299,7 +300,7 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * An operation that only the owner of the directory may begin.
+	 * An operation that may start only while this process owns the directory.
 	 */
 	@FunctionalInterface
 	private interface Operation {

@@ -11,8 +11,9 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 
 /**
- * The write-ahead journal of a replica: full segments and the active one. Each segment
- * begins with the promises, so that those before it are needed for their entries only.
+ * The write-ahead journal of a replica, consisting of full segments and one active
+ * segment. Each segment starts with the persistent state, so earlier segments are needed
+ * only for their entries.
  */
 final class Journal {
 
@@ -37,13 +38,13 @@ final class Journal {
 	}
 
 	/**
-	 * Begin a journal with one segment, which is not durable yet.
-	 * @param context where
-	 * @param generation number of the journal
-	 * @param segment number of the segment
-	 * @param promises what is promised
+	 * Create a journal with one segment, which is not yet durable.
+	 * @param context the journal context
+	 * @param generation the generation of the journal
+	 * @param segment the number of the first segment
+	 * @param promises the persistent state
 	 * @return the journal
-	 * @throws IOException if that fails
+	 * @throws IOException if an I/O error occurs
 	 */
 	static Journal create(JournalContext context, long generation, long segment, PersistentState promises)
 			throws IOException {
@@ -51,15 +52,15 @@ final class Journal {
 	}
 
 	/**
-	 * Go on with a journal that was read, in a new segment, and make all of it durable.
-	 * What an earlier process could not synchronize may be in the memory of the machine
-	 * only, and the next synchronization would not know of it: so it is written again.
-	 * @param context where
-	 * @param generation number of the journal
-	 * @param scan what was read
-	 * @param promises what is promised
+	 * Resume a scanned journal in a new segment, and make the whole journal durable. Data
+	 * that an earlier process failed to sync may exist only in the page cache, where the
+	 * next fsync would skip it, so that data is written again.
+	 * @param context the journal context
+	 * @param generation the generation of the journal
+	 * @param scan the result of scanning the journal
+	 * @param promises the persistent state
 	 * @return the journal
-	 * @throws IOException if that fails
+	 * @throws IOException if an I/O error occurs
 	 */
 	static Journal resume(JournalContext context, long generation, JournalScan scan, PersistentState promises)
 			throws IOException {
@@ -95,10 +96,10 @@ final class Journal {
 	}
 
 	/**
-	 * Begin another segment if the active one has no room for a batch. To be called
-	 * before a batch only.
-	 * @param batchBytes about how many bytes will be written
-	 * @throws IOException if that fails
+	 * Start a new segment if a batch does not fit into the active one. Must be called
+	 * only between batches.
+	 * @param batchBytes the approximate size of the batch
+	 * @throws IOException if an I/O error occurs
 	 */
 	void reserve(long batchBytes) throws IOException {
 		if (this.active.isFresh() || this.active.position() + batchBytes <= this.context.options().segmentBytes()) {
@@ -140,8 +141,8 @@ final class Journal {
 	}
 
 	/**
-	 * Make all that was written durable.
-	 * @throws IOException if that fails
+	 * Make all writes durable.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void sync() throws IOException {
 		this.active.write();
@@ -154,8 +155,8 @@ final class Journal {
 	}
 
 	/**
-	 * Write down how far the journal is durable.
-	 * @throws IOException if that fails
+	 * Record the position up to which the journal is durable.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void mark() throws IOException {
 		SegmentHeader header = this.active.header();
@@ -164,9 +165,9 @@ final class Journal {
 	}
 
 	/**
-	 * Forget the segments that have no entry after an op-number.
+	 * Drop the leading segments that contain no entry after the given op-number.
 	 * @param opNumber the op-number
-	 * @return names of their files
+	 * @return the file names of the dropped segments
 	 */
 	List<String> dropThrough(long opNumber) {
 		List<String> dropped = new ArrayList<>();

@@ -1,14 +1,13 @@
 package dev.viewstamped.internal.io.storage;
 
 /**
- * Shared dependencies of the write-ahead journal: directory, options, executors,
- * preallocated segment and statistics.
+ * Shared dependencies of the write-ahead journal.
  *
- * @param directory where they are
- * @param options their sizes
- * @param lanes has the clock
- * @param spare the next segment's file
- * @param meter what they have done
+ * @param directory the storage directory
+ * @param options the size limits
+ * @param lanes the executors and the clock
+ * @param spare the preallocated file for the next segment
+ * @param meter the journal statistics
  */
 record JournalContext(StorageDirectory directory, DurableOptions options, StorageLanes lanes, SpareSegment spare,
 		JournalMeter meter) {

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.io.storage;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Statistics of the journal, for any thread to read.
+ * Journal statistics, which any thread may read.
  */
 final class JournalMeter {
 

@@ -10,10 +10,10 @@ import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and validates the write-ahead journal at startup, telling a torn tail from
- * corruption. What ends it without ever having been synchronized is cut off: nobody was
- * told of it. Anything else that is not as it was written makes the whole journal
- * useless, because what others were told may be missing.
+ * Reads and validates the write-ahead journal at startup, distinguishing a torn tail from
+ * corruption. A tail that was never synced is truncated, since it was never acknowledged.
+ * Any other damage invalidates the whole journal, because acknowledged data may be
+ * missing.
  */
 final class JournalScan {
 
@@ -79,7 +79,7 @@ final class JournalScan {
 	}
 
 	/**
-	 * Where in the last segment bytes begin that may not be durable.
+	 * Return the position in the last segment from which data may not be durable.
 	 * @return the position
 	 */
 	long unsyncedFrom() {
@@ -108,7 +108,7 @@ final class JournalScan {
 	}
 
 	/**
-	 * Whether a segment was being created when the process died.
+	 * Return whether a segment was still being created when the process died.
 	 */
 	private boolean isUnused(long segment) throws IOException {
 		if (isMarked(segment, 0)) {

@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 
 /**
  * Appends checksummed records to the active journal segment through a reusable buffer,
- * and makes them durable with a single fsync. What is written between two fsyncs is a
- * batch, and is in one segment.
+ * and makes them durable with a single fsync. The records between two fsyncs form a
+ * batch, which never spans segments.
  */
 final class JournalWriter {
 
@@ -44,12 +44,12 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Begin a segment, which is not durable yet.
-	 * @param directory where
-	 * @param header says where it belongs
-	 * @param promises what has been promised
+	 * Start a segment, which is not yet durable.
+	 * @param directory the storage directory
+	 * @param header the header that identifies the segment
+	 * @param promises the current persistent state
 	 * @return the writer
-	 * @throws IOException if that fails
+	 * @throws IOException if an I/O error occurs
 	 */
 	static JournalWriter begin(StorageDirectory directory, SegmentHeader header, PersistentState promises)
 			throws IOException {
@@ -66,7 +66,7 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Where the next record goes.
+	 * Return the position of the next record.
 	 * @return the position
 	 */
 	long position() {
@@ -78,7 +78,8 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Whether the segment has nothing but what every segment begins with.
+	 * Return whether the segment contains only its header and the initial persistent
+	 * state.
 	 */
 	boolean isFresh() {
 		return position() == this.freshEnd;
@@ -120,8 +121,8 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Hand the buffer over to the file.
-	 * @throws IOException if that fails
+	 * Write the buffer to the file.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void write() throws IOException {
 		if (this.buffer.position() == 0) {
@@ -133,8 +134,8 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Make all that was written durable.
-	 * @throws IOException if that fails
+	 * Make all written data durable.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void sync() throws IOException {
 		this.directory.sync(this.fileName);
@@ -158,7 +159,8 @@ final class JournalWriter {
 		this.buffer.putInt(this.recordStart + Integer.BYTES, bodyBytes);
 		this.buffer.putInt(this.recordStart, this.frame.checksum(this.header.generation(), this.header.segment(),
 				this.written + this.recordStart, this.buffer.buffer(), this.recordStart, bodyBytes));
-		// Pieces are written at multiples of the alignment, so the buffer's is the file's
+		// The buffer is always written at an aligned position, so padding it also aligns
+		// the file
 		this.buffer.pad(RecordFrame.ALIGNMENT);
 		if (this.buffer.position() >= WRITE_BYTES) {
 			write();

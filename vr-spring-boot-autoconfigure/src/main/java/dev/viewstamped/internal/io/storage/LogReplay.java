@@ -30,15 +30,15 @@ final class LogReplay {
 
 	/**
 	 * Create a replay.
-	 * @param checkpointOpNumber entries up to this one are in a checkpoint and lose their
-	 * payloads, which together can be larger than the state
+	 * @param checkpointOpNumber the op-number of the checkpoint. Entries up to it are
+	 * loaded without their payloads, which in total can be larger than the state
 	 */
 	LogReplay(long checkpointOpNumber) {
 		this.checkpointOpNumber = checkpointOpNumber;
 	}
 
 	/**
-	 * Records that count only together.
+	 * A sequence of records that takes effect atomically.
 	 */
 	private static final class Replacement {
 
@@ -70,8 +70,8 @@ final class LogReplay {
 	}
 
 	/**
-	 * Where the records begin that are not complete.
-	 * @param otherwise the answer if there are none
+	 * Return the position at which an incomplete replacement starts.
+	 * @param otherwise the value to return if there is none
 	 * @return the position
 	 */
 	long incompleteFrom(long otherwise) {

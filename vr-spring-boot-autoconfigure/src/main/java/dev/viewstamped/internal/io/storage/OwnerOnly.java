@@ -32,9 +32,10 @@ final class OwnerOnly {
 	}
 
 	/**
-	 * What to create a file or a directory with.
-	 * @param path where
-	 * @return the attributes; none where the file system has no such permissions
+	 * Return the attributes with which to create a file or directory.
+	 * @param path the path to create
+	 * @return the attributes, or an empty array if the file system does not support POSIX
+	 * permissions
 	 */
 	FileAttribute<?>[] attributes(Path path) {
 		return isSupported(path) ? new FileAttribute<?>[] { PosixFilePermissions.asFileAttribute(this.permissions) }
@@ -42,10 +43,10 @@ final class OwnerOnly {
 	}
 
 	/**
-	 * Take away from others what they may do with something that exists. One that belongs
-	 * to another user, such as a mounted volume, stays as it is.
+	 * Restrict an existing file or directory to its owner. A path that belongs to another
+	 * user, such as a mounted volume, is left unchanged.
 	 * @param path the file or directory
-	 * @throws IOException if there is none
+	 * @throws IOException if the path does not exist
 	 */
 	void apply(Path path) throws IOException {
 		if (!isSupported(path) || this.permissions.equals(Files.getPosixFilePermissions(path))) {

@@ -4,31 +4,31 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Layout and checksum of records in the journal, for those who write and who read them. A
- * record begins with its checksum, the length of the body, where the batch of the record
- * begins, and the type. The checksum covers all of it and the place where the record is,
- * so that a record is valid in one place only. A record that names a batch tells that
- * everything before that batch has been synchronized.
+ * Layout and checksum of journal records, shared by the writer and the reader. A record
+ * starts with its checksum, the length of its body, the start position of its batch, and
+ * its type. The checksum covers the record and its location, so a record is valid only
+ * where it was written. A valid record proves that everything before the start of its
+ * batch has been synced.
  */
 final class RecordFrame {
 
 	/**
-	 * Where the type is.
+	 * The offset of the record type.
 	 */
 	static final int TYPE = 4 + 4 + 4;
 
 	/**
-	 * Bytes before the body.
+	 * The size of the header that precedes the body.
 	 */
 	static final int BYTES = TYPE + 1;
 
 	/**
-	 * Records begin at multiples of this.
+	 * Records start at multiples of this value.
 	 */
 	static final int ALIGNMENT = 8;
 
 	/**
-	 * The longest body.
+	 * The maximum size of a body.
 	 */
 	static final int MAX_BODY_BYTES = 128 << 20;
 
@@ -37,22 +37,22 @@ final class RecordFrame {
 	private final ByteBuffer place = ByteBuffer.allocate(3 * Long.BYTES);
 
 	/**
-	 * The bytes of a record, up to the one that follows.
-	 * @param bodyBytes length of its body
-	 * @return the length
+	 * Return the total length of a record, including padding.
+	 * @param bodyBytes the length of the body
+	 * @return the length in bytes
 	 */
 	static int lengthOf(int bodyBytes) {
 		return (BYTES + bodyBytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
 	}
 
 	/**
-	 * The checksum of a record.
-	 * @param generation number of the journal
-	 * @param segment number of the segment
-	 * @param position where in the segment the record begins
-	 * @param bytes holds the record
-	 * @param offset where in the bytes it begins
-	 * @param bodyBytes length of its body
+	 * Compute the checksum of a record.
+	 * @param generation the generation of the journal
+	 * @param segment the segment number
+	 * @param position the position of the record in the segment
+	 * @param bytes the array that contains the record
+	 * @param offset the offset of the record in the array
+	 * @param bodyBytes the length of the body
 	 * @return the checksum
 	 */
 	int checksum(long generation, long segment, long position, byte[] bytes, int offset, int bodyBytes) {

@@ -5,34 +5,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Type of a record in the journal. The order is part of the format of the disk.
+ * Type of a journal record. The order of the constants is part of the on-disk format.
  */
 enum RecordType {
 
 	/**
-	 * An entry of the log: stands in place of all that have its op-number or a greater
-	 * one.
+	 * A log entry, which replaces all entries with the same or a higher op-number.
 	 */
 	ENTRY,
 
 	/**
-	 * What was promised.
+	 * The replica's persistent state.
 	 */
 	PROMISES,
 
 	/**
-	 * An op-number up to which entries are committed.
+	 * The op-number up to which entries are committed.
 	 */
 	COMMIT,
 
 	/**
-	 * Begin of records that count only together: the last op-number of the log that
-	 * stays.
+	 * The start of an atomic log replacement. Holds the last op-number to retain.
 	 */
 	REPLACE_BEGIN,
 
 	/**
-	 * The end of them.
+	 * The end of an atomic log replacement.
 	 */
 	REPLACE_END;
 

@@ -9,13 +9,13 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Retries, for a limited time, file operations that fail for lack of disk space or file
- * descriptors. Such an operation has done nothing, so it is safe to repeat; any other
- * failure is the disk's.
+ * Retries file operations that fail for lack of disk space or file descriptors, for a
+ * limited time. Such a failure has no effect, so the operation is safe to repeat. Any
+ * other failure is treated as a disk failure.
  */
 final class ResourceShortage {
 
-	/** The system's messages for EMFILE, ENFILE, ENOSPC and EDQUOT. */
+	/** The operating system's messages for EMFILE, ENFILE, ENOSPC and EDQUOT. */
 	private static final List<String> MESSAGES = List.of("Too many open files", "No space left on device",
 			"Disk quota exceeded");
 
@@ -30,9 +30,9 @@ final class ResourceShortage {
 	private volatile boolean hurried;
 
 	/**
-	 * Create a policy.
-	 * @param location the directory, for the log
-	 * @param patienceNanos how long to try again
+	 * Create a retry policy.
+	 * @param location the directory, for log messages
+	 * @param patienceNanos how long to keep retrying
 	 */
 	ResourceShortage(String location, long patienceNanos) {
 		this.location = location;
@@ -40,17 +40,18 @@ final class ResourceShortage {
 	}
 
 	/**
-	 * Try nothing again any more.
+	 * Disable all further retries.
 	 */
 	void hurry() {
 		this.hurried = true;
 	}
 
 	/**
-	 * Do something that a shortage may prevent.
-	 * @param operation the operation, which has no effect if it throws
-	 * @return its result
-	 * @throws IOException if it fails otherwise, or the shortage does not pass
+	 * Run an operation, retrying it while it fails because of a resource shortage.
+	 * @param operation the operation, which must have no effect if it throws
+	 * @return the result of the operation
+	 * @throws IOException if the operation fails for another reason or the shortage
+	 * persists
 	 */
 	<T> T sitOut(FileOperation<T> operation) throws IOException {
 		long beginNanos = System.nanoTime();
@@ -81,7 +82,7 @@ final class ResourceShortage {
 	/**
 	 * An operation on a file.
 	 *
-	 * @param <T> the type of its result
+	 * @param <T> the result type
 	 */
 	@FunctionalInterface
 	interface FileOperation<T> {

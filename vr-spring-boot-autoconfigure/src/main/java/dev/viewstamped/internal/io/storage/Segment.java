@@ -1,11 +1,11 @@
 package dev.viewstamped.internal.io.storage;
 
 /**
- * Metadata of a journal segment file: its number, length and highest op-number.
+ * Metadata of a journal segment file.
  *
- * @param number its number
- * @param bytes where its records end
- * @param maxOpNumber the greatest op-number of an entry in it
+ * @param number the segment number
+ * @param bytes the position at which its records end
+ * @param maxOpNumber the highest op-number of its entries
  */
 record Segment(long number, long bytes, long maxOpNumber) {
 

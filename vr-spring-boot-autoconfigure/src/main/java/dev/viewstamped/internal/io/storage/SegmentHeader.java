@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Header of a segment file.
  *
- * @param generation number of the journal; another one begins whenever the state is
+ * @param generation the generation of the journal, which increases whenever the state is
  * replaced
- * @param segment number of the segment
- * @param previousEnd position at which the records of the segment before end, 0 if this
- * is the first one
+ * @param segment the segment number
+ * @param previousEnd the position at which the records of the previous segment end, or 0
+ * for the first segment
  */
 record SegmentHeader(long generation, long segment, long previousEnd) {
 
 	/**
-	 * Where the records begin.
+	 * The size of the header, which is also the position of the first record.
 	 */
 	static final int BYTES = 64;
 
@@ -32,9 +32,9 @@ record SegmentHeader(long generation, long segment, long previousEnd) {
 	}
 
 	/**
-	 * Number of the segment that a file is.
-	 * @param fileName name of the file
-	 * @return the number, -1 if it is none
+	 * Parse the segment number from a file name.
+	 * @param fileName the name of the file
+	 * @return the segment number, or -1 if the file is not a segment
 	 */
 	static long segment(String fileName) {
 		return fileName.matches("journal-[1-9][0-9]{0,17}") ? Long.parseLong(fileName.substring("journal-".length()))

@@ -40,12 +40,12 @@ final class SegmentReader {
 	}
 
 	/**
-	 * A record.
+	 * A valid record in the segment.
 	 *
-	 * @param type what it says
-	 * @param batchStart where its batch begins
-	 * @param end where the next record begins
-	 * @param body the body, valid until the next one is read
+	 * @param type the record type
+	 * @param batchStart the position at which its batch starts
+	 * @param end the position at which the next record starts
+	 * @param body the body, which is valid only until the next read
 	 */
 	record Found(RecordType type, long batchStart, long end, ByteReader body) {
 
@@ -54,7 +54,7 @@ final class SegmentReader {
 	/**
 	 * Read the record at a position.
 	 * @param position the position
-	 * @return the record, {@code null} if there is no valid one
+	 * @return the record, or {@code null} if there is no valid record at that position
 	 * @throws IOException if the file cannot be read
 	 */
 	@Nullable Found read(long position) throws IOException {
@@ -62,9 +62,9 @@ final class SegmentReader {
 	}
 
 	/**
-	 * Whether a valid record tells that what is at a position has been synchronized.
+	 * Return whether a later valid record proves that the data at a position was synced.
 	 * @param position the position
-	 * @return {@code true} if one does
+	 * @return {@code true} if there is such a record
 	 * @throws IOException if the file cannot be read
 	 */
 	boolean isKnownToBeSynced(long position) throws IOException {
@@ -81,7 +81,7 @@ final class SegmentReader {
 		if (offset < 0) {
 			return null;
 		}
-		// Before anything else, as most of a segment that has room yet is empty
+		// Check the type first, because the unused part of a segment is mostly empty
 		RecordType type = RecordType.of(this.window[offset + RecordFrame.TYPE]);
 		if (type == null) {
 			return null;

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Reads a file of a {@link StorageDirectory} from its beginning to its end.
+ * Reads a file in a {@link StorageDirectory} sequentially.
  */
 final class SequentialInput extends InputStream {
 

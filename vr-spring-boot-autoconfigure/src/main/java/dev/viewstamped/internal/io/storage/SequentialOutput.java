@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Writes a file of a {@link StorageDirectory} from its beginning to its end. Synchronizes
- * as it goes, so that the disk never has much to do at once.
+ * Writes a file in a {@link StorageDirectory} sequentially. Syncs periodically, so that
+ * the disk never has a large backlog to flush.
  */
 final class SequentialOutput extends OutputStream {
 
@@ -27,15 +27,15 @@ final class SequentialOutput extends OutputStream {
 	private long syncedTo;
 
 	/**
-	 * Learns how far a file has been written.
+	 * Callback for the progress of a write.
 	 */
 	@FunctionalInterface
 	interface Progress {
 
 		/**
-		 * Some more is written. May take time.
-		 * @param bytes size of the file
-		 * @throws IOException if no more is to be written
+		 * Called after more data has been written. May block.
+		 * @param bytes the current size of the file
+		 * @throws IOException to abort the write
 		 */
 		void written(long bytes) throws IOException;
 
@@ -80,8 +80,8 @@ final class SequentialOutput extends OutputStream {
 	}
 
 	/**
-	 * How much has been written.
-	 * @return bytes until the last {@link #flush()}
+	 * Return the number of bytes written.
+	 * @return the size of the file as of the last {@link #flush()}
 	 */
 	long position() {
 		return this.position;

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A segment file that is allocated in advance, as the next one of the journal: to write
- * where a file has bytes already is faster than to let it grow. What is in it does not
- * matter, because no record is valid in a place for which it was not written.
+ * A preallocated file for the next journal segment. Overwriting existing bytes is faster
+ * than growing a file. The file's contents do not matter, because a record is valid only
+ * at the location for which it was written.
  */
 final class SpareSegment {
 
@@ -27,16 +27,17 @@ final class SpareSegment {
 	}
 
 	/**
-	 * Find what an earlier process has left.
-	 * @throws IOException if that fails
+	 * Detect a spare file that an earlier process left behind.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void open() throws IOException {
 		this.ready.set(this.directory.size(FILE) >= this.bytes);
 	}
 
 	/**
-	 * Have a file ready. On the background lane.
-	 * @throws IOException if that fails
+	 * Allocate the spare file unless it is already available. Runs on the background
+	 * lane.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void make() throws IOException {
 		if (!this.ready.get()) {
@@ -47,10 +48,10 @@ final class SpareSegment {
 	}
 
 	/**
-	 * Remove a file that is not needed any more, unless it is a segment that can be used
-	 * again. On the background lane.
-	 * @param fileName name of the file
-	 * @throws IOException if that fails
+	 * Delete an obsolete file, or reuse it as the spare if it is a suitable segment. Runs
+	 * on the background lane.
+	 * @param fileName the name of the file
+	 * @throws IOException if an I/O error occurs
 	 */
 	void recycle(String fileName) throws IOException {
 		if (SegmentHeader.segment(fileName) > 0 && !this.ready.get() && this.directory.size(fileName) >= this.bytes) {
@@ -63,10 +64,10 @@ final class SpareSegment {
 	}
 
 	/**
-	 * Make the file a segment if it is ready.
-	 * @param segment number of the segment
-	 * @param wait whether to make one if it is not
-	 * @throws IOException if that fails
+	 * Turn the spare file, if it is available, into the given segment.
+	 * @param segment the segment number
+	 * @param wait whether to allocate the segment synchronously if no spare is available
+	 * @throws IOException if an I/O error occurs
 	 */
 	void become(long segment, boolean wait) throws IOException {
 		String fileName = SegmentHeader.fileName(segment);

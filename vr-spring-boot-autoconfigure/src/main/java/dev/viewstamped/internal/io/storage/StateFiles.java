@@ -11,9 +11,9 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates a replica's set of files atomically: installs a new state, or registers a
- * checkpoint file and drops the journal segments that are no longer needed. A change of
- * the superblock is what makes anything else count.
+ * Updates a replica's set of files atomically. It either installs a new state, or
+ * registers a checkpoint file and drops the obsolete journal segments. Writing the
+ * superblock is the commit point of each update.
  */
 final class StateFiles {
 
@@ -37,7 +37,7 @@ final class StateFiles {
 	}
 
 	/**
-	 * The latest superblock, for any thread.
+	 * Return the latest superblock. May be called on any thread.
 	 * @return the superblock
 	 */
 	Superblock superblock() {
@@ -45,8 +45,8 @@ final class StateFiles {
 	}
 
 	/**
-	 * The journal that goes with the state.
-	 * @return the journal, {@code null} while no state is kept
+	 * Return the journal of the current state.
+	 * @return the journal, or {@code null} if no state is stored
 	 */
 	@Nullable Journal journal() {
 		return this.journal;
@@ -61,13 +61,14 @@ final class StateFiles {
 	}
 
 	/**
-	 * Keep a new state in place of what there is, if anything: all of it or nothing.
-	 * @param checkpoint the state, {@code null} if the log is all there is
-	 * @param suffix the log after it
-	 * @param promises what is promised
-	 * @param progress told how far the checkpoint is written
-	 * @return names of files that can be removed
-	 * @throws IOException if that fails
+	 * Atomically replace the stored state, if any, with a new one.
+	 * @param checkpoint the checkpoint, or {@code null} if the state consists only of the
+	 * log
+	 * @param suffix the log entries after the checkpoint
+	 * @param promises the persistent state
+	 * @param progress the progress callback for writing the checkpoint
+	 * @return the names of the files that can be deleted
+	 * @throws IOException if an I/O error occurs
 	 */
 	List<String> begin(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState promises,
 			SequentialOutput.Progress progress) throws IOException {
@@ -82,7 +83,7 @@ final class StateFiles {
 				generation = Math.max(generation, (header != null) ? header.generation() : 0);
 				segment = Math.max(segment, number);
 			}
-			// What is being written aside is removed by who writes it
+			// Temporary files are deleted by their writer
 			if (number > 0 || (CheckpointFile.isName(name) && !CheckpointFiles.isAside(name))) {
 				garbage.add(name);
 			}
@@ -111,9 +112,10 @@ final class StateFiles {
 	}
 
 	/**
-	 * Have releases refuse the directory that do not know what is to be written next.
-	 * @param promises what will be promised
-	 * @throws IOException if that fails
+	 * Upgrade the directory format if necessary, so that releases that cannot read the
+	 * upcoming writes reject the directory.
+	 * @param promises the persistent state that is about to be written
+	 * @throws IOException if an I/O error occurs
 	 */
 	void prepare(PersistentState promises) throws IOException {
 		Superblock next = this.superblock.before(promises);
@@ -123,11 +125,11 @@ final class StateFiles {
 	}
 
 	/**
-	 * Count a checkpoint file that was published. The journal before the one written
-	 * earlier is not needed any more.
-	 * @param file the file
-	 * @return names of files that can be removed
-	 * @throws IOException if that fails
+	 * Register a published checkpoint file. The journal up to the previous checkpoint
+	 * becomes obsolete.
+	 * @param file the checkpoint file
+	 * @return the names of the files that can be deleted
+	 * @throws IOException if an I/O error occurs
 	 */
 	List<String> keep(CheckpointFile file) throws IOException {
 		Journal current = this.journal;

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a replica's state from superblock, checkpoint and journal at startup, or marks
- * it as lost if the files are corrupt.
+ * Restores a replica's state from the superblock, checkpoint and journal at startup, or
+ * marks the state as lost if the files are corrupt.
  */
 final class StateLoader {
 
@@ -29,12 +29,12 @@ final class StateLoader {
 	private final Consumer<String> messages;
 
 	/**
-	 * What was found.
+	 * The result of loading.
 	 *
-	 * @param files the files, ready to be used
-	 * @param state the state, {@code null} if there is none
-	 * @param lost why what is there cannot be trusted, {@code null} if it can or there is
-	 * nothing
+	 * @param files the state files, ready for use
+	 * @param state the stored state, or {@code null} if there is none
+	 * @param lost why the directory's content cannot be trusted, or {@code null} if it is
+	 * intact or empty
 	 */
 	record Loaded(StateFiles files, @Nullable StoredState state, @Nullable String lost) {
 
@@ -49,10 +49,10 @@ final class StateLoader {
 	}
 
 	/**
-	 * Read everything, and make what was read durable.
-	 * @param identity whose directory it is
-	 * @return what was found
-	 * @throws IOException if writing fails; nothing is lost then
+	 * Read the stored state, and make sure that it is durable.
+	 * @param identity the owner of the directory
+	 * @return the result
+	 * @throws IOException if a write fails, in which case no data is lost
 	 */
 	Loaded load(StorageIdentity identity) throws IOException {
 		this.context.spare().open();
@@ -91,7 +91,7 @@ final class StateLoader {
 		}
 		Superblock current = found.before(state.promises())
 			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
-		// What was read may not be durable, and must be before anything is removed
+		// The data just read may not be durable yet, so sync it before deleting anything
 		this.superblockFile.write(current);
 		removeOthers(found.firstSegment(), scan.last().number(), checkpoints.readable());
 		Journal journal = Journal.resume(this.context, found.generation(), scan, state.promises());
@@ -115,10 +115,10 @@ final class StateLoader {
 	}
 
 	/**
-	 * The checkpoints that can be read.
+	 * The readable checkpoints.
 	 *
-	 * @param latest the latest of them
-	 * @param readable their files
+	 * @param latest the latest readable checkpoint
+	 * @param readable the files of the readable checkpoints
 	 */
 	private record Checkpoints(@Nullable Checkpoint latest, List<CheckpointFile> readable) {
 

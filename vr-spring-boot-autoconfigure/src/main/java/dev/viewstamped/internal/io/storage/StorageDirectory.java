@@ -5,99 +5,101 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * File I/O abstraction over a replica's storage directory: reads, writes, syncs, renames
- * and deletes files by name. Every method blocks. Two threads may use it at the same time
- * for files with different names. What was written is read at once, but survives a crash
- * only after {@link #sync}, and the names of files only after {@link #syncDirectory}.
+ * File I/O abstraction over a replica's storage directory, which reads, writes, syncs,
+ * renames and deletes files by name. All methods block. Two threads may use it
+ * concurrently for different files. Written data is immediately readable, but survives a
+ * crash only after {@link #sync}. File names survive a crash only after
+ * {@link #syncDirectory}.
  */
 public interface StorageDirectory extends AutoCloseable {
 
 	/**
-	 * Where the directory is, for messages.
+	 * Return the location of the directory, for use in messages.
 	 * @return the path
 	 */
 	String location();
 
 	/**
-	 * The names of all files.
-	 * @return the names, in no order
-	 * @throws IOException if that fails
+	 * List the names of all files.
+	 * @return the names, in no particular order
+	 * @throws IOException if an I/O error occurs
 	 */
 	List<String> list() throws IOException;
 
 	/**
-	 * Size of a file.
-	 * @param name its name
-	 * @return bytes, -1 if there is no such file
-	 * @throws IOException if that fails
+	 * Return the size of a file.
+	 * @param name the file name
+	 * @return the size in bytes, or -1 if the file does not exist
+	 * @throws IOException if an I/O error occurs
 	 */
 	long size(String name) throws IOException;
 
 	/**
 	 * Read until the buffer is full or the file ends.
-	 * @param name name of the file
-	 * @param position where to begin
-	 * @param into takes the bytes
-	 * @throws IOException if that fails, or there is no such file
+	 * @param name the file name
+	 * @param position the file position at which to start
+	 * @param into the destination buffer
+	 * @throws IOException if the file does not exist or an I/O error occurs
 	 */
 	void read(String name, long position, ByteBuffer into) throws IOException;
 
 	/**
-	 * Write all bytes of a buffer. A file that does not exist is created, and one that
-	 * ends before the position is filled with zeros.
-	 * @param name name of the file
-	 * @param position where to begin
-	 * @param from the bytes
-	 * @throws IOException if that fails; some of the bytes may have been written
+	 * Write all remaining bytes of a buffer. The file is created if it does not exist,
+	 * and padded with zeros if it ends before the position.
+	 * @param name the file name
+	 * @param position the file position at which to start
+	 * @param from the source buffer
+	 * @throws IOException if an I/O error occurs, in which case some of the bytes may
+	 * have been written
 	 */
 	void write(String name, long position, ByteBuffer from) throws IOException;
 
 	/**
-	 * Make what was written to a file durable.
-	 * @param name name of the file
-	 * @throws IOException if that fails; nothing is known then of what was written since
-	 * the last time, and trying again does not tell
+	 * Make all writes to a file durable.
+	 * @param name the file name
+	 * @throws IOException if an I/O error occurs. The state of all writes since the last
+	 * sync is then unknown, even if a retry succeeds
 	 */
 	void sync(String name) throws IOException;
 
 	/**
-	 * Give back the space behind a position. May do nothing.
-	 * @param name name of the file
-	 * @param size bytes to keep
-	 * @throws IOException if that fails
+	 * Free the space after the given position. Implementations may do nothing.
+	 * @param name the file name
+	 * @param size the number of bytes to retain
+	 * @throws IOException if an I/O error occurs
 	 */
 	void trim(String name, long size) throws IOException;
 
 	/**
-	 * Give a file another name, in place of the file that had it.
-	 * @param from the name it has
-	 * @param to the name it gets
-	 * @throws IOException if that fails
+	 * Rename a file, replacing any file with the new name.
+	 * @param from the current name
+	 * @param to the new name
+	 * @throws IOException if an I/O error occurs
 	 */
 	void rename(String from, String to) throws IOException;
 
 	/**
-	 * Remove a file if it exists.
-	 * @param name name of the file
-	 * @throws IOException if that fails
+	 * Delete a file if it exists.
+	 * @param name the file name
+	 * @throws IOException if an I/O error occurs
 	 */
 	void delete(String name) throws IOException;
 
 	/**
-	 * Make the names of files durable.
-	 * @throws IOException if that fails
+	 * Make the directory entries durable.
+	 * @throws IOException if an I/O error occurs
 	 */
 	void syncDirectory() throws IOException;
 
 	/**
-	 * Wait no longer for what others may give back, such as space: the process is about
-	 * to end. Nothing where no operation waits.
+	 * Stop waiting for resources such as disk space, because the process is shutting
+	 * down. The default implementation does nothing.
 	 */
 	default void hurry() {
 	}
 
 	/**
-	 * Let go of the files and of the lock.
+	 * Close the files and release the directory lock.
 	 */
 	@Override
 	void close();

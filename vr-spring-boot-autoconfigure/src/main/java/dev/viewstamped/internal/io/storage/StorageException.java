@@ -3,8 +3,8 @@ package dev.viewstamped.internal.io.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a directory cannot be used to keep the state of this replica. It is left as
- * it was.
+ * Thrown when a directory cannot be used to store this replica's state. The directory is
+ * left unchanged.
  */
 public class StorageException extends RuntimeException {
 
@@ -13,10 +13,10 @@ public class StorageException extends RuntimeException {
 	private final String cure;
 
 	/**
-	 * Create an exception.
-	 * @param message what is wrong, with path and value
-	 * @param cure what the operator can do
-	 * @param cause why, if there is more to say
+	 * Create a new exception.
+	 * @param message the problem, including the path and the offending value
+	 * @param cure the action that the operator can take
+	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public StorageException(String message, String cure, @Nullable Throwable cause) {
 		super(message, cause);
@@ -34,8 +34,8 @@ public class StorageException extends RuntimeException {
 	}
 
 	/**
-	 * What the operator can do.
-	 * @return the cure
+	 * Return the action that the operator can take.
+	 * @return the remedy
 	 */
 	public String getCure() {
 		return this.cure;

@@ -5,11 +5,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group and member id that own a storage directory, with operations to check that
+ * The group and member ID that own a storage directory, with operations to check the
  * ownership and to invalidate or delete the stored state.
  *
- * @param groupName name of the group
- * @param memberId the member
+ * @param groupName the name of the group
+ * @param memberId the member ID
  */
 public record StorageIdentity(String groupName, int memberId) {
 
@@ -27,10 +27,11 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Whose state a directory keeps now. Changes nothing there.
+	 * Return the owner of the state in a directory, without modifying the directory.
 	 * @param directory the directory
-	 * @return the identity; {@code null} if no state is kept, or none that can be trusted
-	 * @throws StorageException if the directory cannot be read, or is of another format
+	 * @return the identity, or {@code null} if the directory holds no trusted state
+	 * @throws StorageException if the directory cannot be read or has an unsupported
+	 * format
 	 */
 	public static @Nullable StorageIdentity peek(StorageDirectory directory) {
 		Superblock superblock = read(directory);
@@ -38,11 +39,11 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Distrust what a directory holds, on an operator's word: from now on its member has
-	 * lost its state, also after a crash. The files stay until a new state is kept. Where
-	 * nothing was ever kept, nothing is lost.
-	 * @param directory the directory, whose storage is closed
-	 * @throws StorageException if that cannot be made durable
+	 * Durably mark a directory's state as lost, at an operator's request. The files
+	 * remain until a new state is stored. A directory that has never held state is left
+	 * unchanged.
+	 * @param directory the directory, whose storage must be closed
+	 * @throws StorageException if the change cannot be made durable
 	 */
 	public static void distrust(StorageDirectory directory) {
 		try {
@@ -58,11 +59,11 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Remove the state that a member of the same group has left in a directory, for one
-	 * that begins without state under this identity. The superblock goes first: without
-	 * it the rest counts for nothing.
+	 * Delete the state that a member of the same group left in a directory, so that a
+	 * replica can start there without state under this identity. The superblock is
+	 * deleted first, because the other files are not trusted without it.
 	 * @param directory the directory
-	 * @throws StorageException if that fails
+	 * @throws StorageException if the state cannot be deleted
 	 */
 	public void makeRoom(StorageDirectory directory) {
 		Superblock superblock = read(directory);
@@ -86,10 +87,10 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * See that a directory is not that of another replica.
+	 * Check that a directory does not belong to another replica.
 	 * @param directory the directory
-	 * @throws StorageException if it is another one's, of another format, or cannot be
-	 * read
+	 * @throws StorageException if the directory belongs to another replica, has an
+	 * unsupported format, or cannot be read
 	 */
 	void check(StorageDirectory directory) {
 		Superblock superblock = read(directory);

@@ -1,58 +1,57 @@
 package dev.viewstamped.internal.io.storage;
 
 /**
- * Executor for disk I/O with two serial queues (lanes): one for journal commits, and one
- * for background work such as writing checkpoints. Tasks of one lane run one after the
- * other in the order in which they came; those of different lanes may run at the same
- * time.
+ * Executor for disk I/O with two serial queues, called lanes: one for journal commits,
+ * and one for background work such as writing checkpoints. Tasks in the same lane run
+ * sequentially, in submission order. Tasks in different lanes may run concurrently.
  */
 public interface StorageLanes extends AutoCloseable {
 
 	/**
-	 * What work is for.
+	 * The lanes in which tasks run.
 	 */
 	enum Lane {
 
 		/**
-		 * A replica waits for it.
+		 * Work that the replica is waiting for.
 		 */
 		COMMIT,
 
 		/**
-		 * Takes long, and nobody waits.
+		 * Long-running work that nothing waits for.
 		 */
 		BACKGROUND
 
 	}
 
 	/**
-	 * Have a task run. Returns at once.
-	 * @param lane the lane
+	 * Submit a task and return immediately.
+	 * @param lane the lane in which to run the task
 	 * @param task the task
 	 */
 	void execute(Lane lane, Runnable task);
 
 	/**
-	 * Called by a task of {@link Lane#BACKGROUND} to leave the disk to others for a
-	 * while. May return at once.
-	 * @param nanos how long
+	 * Pause a {@link Lane#BACKGROUND} task to leave disk bandwidth for other work. May
+	 * return immediately.
+	 * @param nanos the length of the pause
 	 */
 	void pause(long nanos);
 
 	/**
-	 * A clock to measure with.
-	 * @return nanoseconds
+	 * Return the monotonic time, for measuring durations.
+	 * @return the time in nanoseconds
 	 */
 	long nanoTime();
 
 	/**
-	 * The time of day.
-	 * @return milliseconds of the Unix epoch
+	 * Return the wall-clock time.
+	 * @return the time in milliseconds since the Unix epoch
 	 */
 	long currentTimeMillis();
 
 	/**
-	 * Let the tasks that are running end, and run no others.
+	 * Wait for the running tasks to finish, and accept no new ones.
 	 */
 	@Override
 	void close();

@@ -1,27 +1,27 @@
 package dev.viewstamped.internal.io.storage;
 
 /**
- * Listener for writes that are durable, and for failures. Called on whatever thread does
- * its work.
+ * Listener for durable writes and storage failures. Called on whichever thread performs
+ * the I/O.
  */
 public interface StorageListener {
 
 	/**
-	 * What was handed over is durable.
-	 * @param sequence a number at least as great as each that
-	 * {@link DurableStorage#flush()} has returned for it
+	 * Called when submitted writes have become durable.
+	 * @param sequence a number that is at least as high as every number that
+	 * {@link DurableStorage#flush()} returned for these writes
 	 */
 	void stored(long sequence);
 
 	/**
-	 * The disk has failed. Nothing is written any more.
-	 * @param message what has happened, and what the operator can do
+	 * Called when the disk has failed. No further writes are performed.
+	 * @param message the failure, and the action that the operator can take
 	 */
 	void failed(String message);
 
 	/**
-	 * Something that the operator should know, and that needs no action by the replica.
-	 * @param message what was found
+	 * Called with information for the operator that requires no action from the replica.
+	 * @param message the information
 	 */
 	void noticed(String message);
 

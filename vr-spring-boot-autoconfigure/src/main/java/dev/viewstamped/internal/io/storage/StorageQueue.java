@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queue of a replica's pending disk writes, which the storage thread takes in batches for
- * group commit. One thread adds, another takes.
+ * group commit. Supports one producer thread and one consumer thread.
  */
 final class StorageQueue {
 
@@ -34,13 +34,13 @@ final class StorageQueue {
 	private long takenCommitNumber;
 
 	/**
-	 * One call of a replica.
+	 * One storage operation that the replica requested.
 	 */
 	sealed interface Task {
 
 		/**
-		 * About how many bytes of journal it needs.
-		 * @return the bytes
+		 * Return the approximate journal space that this task needs.
+		 * @return the size in bytes
 		 */
 		long bytes();
 
@@ -65,7 +65,7 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Replaces the end of the log, or with a checkpoint all of it.
+	 * Replaces a suffix of the log, or the whole log if a checkpoint is given.
 	 */
 	record Replace(long keep, @Nullable Checkpoint checkpoint, List<Entry> suffix,
 			PersistentState promises) implements Task {
@@ -86,8 +86,8 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Offers a checkpoint to be written in the background. Not a promise: nobody waits
-	 * for it.
+	 * Offers a checkpoint to be written in the background. The replica does not wait for
+	 * it to become durable.
 	 */
 	record Offer(Checkpoint checkpoint) implements Task {
 
@@ -99,12 +99,12 @@ final class StorageQueue {
 	}
 
 	/**
-	 * What is written with one synchronization.
+	 * The tasks that are written with a single sync.
 	 *
-	 * @param tasks the calls in order
-	 * @param bytes about how many bytes they need
-	 * @param upTo number of the last of them
-	 * @param commitNumber a commit-number of the log that they lead to
+	 * @param tasks the tasks, in order
+	 * @param bytes the approximate journal space that the tasks need
+	 * @param upTo the sequence number of the last task
+	 * @param commitNumber a commit-number that is valid for the log after these tasks
 	 */
 	record Batch(List<Task> tasks, long bytes, long upTo, long commitNumber) {
 
@@ -118,23 +118,23 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Tell how far the log is committed that all that was added leads to.
+	 * Set the commit-number of the log that results from all tasks added so far.
 	 */
 	synchronized void commit(long newCommitNumber) {
 		this.commitNumber = newCommitNumber;
 	}
 
 	/**
-	 * Number of all that was added.
-	 * @return the number
+	 * Return the sequence number of the last task that was added.
+	 * @return the sequence number
 	 */
 	synchronized long added() {
 		return this.added;
 	}
 
 	/**
-	 * Have what was added until now written.
-	 * @return whether somebody has to begin with it
+	 * Request that all tasks added so far be written.
+	 * @return whether the caller must start the worker
 	 */
 	synchronized boolean want() {
 		this.wanted = this.added;
@@ -145,7 +145,7 @@ final class StorageQueue {
 
 	/**
 	 * Take the next batch.
-	 * @param maxBytes about how many bytes of journal at most
+	 * @param maxBytes the approximate maximum size of the batch in the journal
 	 * @return the batch
 	 */
 	synchronized Batch take(long maxBytes) {
@@ -161,8 +161,8 @@ final class StorageQueue {
 			this.tasks.remove();
 			next = this.tasks.peek();
 		}
-		// Not of a log that is still to come: entries of an earlier view that are in its
-		// place would pass for committed ones
+		// The commit-number applies only once the queue is drained. Otherwise, entries
+		// from an earlier view that a pending task replaces would appear committed
 		if (next == null) {
 			this.takenCommitNumber = this.commitNumber;
 		}
@@ -170,8 +170,8 @@ final class StorageQueue {
 	}
 
 	/**
-	 * A batch is written.
-	 * @return whether there is another one to be written at once
+	 * Record that a batch has been written.
+	 * @return whether another batch must be written immediately
 	 */
 	synchronized boolean next() {
 		this.working = this.wanted > this.taken || this.tasks.peek() instanceof Offer;

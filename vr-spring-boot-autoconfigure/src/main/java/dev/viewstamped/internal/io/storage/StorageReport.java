@@ -1,22 +1,23 @@
 package dev.viewstamped.internal.io.storage;
 
 /**
- * Status and statistics of a replica's disk storage, its journal and checkpoints, for
- * operators.
+ * Status and statistics of a replica's journal and checkpoint files, for operators.
  *
- * @param location the directory
- * @param stateLost whether what was on the disk when the replica started could not be
- * trusted, and nothing has replaced it yet
+ * @param location the storage directory
+ * @param stateLost whether the data on disk could not be trusted at startup and has not
+ * been replaced yet
  * @param failed whether the disk has failed
- * @param journalBytes bytes of the journal
- * @param segments files of the journal
- * @param syncCount synchronizations of the journal since the start
- * @param lastSyncNanos how long the last one took
- * @param checkpointOpNumber op-number of the latest checkpoint file, 0 if there is none
- * @param checkpointBytes its size
- * @param checkpointAgeMillis time since it was written, -1 if there is none
- * @param writingOpNumber op-number of the checkpoint that is being written, 0 if none is
- * @param writtenBytes bytes of it that are written
+ * @param journalBytes the size of the journal
+ * @param segments the number of journal segment files
+ * @param syncCount the number of journal syncs since startup
+ * @param lastSyncNanos the duration of the last sync
+ * @param checkpointOpNumber the op-number of the latest checkpoint file, or 0 if there is
+ * none
+ * @param checkpointBytes the size of that file
+ * @param checkpointAgeMillis the time since that file was written, or -1 if there is none
+ * @param writingOpNumber the op-number of the checkpoint that is being written, or 0 if
+ * there is none
+ * @param writtenBytes the number of bytes of that checkpoint written so far
  */
 public record StorageReport(String location, boolean stateLost, boolean failed, long journalBytes, int segments,
 		long syncCount, long lastSyncNanos, long checkpointOpNumber, long checkpointBytes, long checkpointAgeMillis,

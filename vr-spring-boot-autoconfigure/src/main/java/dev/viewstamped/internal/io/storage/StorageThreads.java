@@ -61,7 +61,8 @@ public final class StorageThreads implements StorageLanes {
 	@Override
 	public void close() {
 		this.closing.countDown();
-		// Not interrupted: that would close the files under the tasks
+		// Do not interrupt the tasks, because an interrupt would close their file
+		// channels
 		this.commit.shutdown();
 		this.background.shutdown();
 		try {

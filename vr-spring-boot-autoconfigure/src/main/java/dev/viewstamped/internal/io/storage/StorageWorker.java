@@ -13,13 +13,16 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs a replica's queued disk writes: appends and syncs journal batches (group
- * commit), and writes checkpoint files in the background. The first exception ends
- * everything.
+ * Performs a replica's queued disk writes. Appends and syncs journal batches (group
+ * commit), and writes checkpoint files in the background. The first exception stops all
+ * further work.
  */
 final class StorageWorker {
 
-	/** How much faster checkpoints are written when the journal is complete. */
+	/**
+	 * The factor by which checkpoint writes speed up on shutdown, once the journal is
+	 * complete.
+	 */
 	private static final int HURRY = 4;
 
 	private final StorageQueue queue;
@@ -36,7 +39,7 @@ final class StorageWorker {
 
 	private final Consumer<Exception> failure;
 
-	/** Held from when a checkpoint is offered until it is written. */
+	/** Held from the time a checkpoint is offered until it has been written. */
 	private final Semaphore writing = new Semaphore(1);
 
 	private volatile boolean hurried;
@@ -50,7 +53,7 @@ final class StorageWorker {
 	private boolean makingSpare;
 
 	/**
-	 * A piece of work that may fail.
+	 * A unit of work that may throw an {@link IOException}.
 	 */
 	@FunctionalInterface
 	private interface Work {
@@ -75,8 +78,9 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Wait until no checkpoint is being written, and have others wait for the next one.
-	 * @return whether the next one can be offered
+	 * Wait until no checkpoint is being written, and acquire the permit to write the next
+	 * one.
+	 * @return whether the next checkpoint may be offered
 	 */
 	boolean beginWriting(long timeoutNanos) {
 		try {
@@ -93,8 +97,8 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Leave the disk to nobody else: the replica is about to end.
-	 * @return how many bytes of a checkpoint are written in a second from now on
+	 * Raise the checkpoint write rate, because the replica is shutting down.
+	 * @return the new rate in bytes per second
 	 */
 	long hurry() {
 		this.hurried = true;
@@ -119,7 +123,7 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Write the next batch. On the commit lane.
+	 * Write the next batch. Runs in the commit lane.
 	 */
 	void write() {
 		run(() -> {
@@ -151,7 +155,8 @@ final class StorageWorker {
 			this.listener.stored(upTo);
 			Checkpoint checkpoint = this.offered;
 			if (checkpoint != null) {
-				// All entries up to it are durable now, as the journal's reader needs
+				// All entries up to the checkpoint are now durable, as the journal reader
+				// requires
 				this.offered = null;
 				long generation = superblock().generation();
 				this.lanes.execute(Lane.BACKGROUND, () -> writeAside(checkpoint, generation));
@@ -199,7 +204,7 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Forget a checkpoint that does not go with the state that comes.
+	 * Discard an offered checkpoint, because it does not match the new state.
 	 */
 	private void cancelOffer() {
 		if (this.offered != null) {
@@ -209,7 +214,8 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Write a checkpoint aside, no faster than is allowed. On the background lane.
+	 * Write a checkpoint to a temporary file, subject to the rate limit. Runs in the
+	 * background lane.
 	 */
 	private void writeAside(Checkpoint checkpoint, long generation) {
 		run(() -> {
@@ -276,7 +282,7 @@ final class StorageWorker {
 		}
 		catch (IOException | RuntimeException ex) {
 			this.failure.accept(ex);
-			// Whoever waits for a checkpoint need not any more
+			// Unblock any thread that is waiting for the checkpoint
 			endWriting();
 		}
 	}

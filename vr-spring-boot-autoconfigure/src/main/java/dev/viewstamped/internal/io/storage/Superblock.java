@@ -10,38 +10,40 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 
 /**
- * Root metadata record of a storage directory: which group and replica it belongs to, and
- * which journal segments and checkpoint files hold that replica's state. What has been
- * promised is not in it, but at the begin of each segment.
+ * Root metadata record of a storage directory. It identifies the group and replica that
+ * own the directory, and the journal segments and checkpoint files that hold the
+ * replica's state. The persistent protocol state is not stored here but at the start of
+ * each segment.
  *
  * @param format the format of all files in the directory
- * @param identity whose directory it is
- * @param state what there is
- * @param generation number of the journal
- * @param firstSegment the first segment that is needed
- * @param journalBase op-number after which the journal has all entries
- * @param checkpoints the files that are kept, the latest first
+ * @param identity the owner of the directory
+ * @param state the state of the directory's content
+ * @param generation the generation number of the journal
+ * @param firstSegment the first segment that is still needed
+ * @param journalBase the op-number after which the journal contains every entry
+ * @param checkpoints the retained checkpoint files, latest first
  */
 record Superblock(DirectoryFormat format, StorageIdentity identity, State state, long generation, long firstSegment,
 		long journalBase, List<CheckpointFile> checkpoints) {
 
 	/**
-	 * What there is in a directory. The order is part of the format of the disk.
+	 * The state of a directory's content. The order of the constants is part of the disk
+	 * format.
 	 */
 	enum State {
 
 		/**
-		 * Nothing has ever been kept.
+		 * The directory has never held state.
 		 */
 		EMPTY,
 
 		/**
-		 * The state of the member.
+		 * The directory holds the member's state.
 		 */
 		KEPT,
 
 		/**
-		 * Something that cannot be trusted.
+		 * The directory's content cannot be trusted.
 		 */
 		LOST
 
@@ -67,8 +69,9 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 	}
 
 	/**
-	 * The superblock that must be there before promises are written, or a log that goes
-	 * with them: one that releases refuse which do not know all of that.
+	 * Return the superblock that must be on disk before the given persistent state or its
+	 * log is written. Its format is high enough that releases that cannot read the new
+	 * data reject the directory.
 	 */
 	Superblock before(PersistentState promises) {
 		DirectoryFormat needed = DirectoryFormat.of(promises.protocol());

@@ -10,12 +10,13 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of the superblock, which holds four copies of it. Two are written and
- * synchronized before the other two are, so that a crash at any moment leaves at least
- * two good ones, of which those with the highest counter count.
+ * The superblock file, which holds four copies of the superblock. Two copies are written
+ * and synced before the other two, so a crash at any point leaves at least two valid
+ * copies. The valid copy with the highest counter wins.
  * <p>
- * It names the format of the directory in the same place in all formats. Since format 3
- * the first release that reads it follows, so that earlier ones can tell.
+ * The directory's format number is at the same offset in all formats. Since format 3, the
+ * file also names the first release that can read the format, so that earlier releases
+ * can report it.
  */
 final class SuperblockFile {
 
@@ -44,10 +45,10 @@ final class SuperblockFile {
 	}
 
 	/**
-	 * Read the latest good copy.
-	 * @return the superblock, {@code null} if there is no file, or no good copy in it
+	 * Read the latest valid copy.
+	 * @return the superblock, or {@code null} if the file is missing or has no valid copy
 	 * @throws IOException if the file cannot be read
-	 * @throws StorageException if it is of another format
+	 * @throws StorageException if the file has an unsupported format
 	 */
 	@Nullable Superblock read() throws IOException {
 		if (!exists()) {
@@ -71,9 +72,9 @@ final class SuperblockFile {
 	}
 
 	/**
-	 * Write the superblock over the one that is there.
+	 * Overwrite the existing superblock in place.
 	 * @param superblock the superblock
-	 * @throws IOException if that fails
+	 * @throws IOException if an I/O error occurs
 	 */
 	void write(Superblock superblock) throws IOException {
 		this.counter++;
@@ -86,9 +87,9 @@ final class SuperblockFile {
 	}
 
 	/**
-	 * Write the superblock in place of a file that has no good copy, or of none.
+	 * Create the file atomically, replacing any existing file that has no valid copy.
 	 * @param superblock the superblock
-	 * @throws IOException if that fails
+	 * @throws IOException if an I/O error occurs
 	 */
 	void create(Superblock superblock) throws IOException {
 		this.counter++;

@@ -5,14 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * File with the position up to which the journal has been synchronized to disk. Written
- * each time and not synchronized itself: exact after the death of the process, and never
- * ahead of the truth after that of the machine. It tells a record that was being written,
- * which nobody was told of, from one that was damaged later.
+ * Marker file that records the position up to which the journal has been synced. It is
+ * written after each sync but is not itself synced. It is therefore exact after a process
+ * crash, and may lag but is never ahead after a machine crash. It distinguishes a torn
+ * write, which was never acknowledged, from a record that was corrupted later.
  *
- * @param generation number of the journal
- * @param segment number of the segment
- * @param position where in the segment all that comes before is durable
+ * @param generation the generation number of the journal
+ * @param segment the segment number
+ * @param position the position in the segment before which all data is durable
  */
 record SyncedMark(long generation, long segment, long position) {
 
@@ -25,10 +25,10 @@ record SyncedMark(long generation, long segment, long position) {
 	private static final int CHECKED_BYTES = 3 * Long.BYTES;
 
 	/**
-	 * Write the mark over the last but one.
-	 * @param directory where
-	 * @param turn counts the marks
-	 * @throws IOException if that fails
+	 * Write the mark, alternating between two slots so that the previous mark survives.
+	 * @param directory the storage directory
+	 * @param turn the sequence number of this mark
+	 * @throws IOException if an I/O error occurs
 	 */
 	void write(StorageDirectory directory, long turn) throws IOException {
 		ByteBuffer bytes = ByteBuffer.allocate(CHECKED_BYTES + Integer.BYTES);

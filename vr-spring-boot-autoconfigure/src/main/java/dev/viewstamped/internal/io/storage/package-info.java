@@ -1,6 +1,6 @@
 /**
- * Durable mode: journal, superblock and checkpoint files. Blocking code over a port to
- * one directory.
+ * Storage for durable mode: the journal, superblock and checkpoint files. The code uses
+ * blocking I/O through an abstraction of a single directory.
  */
 @NullMarked
 package dev.viewstamped.internal.io.storage;

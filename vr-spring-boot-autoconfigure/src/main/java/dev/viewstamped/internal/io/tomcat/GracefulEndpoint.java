@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tomcat NIO endpoint that, on graceful shutdown, serves the connections still in the
- * accept backlog instead of dropping them. Tomcat itself closes the connection that it
- * accepts last, and those that it has not accepted yet, whose callers then do not know
+ * accept backlog instead of dropping them. By default, Tomcat closes the last connection
+ * that it accepts and those that it has not accepted yet, so their clients cannot know
  * whether their requests were executed.
  */
 final class GracefulEndpoint extends NioEndpoint {
@@ -19,7 +19,7 @@ final class GracefulEndpoint extends NioEndpoint {
 	private @Nullable SocketChannel served;
 
 	/**
-	 * Called with the connection that is accepted last, and with each one that cannot be
+	 * Called for the last accepted connection, and for every connection that cannot be
 	 * served.
 	 */
 	@Override

@@ -19,13 +19,13 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tomcat upgrade handler that hands the raw socket to this library's own WebSocket
- * implementation after the HTTP upgrade. Tomcat creates it, and closes the connection
- * when its connector stops.
+ * Tomcat upgrade handler that passes the raw socket to this library's own WebSocket
+ * implementation after the HTTP upgrade. Tomcat instantiates it, and closes the
+ * connection when its connector stops.
  */
 public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 
-	/** More than Tomcat reads at once. */
+	/** Upper bound on the number of bytes that Tomcat returns from one read. */
 	private static final int FIRST_BYTES = 1 << 16;
 
 	private @Nullable SocketWrapperBase<?> wrapper;
@@ -37,11 +37,12 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	private boolean taken;
 
 	/**
-	 * Say who takes the connection.
-	 * @param newTaker takes it, without blocking
-	 * @param newFailed told why it cannot be taken: by an {@link IOException} if the
-	 * other end has closed it already, else by what has shown that Tomcat's connections
-	 * cannot be taken over. This one is closed then, and the other end dials again.
+	 * Register the callbacks for the takeover.
+	 * @param newTaker receives the socket and must not block
+	 * @param newFailed receives the cause of a failed takeover: an {@link IOException} if
+	 * the remote end already closed the connection, or otherwise the error that shows
+	 * that this Tomcat's connections cannot be taken over. The connection is then closed,
+	 * and the remote end reconnects
 	 */
 	void to(Consumer<ByteSocket> newTaker, Consumer<Throwable> newFailed) {
 		this.taker = newTaker;
@@ -58,7 +59,7 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		SocketWrapperBase<?> socketWrapper = this.wrapper;
 		Consumer<ByteSocket> receiver = Objects.requireNonNull(this.taker);
 		Consumer<Throwable> onFailure = Objects.requireNonNull(this.failed);
-		// Tomcat may remember this object for as long as there is a connection
+		// Tomcat may retain this object for the lifetime of the connection
 		this.wrapper = null;
 		this.taker = null;
 		this.failed = null;
@@ -79,7 +80,8 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		if (!(socket instanceof NioChannel channel) || channel instanceof SecureNioChannel) {
 			throw new IllegalStateException("Unsupported Tomcat socket type: " + socket.getClass());
 		}
-		// Now, and not when it is too late to do without
+		// Get the lock now, so that an incompatible Tomcat fails while a fallback is
+		// still possible
 		Lock lock = socketWrapper.getLock();
 		ByteBuffer first = ByteBuffer.allocate(FIRST_BYTES);
 		socketWrapper.read(false, first);
@@ -91,8 +93,8 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	}
 
 	/**
-	 * Close a connection, not before Tomcat has put it where it looks for what was
-	 * closed.
+	 * Close a connection. Taking the lock ensures that Tomcat has first registered the
+	 * connection where it checks for closed ones.
 	 */
 	private static void close(SocketWrapperBase<?> socketWrapper, Lock lock) {
 		lock.lock();
@@ -105,8 +107,8 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	}
 
 	/**
-	 * Whether Tomcat has no more to do here. If so, it does not look at what
-	 * {@link #upgradeDispatch} returns.
+	 * Return whether the socket was taken over. If so, Tomcat has nothing more to do and
+	 * ignores the result of {@link #upgradeDispatch}.
 	 */
 	@Override
 	public boolean hasAsyncIO() {

@@ -15,9 +15,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Address book of a transport: the identity of this process, and the ids and addresses of
- * the replicas that it connects to. For a client, which takes any member, the others are
- * numbered by their places in its list.
+ * Address book of a transport: the identity of this process, and the IDs and addresses of
+ * the replicas that it connects to. A client accepts any member at an address, so it
+ * numbers the replicas by their index in its address list.
  */
 final class AddressBook {
 
@@ -67,10 +67,10 @@ final class AddressBook {
 	}
 
 	/**
-	 * Have links to these from now on.
-	 * @param members the others; an address counts only where it was not known from the
-	 * start
-	 * @param former ids of those that take no part in the group any more
+	 * Set the members to connect to.
+	 * @param members the other members; an address is used only if the member is not in
+	 * the initial configuration
+	 * @param former the IDs of members that have left the group
 	 */
 	void others(List<Member> members, Set<Integer> former) {
 		Set<Integer> ids = new TreeSet<>();
@@ -98,8 +98,8 @@ final class AddressBook {
 	}
 
 	/**
-	 * The address of a member now.
-	 * @return its base path; {@code null} while it is not known
+	 * Return the current address of a member.
+	 * @return the base URI, or {@code null} if it is not known yet
 	 */
 	@Nullable URI address(int memberId) {
 		URI address = find(memberId);
@@ -117,7 +117,10 @@ final class AddressBook {
 		}
 	}
 
-	/** Of a member of the first configuration it may become known late, or change. */
+	/**
+	 * Return this process's address. For an initial member, the address may become known
+	 * late or change.
+	 */
 	private String ownAddress(Self now) {
 		String told = now.address();
 		if (told != null) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's automatically reconnecting connection to one replica address. The handshake
- * tells which member is there.
+ * reveals which member is at that address.
  */
 final class ClientTarget {
 
@@ -20,7 +20,7 @@ final class ClientTarget {
 
 	private volatile @Nullable ConnectionSender<ClientMessage> link;
 
-	/** Member that has proven to be there last. */
+	/** The member that last authenticated at this address. */
 	private volatile int memberId = TransportSettings.NO_MEMBER;
 
 	private volatile boolean gone;
@@ -47,7 +47,7 @@ final class ClientTarget {
 	}
 
 	/**
-	 * Whether nobody is dialled here any more, so that the place may be given to another
+	 * Return whether this target is closed, so that its slot can be reused for another
 	 * address.
 	 */
 	boolean isGone() {
@@ -63,7 +63,7 @@ final class ClientTarget {
 	}
 
 	/**
-	 * Leave the link and dial no more. Does not block.
+	 * Close the connection and stop reconnecting. Does not block.
 	 */
 	void close() {
 		this.gone = true;

@@ -21,12 +21,12 @@ import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Network transport of a client or a joining replica: keeps a WebSocket connection to
- * each member address that was configured or learned from the group. Which member is
- * there shows in the handshake.
+ * Network transport of a client or a joining replica. Maintains a WebSocket connection to
+ * each member address that was configured or learned from the group. The handshake
+ * reveals which member is at each address.
  * <p>
- * {@link #send}, {@link #follow} and {@link #flush} belong to the client's loop; the
- * other methods may be called by any thread.
+ * {@link #send}, {@link #follow} and {@link #flush} must be called on the client's loop.
+ * The other methods may be called from any thread.
  */
 public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
@@ -38,12 +38,12 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	private final MessageCodec<ClientMessage> codec = new MessageCodec<>(ClientMessageCodec.types());
 
-	/** Number of the addresses given, whose targets stay. */
+	/** The number of configured addresses, whose targets are never removed. */
 	private final int seeds;
 
 	private final List<ClientTarget> targets = new CopyOnWriteArrayList<>();
 
-	/** The addresses that the group has told, by target. */
+	/** The addresses learned from the group, by target index. */
 	private final Map<Integer, String> followed = new TreeMap<>();
 
 	private boolean started;
@@ -83,7 +83,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * The links of a process that asks the group for a place. It has the members' secret.
+	 * Create the transport for a process that asks to join the group. It authenticates
+	 * with the members' secret.
 	 * @return a transport that has not been started
 	 */
 	public static ClientTransport ofNewcomer(TransportSettings settings, MemberAddresses addresses,
@@ -96,7 +97,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * Begin to dial.
+	 * Start connecting.
 	 */
 	public synchronized void start() {
 		this.started = true;
@@ -163,8 +164,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * Give a place to the address that it has now. A place is never taken away, since
-	 * what is on its way remembers places.
+	 * Create the target for a slot's current address. Slots are never removed, because
+	 * in-flight messages refer to them by index.
 	 */
 	private void begin(int place) {
 		ClientTarget target = target(place);
@@ -180,15 +181,15 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * Let everything queued go out. Called at the end of a batch.
+	 * Send all queued messages. Called at the end of a batch.
 	 */
 	public void flush() {
 		this.context.flush();
 	}
 
 	/**
-	 * Drop all links with everything queued on them and dial anew, by name. Does not
-	 * block.
+	 * Drop all connections and their queued messages, and reconnect, resolving the host
+	 * names again. Does not block.
 	 */
 	public void reset() {
 		this.context.cutAll("reset");
@@ -196,16 +197,16 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * The links to the members, in the order of the addresses that were given, and then
-	 * those that were found.
-	 * @return a report of each, with the member that was there last
+	 * Report on the connections to the members: first the configured addresses in order,
+	 * then the discovered ones.
+	 * @return one report per connection, naming the member last seen at its address
 	 */
 	public List<ConnectionReport> links() {
 		return this.targets.stream().filter((target) -> !target.isGone()).map(ClientTarget::report).toList();
 	}
 
 	/**
-	 * What has been counted since the start.
+	 * Return the counters since startup.
 	 * @return the counters
 	 */
 	public TransportCounters counters() {
@@ -213,15 +214,16 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * What the members' handshakes say against this client's configuration.
-	 * @return the condition; {@code null} while there is none
+	 * Return any problem with this client's configuration that the members' handshakes
+	 * revealed.
+	 * @return the condition, or {@code null} if there is none
 	 */
 	public @Nullable Condition condition() {
 		return this.context.refusals().current();
 	}
 
 	/**
-	 * Close all links, within a bounded time.
+	 * Close all connections within a bounded time.
 	 */
 	@Override
 	public void close() {

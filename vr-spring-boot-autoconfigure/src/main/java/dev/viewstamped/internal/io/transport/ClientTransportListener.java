@@ -3,16 +3,16 @@ package dev.viewstamped.internal.io.transport;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 
 /**
- * Listener for the messages that a {@link ClientTransport} receives. Called on threads of
- * the transport, by several at a time; must neither block nor throw.
+ * Listener for the messages that a {@link ClientTransport} receives. Called concurrently
+ * on the transport's threads, and must neither block nor throw.
  */
 public interface ClientTransportListener {
 
 	/**
-	 * Called with a message of a member.
-	 * @param target the index of its address among those that the client knows
+	 * Handle a message from a member.
+	 * @param target the index of the member's address in the client's address list
 	 * @param message the message
-	 * @return {@code false} if there was no room for it
+	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
 	boolean onMessage(int target, ClientMessage message);
 

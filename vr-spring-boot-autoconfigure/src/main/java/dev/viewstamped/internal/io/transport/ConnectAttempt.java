@@ -27,9 +27,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single outbound connection attempt to a replica: opens the socket, performs the TLS
- * and WebSocket handshakes, then reads until the connection ends. The name in its address
- * is resolved anew.
+ * A single attempt to connect to a replica. Opens the socket, performs the TLS and
+ * WebSocket handshakes, and then reads until the connection closes. Each attempt resolves
+ * the host name again.
  */
 final class ConnectAttempt {
 
@@ -55,14 +55,15 @@ final class ConnectAttempt {
 		String path = conversation.role().isMember() ? "peer" : "client";
 		this.endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + path);
 		this.secure = "wss".equals(base.getScheme());
-		// A channel knows neither TLS nor proxies
+		// A SocketChannel supports neither TLS nor proxies
 		boolean simple = !this.secure && System.getProperty("socksProxyHost") == null;
 		this.socket = simple ? SocketChannel.open().socket() : new Socket();
 	}
 
 	/**
-	 * Dial, then read to the end. Blocks. The conversation learns what has failed.
-	 * @param timeoutMillis how long connecting may take
+	 * Connect and then read until the connection closes. Blocks, and reports any failure
+	 * to the connection.
+	 * @param timeoutMillis the connect timeout
 	 */
 	void run(int timeoutMillis) {
 		try {
@@ -101,8 +102,8 @@ final class ConnectAttempt {
 		this.socket.setKeepAlive(true);
 		this.socket.connect(new InetSocketAddress(host, port), timeoutMillis);
 		SocketChannel channel = this.socket.getChannel();
-		// A link from a peer is there to be read, and a read that may block takes one
-		// call of the system instead of two
+		// A peer connection is mostly read from, and a blocking read needs one system
+		// call instead of two
 		if (channel == null || this.conversation.role() == ConnectionRole.PEER) {
 			return new StreamSocket(this.socket, this.secure ? secured(host, port) : this.socket);
 		}
@@ -134,7 +135,7 @@ final class ConnectAttempt {
 	}
 
 	/**
-	 * Give the attempt up, whatever is going on there. Does not block.
+	 * Abort the attempt, whatever stage it has reached. Does not block.
 	 */
 	void abandon() {
 		try {

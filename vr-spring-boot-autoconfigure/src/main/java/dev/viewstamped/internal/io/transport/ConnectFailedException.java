@@ -3,7 +3,7 @@ package dev.viewstamped.internal.io.transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when no link to a member could be made.
+ * Thrown when an attempt to connect to a member fails.
  */
 final class ConnectFailedException extends Exception {
 
@@ -24,8 +24,10 @@ final class ConnectFailedException extends Exception {
 	}
 
 	/**
-	 * A dial that failed because of how this or the other application is set up.
-	 * @param cure what comes after it; empty if nobody knows
+	 * Create an exception for a failure that the configuration of either application may
+	 * have caused.
+	 * @param cure the remedy to append to the problem, or an empty string if none is
+	 * known
 	 */
 	static ConnectFailedException of(String problem, String cure) {
 		return new ConnectFailedException(cure.isEmpty() ? Kind.PASSING : Kind.CURABLE, problem + cure, null);
@@ -53,20 +55,22 @@ final class ConnectFailedException extends Exception {
 	}
 
 	/**
-	 * What can be expected of the next dial.
+	 * The kind of failure, which indicates what to expect from the next attempt.
 	 */
 	enum Kind {
 
-		/** Nothing answered in time. */
+		/** The attempt timed out. */
 		NO_ANSWER,
 
-		/** The machine answered that no process listens there. */
+		/**
+		 * The host refused the connection because no process is listening on the port.
+		 */
 		NOBODY_LISTENS,
 
-		/** It will fail until an operator does something. */
+		/** Attempts will fail until an operator intervenes. */
 		CURABLE,
 
-		/** Anything else, as far as is known. */
+		/** Any other failure, which is presumed to be transient. */
 		PASSING
 
 	}

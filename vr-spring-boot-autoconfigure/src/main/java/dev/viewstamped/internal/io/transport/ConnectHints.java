@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Troubleshooting hints for the error message of an outbound connection whose WebSocket
- * upgrade or TLS handshake has failed.
+ * upgrade or TLS handshake failed.
  */
 final class ConnectHints {
 
@@ -16,10 +16,11 @@ final class ConnectHints {
 	}
 
 	/**
-	 * What to do about an answer to the opening handshake.
-	 * @param location where the answer redirects to; {@code null} if it does not
-	 * @return what comes after a sentence about the answer; empty where there is no
-	 * advice
+	 * Return a hint for the HTTP status of a failed WebSocket upgrade.
+	 * @param location the redirect target, or {@code null} if the response is not a
+	 * redirect
+	 * @return the hint to append to the error message, or an empty string if there is
+	 * none
 	 */
 	static String ofStatus(URI endpoint, String status, @Nullable String location) {
 		boolean secure = "wss".equals(endpoint.getScheme());
@@ -43,8 +44,9 @@ final class ConnectHints {
 	}
 
 	/**
-	 * What to do about a TLS handshake that failed.
-	 * @return what comes after it; empty where there is no advice
+	 * Return a hint for a failed TLS handshake.
+	 * @return the hint to append to the error message, or an empty string if there is
+	 * none
 	 */
 	static String ofTls(@Nullable String problem) {
 		if (problem == null) {

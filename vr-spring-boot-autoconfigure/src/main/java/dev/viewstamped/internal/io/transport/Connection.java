@@ -16,13 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * Base class for the state of one end of a connection: passes incoming frames first to
- * the handshake and then to the message receiver, and handles closing. Frames come one at
- * a time.
+ * Base class for one end of a connection. Passes incoming frames first to the handshake
+ * and then to the message receiver, and handles closing. Frames arrive one at a time.
  */
 abstract class Connection {
 
-	/** How long the other end may take to close the connection. */
+	/** How long the remote end may take to close the connection. */
 	static final Duration FAREWELL = Duration.ofSeconds(1);
 
 	private static final int MAX_REASON_CHARACTERS = 40;
@@ -50,8 +49,8 @@ abstract class Connection {
 	private volatile @Nullable Runnable end;
 
 	/**
-	 * A conversation to be.
-	 * @param maxFrameBytes the largest frame after the handshake
+	 * Create a connection that is not open yet.
+	 * @param maxFrameBytes the maximum frame size after the handshake
 	 */
 	Connection(TransportContext context, int maxFrameBytes) {
 		this.context = context;
@@ -68,15 +67,16 @@ abstract class Connection {
 	}
 
 	/**
-	 * The version of the protocol that this link has.
+	 * Return the protocol version of this connection.
 	 */
 	final int version() {
 		return this.version;
 	}
 
 	/**
-	 * Have a version of the protocol on this link.
-	 * @return why not; {@code null} if that may be
+	 * Set the protocol version and role of this connection.
+	 * @return the reason why the version is unacceptable, or {@code null} if it is
+	 * acceptable
 	 */
 	final @Nullable Refusal speak(int newVersion, ConnectionRole purpose) {
 		this.version = newVersion;
@@ -90,7 +90,7 @@ abstract class Connection {
 	}
 
 	/**
-	 * End the conversation if the group has gone on to a newer version.
+	 * Close the connection if the group has upgraded beyond its protocol version.
 	 */
 	final void cutIfOutdated() {
 		ConnectionRole purpose = this.role;
@@ -109,7 +109,7 @@ abstract class Connection {
 	}
 
 	/**
-	 * Whether both ends have proven themselves.
+	 * Return whether both ends have authenticated.
 	 */
 	final boolean isEstablished() {
 		return this.end != null;
@@ -172,9 +172,10 @@ abstract class Connection {
 	}
 
 	/**
-	 * Take messages from here on.
-	 * @param newReceiver takes their frames; {@code null} on a link without any
-	 * @param newEnd called when the conversation has ended, perhaps twice
+	 * Complete the handshake and start receiving messages.
+	 * @param newReceiver the receiver of message frames, or {@code null} if the
+	 * connection carries no incoming messages
+	 * @param newEnd called when the connection has closed, possibly twice
 	 */
 	final void establish(@Nullable Receiver newReceiver, Runnable newEnd) {
 		this.end = newEnd;
@@ -185,7 +186,7 @@ abstract class Connection {
 	}
 
 	/**
-	 * Count what no process of this version sends, and end the conversation.
+	 * Count a malformed frame and close the connection.
 	 */
 	final void malformed(@Nullable String what) {
 		if (!this.cut) {
@@ -195,8 +196,8 @@ abstract class Connection {
 	}
 
 	/**
-	 * End the conversation. Once this returns, nothing more of it is delivered. Does not
-	 * block.
+	 * Close the connection. No further messages are delivered after this method returns.
+	 * Does not block.
 	 */
 	final void cut(CloseStatus newStatus, String why) {
 		synchronized (this.delivery) {
@@ -222,7 +223,7 @@ abstract class Connection {
 	}
 
 	/**
-	 * End the conversation and its connection, without waiting for the other end.
+	 * Close the connection and its socket without waiting for the remote end.
 	 */
 	final void abandon(String why) {
 		cut(CloseStatus.SERVICE_OVERLOAD, why);
@@ -233,7 +234,7 @@ abstract class Connection {
 	}
 
 	/**
-	 * End what the other end keeps waiting. Called again and again.
+	 * Close the connection if the remote end has stalled. Called periodically.
 	 */
 	final void endIfStuck() {
 		FrameSocket connection = this.wire;
@@ -244,8 +245,8 @@ abstract class Connection {
 	}
 
 	/**
-	 * Hand messages to a listener, unless the conversation has ended.
-	 * @param listener takes a message, or says that it has no room
+	 * Deliver messages to a listener, unless the connection is closed.
+	 * @param listener accepts a message, or returns {@code false} if it has no capacity
 	 */
 	final <M extends Message> void deliver(List<M> messages, Predicate<M> listener) {
 		synchronized (this.delivery) {
@@ -266,14 +267,15 @@ abstract class Connection {
 	}
 
 	/**
-	 * How large a frame may be that is read as a whole. Larger ones come in parts.
+	 * Return the maximum size of a frame that is read in one piece. Larger frames arrive
+	 * in parts.
 	 */
 	int maxWholeFrameBytes() {
 		return maxFrameBytes();
 	}
 
 	/**
-	 * Called when something of a frame has arrived, perhaps more than once.
+	 * Called when part of a frame has arrived, possibly more than once per frame.
 	 */
 	void begun() {
 	}
@@ -281,7 +283,7 @@ abstract class Connection {
 	abstract void heard();
 
 	/**
-	 * End the conversation if the other end has not said in time what it must.
+	 * Close the connection if the remote end has not sent a required frame in time.
 	 */
 	abstract void cutIfStuck();
 
@@ -292,12 +294,13 @@ abstract class Connection {
 	abstract void onCut(String why);
 
 	/**
-	 * Close the connection without blocking.
+	 * Close the socket without blocking.
 	 */
 	abstract void close(FrameSocket connection, CloseStatus why);
 
 	/**
-	 * Takes the frames of an established link, each valid during the call.
+	 * Receives the frames of an established connection. Each frame is valid only during
+	 * the call.
 	 */
 	@FunctionalInterface
 	interface Receiver {

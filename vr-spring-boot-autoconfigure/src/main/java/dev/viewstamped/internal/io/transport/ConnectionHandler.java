@@ -18,10 +18,10 @@ import org.springframework.web.socket.WebSocketMessage;
 import org.springframework.web.socket.WebSocketSession;
 
 /**
- * Spring {@link WebSocketHandler} for a replica's inbound connections: creates the state
- * of each one, and forwards its frames and close events to it. Takes messages in parts,
- * so that no buffer of a whole message is set aside for a connection that has proven
- * nothing.
+ * Spring {@link WebSocketHandler} for a replica's inbound connections. Creates the state
+ * for each connection, and forwards frames and close events to it. Accepts partial
+ * messages, so that no full-size message buffer is allocated for an unauthenticated
+ * connection.
  */
 final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 
@@ -38,8 +38,8 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	}
 
 	/**
-	 * The versions of the protocol, of which the web server selects the one that the
-	 * other end likes best.
+	 * Return the supported protocol versions. The web server selects the one that the
+	 * remote end prefers.
 	 */
 	@Override
 	public List<String> getSubProtocols() {
@@ -47,9 +47,9 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	}
 
 	/**
-	 * Begin a conversation on a connection to come.
-	 * @param attributes those of the session to come, if there will be one
-	 * @return the conversation; {@code null} where there is no room
+	 * Create the state for an incoming connection.
+	 * @param attributes the attributes of the WebSocket session, if one will be created
+	 * @return the connection, or {@code null} if the connection limit has been reached
 	 */
 	@Nullable Connection begin(Map<String, Object> attributes) {
 		Connection conversation = this.context.isFull() ? null : this.conversations.get();
@@ -60,7 +60,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	}
 
 	/**
-	 * Go on with a conversation on its connection, without the web server.
+	 * Run a connection directly on its socket, bypassing the web server.
 	 */
 	void open(Connection conversation, ByteSocket socket) {
 		DirectFrameSocket wire = new DirectFrameSocket(this.context, conversation, socket,
@@ -108,7 +108,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	}
 
 	private static boolean isViolation(CloseStatus status) {
-		// Not 1007, which the other end says of what it was sent
+		// Excludes 1007, which the remote end sends about data that it received
 		return status.equalsCode(CloseStatus.PROTOCOL_ERROR) || status.equalsCode(CloseStatus.TOO_BIG_TO_PROCESS);
 	}
 

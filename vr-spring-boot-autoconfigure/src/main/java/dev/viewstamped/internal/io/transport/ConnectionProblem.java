@@ -18,7 +18,7 @@ final class ConnectionProblem {
 
 	private @Nullable String text = "no connection attempt yet";
 
-	/** Whether an answer is waited for, or was not given. */
+	/** Whether a connect attempt is in progress or has timed out. */
 	private boolean waiting;
 
 	private long waitingSince;
@@ -45,8 +45,8 @@ final class ConnectionProblem {
 	}
 
 	/**
-	 * Note how a dial failed.
-	 * @return whether it is another one than before
+	 * Record why a connect attempt failed.
+	 * @return whether the problem differs from the previous one
 	 */
 	synchronized boolean set(ConnectFailedException failure) {
 		String before = this.text;

@@ -6,20 +6,22 @@ package dev.viewstamped.internal.io.transport;
  */
 enum ConnectionRole {
 
-	/** A member that will receive what this member sends to it. */
+	/** A member that connects to receive this member's messages. */
 	PEER,
 
-	/** A client: messages go both ways. */
+	/** A client. Messages flow in both directions. */
 	CLIENT,
 
-	/** A member that only asks which process answers. */
+	/** A member that only checks which process is at the address. */
 	PROBE,
 
-	/** A process that looks for its place in the group, and has the members' secret. */
+	/**
+	 * A process that wants to join the group, and authenticates with the members' secret.
+	 */
 	NEWCOMER;
 
 	/**
-	 * Whether the process that dials has a member id, and means a certain member.
+	 * Return whether the initiator has a member ID and expects a specific member.
 	 */
 	boolean isMember() {
 		return this == PEER || this == PROBE;

@@ -12,8 +12,8 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The sending side of a link: a queue, and a thread that sends what would block the event
- * loop.
+ * The sending side of a connection: a queue, and a writer thread for sends that would
+ * block the event loop.
  */
 final class ConnectionSender<M extends Message> {
 
@@ -48,7 +48,7 @@ final class ConnectionSender<M extends Message> {
 	}
 
 	/**
-	 * Queue a message. Belongs to the loop, as {@link #flush()} does.
+	 * Queue a message. Like {@link #flush()}, this must be called on the event loop.
 	 */
 	boolean offer(M message) {
 		if (!this.queue.offer(message)) {
@@ -63,7 +63,7 @@ final class ConnectionSender<M extends Message> {
 	}
 
 	/**
-	 * Let what is queued go out. Does not block.
+	 * Send the queued messages. Does not block.
 	 */
 	void flush() {
 		this.unflushed = false;

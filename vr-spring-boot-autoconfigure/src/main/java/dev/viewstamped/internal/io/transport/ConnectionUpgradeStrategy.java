@@ -50,7 +50,8 @@ public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
 	public void upgrade(ServerHttpRequest request, ServerHttpResponse response, @Nullable String selectedProtocol,
 			List<WebSocketExtension> selectedExtensions, @Nullable Principal user, WebSocketHandler handler,
 			Map<String, Object> attributes) throws HandshakeFailureException {
-		// Browsers send an origin with every WebSocket handshake, processes do not
+		// Browsers send an Origin header with every WebSocket handshake, but replicas and
+		// clients do not
 		if (request.getHeaders().getOrigin() != null) {
 			response.setStatusCode(HttpStatus.FORBIDDEN);
 			return;

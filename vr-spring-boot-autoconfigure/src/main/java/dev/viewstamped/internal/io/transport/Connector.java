@@ -28,8 +28,8 @@ final class Connector {
 	private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/**
-	 * A member that comes back without state may know of the group by being dialled only,
-	 * and does not wait for that for long.
+	 * Kept short, because a member that restarts without state may learn of the group
+	 * only from an inbound connection, and does not wait long for one.
 	 */
 	private static final long MAX_PEER_BACKOFF_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -55,10 +55,13 @@ final class Connector {
 
 	private @Nullable UUID boot;
 
-	/** Whether there was a link before, of which nothing was heard since. */
+	/**
+	 * Whether an established connection was lost and the member has not been reported as
+	 * gone yet.
+	 */
 	private boolean lost;
 
-	/** The other end of the link that was up last, and since when. */
+	/** Description of the remote end of the most recently established connection. */
 	private String other = "";
 
 	private long upSince;
@@ -101,7 +104,7 @@ final class Connector {
 	}
 
 	/**
-	 * Leave the link and dial at once. Does not block.
+	 * Close the current connection and reconnect immediately. Does not block.
 	 */
 	void redial(String why) {
 		OutboundConnection conversation;
@@ -116,8 +119,8 @@ final class Connector {
 	}
 
 	/**
-	 * Dial at once if there is no link. A dial that nobody has answered is given up: it
-	 * may go to where the member was before. Does not block.
+	 * Connect immediately unless already connected. An unanswered connect attempt is
+	 * aborted, since it may target the member's previous address. Does not block.
 	 */
 	void hurry() {
 		OutboundConnection dial;
@@ -135,8 +138,8 @@ final class Connector {
 	}
 
 	/**
-	 * Have a link to the given process: leave a link to another one, and dial at once if
-	 * there is none.
+	 * Ensure a connection to the given process: close a connection to any other process,
+	 * and connect immediately if there is no connection.
 	 */
 	void redialUnless(UUID process) {
 		boolean other;
@@ -175,7 +178,8 @@ final class Connector {
 	}
 
 	/**
-	 * A member that was replaced will stop, and dials if it still has to learn of that.
+	 * Return the maximum backoff. It is long for a replaced member, which is about to
+	 * stop and connects by itself if it has yet to learn of its replacement.
 	 */
 	private long maxBackoff() {
 		if (this.role != ConnectionRole.PEER) {
@@ -185,7 +189,7 @@ final class Connector {
 	}
 
 	/**
-	 * Dial, whatever the user's source of addresses throws.
+	 * Connect, catching anything that the user's address source throws.
 	 */
 	private boolean dialSafely() {
 		try {
@@ -200,8 +204,8 @@ final class Connector {
 	}
 
 	/**
-	 * Dial once, and stay as long as the link lasts.
-	 * @return whether there was a link for longer than the longest backoff
+	 * Make one connect attempt and block until the connection closes.
+	 * @return whether the connection stayed up for longer than the maximum backoff
 	 */
 	private boolean dial() {
 		URI base = this.base.get();
@@ -295,11 +299,11 @@ final class Connector {
 	}
 
 	/**
-	 * Told how dials end.
+	 * Callback for the outcome of connect attempts.
 	 */
 	interface Listener {
 
-		/** Needs not be told. */
+		/** A listener that ignores all events. */
 		Listener NOBODY = new Listener() {
 		};
 
@@ -307,15 +311,16 @@ final class Connector {
 		}
 
 		/**
-		 * Called when a dial has led to no link.
-		 * @param refusal why one end refused the other; {@code null} if neither did
+		 * Called when a connect attempt fails.
+		 * @param refusal the reason why one end refused the other, or {@code null} if
+		 * neither did
 		 */
 		default void onFailure(int memberId, @Nullable Refusal refusal) {
 		}
 
 		/**
-		 * Called when a link was lost and no process listens at the member's address any
-		 * more.
+		 * Called when a connection was lost and no process listens at the member's
+		 * address any more.
 		 */
 		default void onGone(int memberId) {
 		}

@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * One end of a connection in this library's own low-latency WebSocket implementation:
- * sends frames and runs the read loop. Each frame is sent at once and is read by the
- * thread that the kernel wakes for it. WebSockets of general use cost a link its speed:
- * Tomcat's client leaves Nagle's algorithm on, so that with several requests under way
- * each waits until the one before is acknowledged, for up to 40 ms; the JDK's hands what
- * it has read from thread to thread; Tomcat's server does that too, and unmasks byte by
- * byte.
+ * One end of a connection in this library's own low-latency WebSocket implementation.
+ * Sends frames and runs the read loop. Each frame is sent immediately and is read by the
+ * thread that the kernel wakes for it.
+ * <p>
+ * General-purpose WebSocket implementations are too slow. Tomcat's client leaves Nagle's
+ * algorithm on, so with several requests in flight each one waits up to 40 ms for the
+ * previous one to be acknowledged. The JDK's client passes received data between threads.
+ * Tomcat's server does the same, and also unmasks byte by byte.
  */
 final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
@@ -46,18 +47,22 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private final ReentrantLock sending = new ReentrantLock();
 
-	/** Whether the other end was told that this one closes the connection. */
+	/** Whether a close frame has been sent. */
 	private volatile boolean closing;
 
-	/** Whether nothing more comes from the other end. */
+	/** Whether the remote end has finished sending. */
 	private volatile boolean readToEnd;
 
-	/** Since when a frame is being sent, on the context's clock; 0 while none is. */
+	/**
+	 * Start time of the current send on the context's clock, or 0 if no send is in
+	 * progress.
+	 */
 	private volatile long sendingNanos;
 
 	/**
-	 * One end of an open connection.
-	 * @param keySource where the client's end has its keys from; {@code null} at a server
+	 * Create one end of an open connection.
+	 * @param keySource the source of masking keys on the client side, or {@code null} on
+	 * the server side
 	 */
 	DirectFrameSocket(TransportContext context, Connection conversation, ByteSocket socket, WebSocketInput input,
 			@Nullable RandomGenerator keySource, String description) {
@@ -70,8 +75,8 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	/**
-	 * What is read from a connection.
-	 * @param masked whether the other end is a client
+	 * Create the input for a connection.
+	 * @param masked whether the remote end is a WebSocket client, which masks its frames
 	 */
 	static WebSocketInput input(TransportContext context, ByteSocket socket, boolean masked) {
 		return new WebSocketInput((buffer) -> {
@@ -81,7 +86,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	/**
-	 * Begin the conversation, and read to the end. Blocks.
+	 * Start the handshake and read until the connection closes. Blocks.
 	 */
 	void run() {
 		try {
@@ -141,7 +146,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	@Override
 	public void pinged(ByteBuffer content) throws IOException {
-		// Whoever has proven nothing must not fill the connection
+		// An unauthenticated sender must not be able to fill the connection with pongs
 		if (this.conversation.isEstablished()) {
 			write(() -> this.output.writePong(content));
 		}
@@ -208,7 +213,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	@Override
 	public void close(CloseStatus status) {
 		try {
-			// Whoever holds the lock for that long is stuck
+			// A thread that holds the lock this long is stuck
 			if (this.sending.tryLock(Connection.FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
 				try {
 					String reason = (status.getReason() != null) ? status.getReason() : "";

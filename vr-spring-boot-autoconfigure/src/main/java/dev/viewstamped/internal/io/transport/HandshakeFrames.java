@@ -13,22 +13,23 @@ import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
  * Encodes and decodes the frames of the challenge-response handshake that authenticates a
- * connection. The dialling end says hello, gets a challenge, answers it with its identity
- * and a proof of the secret, and gets the same back, or a refusal.
+ * connection. The initiator sends a hello and receives a challenge. It responds with its
+ * identity and a proof that it knows the secret. The acceptor then replies with its own
+ * identity and proof, or with a refusal.
  */
 final class HandshakeFrames {
 
-	/** Signed by the end that dials. */
+	/** Signature label of the initiator's proof. */
 	static final String DIAL = "vr dial";
 
-	/** Signed by the end that accepts. */
+	/** Signature label of an acceptance. */
 	static final String ACCEPT = "vr accept";
 
-	/** Signed by the end that refuses. */
+	/** Signature label of a refusal. */
 	static final String REFUSE = "vr refuse";
 
 	/**
-	 * Larger than any frame before both ends have proven the secret.
+	 * Maximum frame size until both ends are authenticated.
 	 */
 	static final int MAX_BYTES = 1 << 14;
 
@@ -51,8 +52,9 @@ final class HandshakeFrames {
 	static final int REFUSED = 'R';
 
 	/**
-	 * Last bytes of a nonce before the newest version that its sender speaks, if the
-	 * subprotocol is an older one. Those of TLS 1.3 (RFC 8446 §4.1.3).
+	 * Downgrade marker, as in TLS 1.3 (RFC 8446 §4.1.3). If the negotiated subprotocol is
+	 * older than the sender's newest version, the nonce ends with these bytes, followed
+	 * by that version.
 	 */
 	private static final byte[] DOWNGRADE = "DOWNGRD".getBytes(StandardCharsets.US_ASCII);
 
@@ -174,23 +176,27 @@ final class HandshakeFrames {
 	}
 
 	/**
-	 * What the dialling end says first. Whoever stands between two ends may drop or
-	 * change the header that they agree on a version by, a proxy by its policy too. So an
-	 * end that could speak a newer version than was agreed lets the last bytes of its
-	 * nonce say so, as in TLS 1.3 (RFC 8446 §4.1.3). They are signed, and an older build
-	 * takes them for random ones. TLS gives the connection up where both could have done
-	 * more; here that would stop a group behind such a proxy once its last member is
-	 * replaced, so the link goes on with the version that the two would have agreed on.
-	 * Without a secret this helps against accidents only, since nothing is signed.
+	 * The initiator's first frame.
+	 * <p>
+	 * An attacker, or a proxy following its policy, may drop or change the header that
+	 * negotiates the version. An initiator that supports a newer version than the
+	 * negotiated one therefore signals this in the last bytes of its nonce, as in TLS 1.3
+	 * (RFC 8446 §4.1.3). These bytes are signed, and an older build treats them as
+	 * random.
+	 * <p>
+	 * TLS aborts the connection when it detects a downgrade. Here, that would halt a
+	 * group behind such a proxy as soon as its last member is replaced, so the connection
+	 * instead continues with the version that both ends would have negotiated. Without a
+	 * secret nothing is signed, so this protects only against accidents.
 	 *
 	 * @param version the version of the subprotocol
 	 */
 	record Hello(int version, ConnectionRole role, boolean secured, byte[] nonce) {
 
 		/**
-		 * Say hello.
-		 * @param newest the newest version that this end speaks
-		 * @param random becomes the nonce
+		 * Create a hello.
+		 * @param newest the newest version that this end supports
+		 * @param random the random bytes for the nonce
 		 */
 		static Hello of(int version, int newest, ConnectionRole role, boolean secured, byte[] random) {
 			byte[] nonce = random.clone();
@@ -202,7 +208,7 @@ final class HandshakeFrames {
 		}
 
 		/**
-		 * The newest version that the other end speaks, as far as it says.
+		 * Return the newest version that the initiator claims to support.
 		 */
 		int newest() {
 			int end = this.nonce.length - 1;
@@ -213,30 +219,31 @@ final class HandshakeFrames {
 	}
 
 	/**
-	 * The answer to that.
+	 * The acceptor's response to a hello.
 	 *
-	 * @param version the version that the link has from now on
+	 * @param version the protocol version that the connection uses from now on
 	 */
 	record Challenge(int version, boolean secured, byte[] nonce) {
 
 	}
 
 	/**
-	 * What the dialling end says of itself, and of whom it means to talk to.
+	 * The initiator's identity and the member that it intends to reach.
 	 *
-	 * @param identity who it is
-	 * @param expectedMemberId whom it means; of no meaning if it is a client
-	 * @param dialled the address that it dialled
+	 * @param identity the identity of the initiator
+	 * @param expectedMemberId the ID of the member that it expects; meaningless if the
+	 * initiator is a client
+	 * @param dialled the address that it connected to
 	 */
 	record Introduction(Identity identity, int expectedMemberId, String dialled) {
 
 	}
 
 	/**
-	 * Something that one end says, with a proof that it has the secret.
+	 * The content of a handshake frame, with proof that its sender knows the secret.
 	 *
-	 * @param content what it says
-	 * @param claim the same as it was signed
+	 * @param content the decoded content
+	 * @param claim the encoded content, exactly as it was signed
 	 * @param signature the proof
 	 */
 	record Signed<T>(T content, byte[] claim, byte[] signature) {

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.io.transport;
 import java.net.URI;
 
 /**
- * The host and port of a URI. {@link URI#getHost()} knows no names with an underscore,
- * which container runtimes give and resolve.
+ * The host and port of a URI. {@link URI#getHost()} does not support names that contain
+ * an underscore, although container runtimes assign and resolve such names.
  *
- * @param host the host, an IPv6 address without its brackets
- * @param port the port; -1 if there is none
+ * @param host the host, without brackets if it is an IPv6 address
+ * @param port the port, or -1 if there is none
  */
 record HostAndPort(String host, int port) {
 

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Identity of a process in the handshake: its group, member id and address.
+ * Identity of a process in the handshake: its group, member ID and address.
  *
- * @param group the group's name
- * @param memberId its member id, {@link TransportSettings#NO_MEMBER} in a client, and in
- * a process that has not joined yet
- * @param boot identity of the process
- * @param memberCount the number of members in the first configuration; 0 in a process
- * that joined a running group and was not given them
- * @param members the member list as text
- * @param address where others reach it, as the group knows it; empty if nobody does, or
- * that is not known yet
+ * @param group the name of the group
+ * @param memberId the member ID, or {@link TransportSettings#NO_MEMBER} for a client or a
+ * process that has not joined yet
+ * @param boot the unique ID of the process
+ * @param memberCount the number of members in the initial configuration, or 0 for a
+ * process that joined a running group and was not given that list
+ * @param members the member list as a string
+ * @param address the address of the process as known to the group; empty if the process
+ * accepts no connections or its address is not known yet
  */
 record Identity(String group, int memberId, UUID boot, int memberCount, String members, String address) {
 
@@ -54,7 +54,7 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 	}
 
 	/**
-	 * The process in a sentence.
+	 * Describe the process for use in a message.
 	 * @return for example {@code member 1} or {@code a client}
 	 */
 	String describe() {
@@ -62,8 +62,8 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 	}
 
 	/**
-	 * Compare the ends of a link.
-	 * @return why they must not talk; {@code null} if they may
+	 * Check that the two ends of a connection are compatible.
+	 * @return the reason to refuse the connection, or {@code null} if there is none
 	 */
 	static @Nullable Refusal compare(Identity own, Identity other) {
 		if (!own.group().equals(other.group())) {
@@ -83,11 +83,11 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 	}
 
 	/**
-	 * Compare the member that answered with the one that was dialled. Ids that the group
-	 * has assigned are never given to another process, so where a later one answers, the
-	 * member has gone.
-	 * @param first how many members the first configuration has
-	 * @return why they must not talk; {@code null} if they may
+	 * Check that the member that responded is the expected one. IDs that the group
+	 * assigns are never reused, so a later ID at the address means that the expected
+	 * member is gone.
+	 * @param first the number of members in the initial configuration
+	 * @return the reason to refuse the connection, or {@code null} if there is none
 	 */
 	static @Nullable Refusal compare(String dialled, int expected, int actual, int first) {
 		if (expected == actual) {

@@ -19,7 +19,10 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class InboundConnection extends Connection {
 
-	/** What each connection has room for. More than that is counted. */
+	/**
+	 * Maximum frame size that each connection can buffer by itself. Larger frames count
+	 * against the shared budget.
+	 */
 	private static final int MAX_WHOLE_FRAME_BYTES = 1 << 15;
 
 	private final InboundConnections links;
@@ -32,19 +35,27 @@ final class InboundConnection extends Connection {
 
 	private byte[] challengeFrame = new byte[0];
 
-	/** What the other end has said with a proof; {@code null} before. */
+	/**
+	 * The authenticated handshake payload of the remote end, or {@code null} before
+	 * authentication.
+	 */
 	private byte @Nullable [] provenClaim;
 
-	/** What the other end has to prove, and this one; depends on what it wants. */
+	/**
+	 * The secret that both ends must prove knowledge of. Depends on the requested role.
+	 */
 	private SharedSecret secret;
 
-	/** What the other end wants; {@code null} before it has said so. */
+	/** The role that the remote end requested, or {@code null} before its hello. */
 	private @Nullable ConnectionRole role;
 
-	/** Whether there is nothing more to prove. */
+	/** Whether the handshake expects no further frames. */
 	private boolean decided;
 
-	/** Since when a frame is arriving, on the context's clock; 0 while none is. */
+	/**
+	 * Time on the context's clock at which the current frame started to arrive, or 0 if
+	 * no frame is arriving.
+	 */
 	private volatile long arrivingNanos;
 
 	InboundConnection(TransportContext context, InboundConnections links, boolean clientEndpoint) {
@@ -86,7 +97,7 @@ final class InboundConnection extends Connection {
 
 	@Override
 	void onOpen() {
-		// The other end speaks first
+		// The initiator sends the first frame
 	}
 
 	@Override
@@ -109,8 +120,8 @@ final class InboundConnection extends Connection {
 	}
 
 	/**
-	 * Say goodbye, and see to it that the connection ends whatever the other end does,
-	 * and sooner if that has proven nothing.
+	 * Send a close frame, and abort the connection after a timeout regardless of what the
+	 * remote end does. The timeout is shorter for an unauthenticated connection.
 	 */
 	@Override
 	void close(FrameSocket connection, CloseStatus why) {
@@ -127,7 +138,7 @@ final class InboundConnection extends Connection {
 	}
 
 	/**
-	 * Tell the other end why it is not accepted, and end the conversation.
+	 * Send the reason for the refusal to the remote end and close the connection.
 	 */
 	void refuse(Refusal refusal) throws IOException {
 		this.decided = true;

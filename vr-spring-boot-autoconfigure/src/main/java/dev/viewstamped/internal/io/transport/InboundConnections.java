@@ -32,8 +32,8 @@ import org.springframework.web.socket.CloseStatus;
 
 /**
  * Admits and tracks a replica's inbound connections: one from each other member, used
- * only to send to it, and one from each client, used in both directions. Bounds those
- * that are not authenticated yet.
+ * only to send to that member, and one from each client, used in both directions. Limits
+ * the number of unauthenticated connections.
  */
 final class InboundConnections {
 
@@ -59,7 +59,7 @@ final class InboundConnections {
 
 	private final MessageCodec<ClientMessage> fromNewcomers = new MessageCodec<>(typesFrom(ConnectionRole.NEWCOMER));
 
-	/** The oldest ones first. */
+	/** Unauthenticated connections, oldest first. */
 	private final Set<Connection> unproven = new LinkedHashSet<>();
 
 	private final Consumer<Member> onPeer;
@@ -85,9 +85,9 @@ final class InboundConnections {
 	}
 
 	/**
-	 * Begin a conversation with whoever has connected. Where too many have proven
-	 * nothing, the one that has had the most time for it gives way.
-	 * @return the conversation; {@code null} if none is accepted now
+	 * Register a new inbound connection. If there are too many unauthenticated
+	 * connections, the oldest one is aborted.
+	 * @return the connection, or {@code null} if connections are not currently accepted
 	 */
 	@Nullable Connection begin(boolean clientEndpoint) {
 		if (!this.open || this.context.isClosed()) {
@@ -117,7 +117,7 @@ final class InboundConnections {
 	}
 
 	/**
-	 * Those that have dialled and are not in the roster.
+	 * Return the connected peers that are not in the address book.
 	 */
 	List<Member> strangers() {
 		Set<Integer> expected = this.context.roster().others();
@@ -133,7 +133,8 @@ final class InboundConnections {
 	}
 
 	/**
-	 * End the link to another process than the one that answers at a member's address.
+	 * Close the connection from a member unless it comes from the process that responds
+	 * at that member's address.
 	 */
 	void endUnless(int memberId, UUID boot) {
 		Peer peer = this.peers.get(memberId);
@@ -145,7 +146,7 @@ final class InboundConnections {
 	}
 
 	/**
-	 * Called when a conversation has ended, or has proven what it had to.
+	 * Called when a connection is closed or authenticated.
 	 */
 	void settled(InboundConnection conversation) {
 		synchronized (this.unproven) {
@@ -154,14 +155,14 @@ final class InboundConnections {
 	}
 
 	/**
-	 * Called when the other end has proven the secret.
+	 * Called when the remote end has proven that it knows the secret.
 	 */
 	void proven(InboundConnection conversation, ConnectionRole role, Introduction introduction) throws IOException {
 		settled(conversation);
 		Identity own = this.context.roster().identity();
 		Identity other = introduction.identity();
 		Refusal refusal = Identity.compare(own, other);
-		// A client takes any member: it learns from the handshake which one this is
+		// A client accepts any member, and learns from the handshake which one it reached
 		if (refusal == null && role.isMember()) {
 			refusal = Identity.compare(introduction.dialled(), introduction.expectedMemberId(), own.memberId(),
 					own.memberCount());
@@ -175,7 +176,7 @@ final class InboundConnections {
 			conversation.refuse(refusal);
 			if (role == ConnectionRole.PEER && refusal.reason() == Refusal.Reason.MEMBER_MISMATCH
 					&& own.memberCount() > 0 && introduction.expectedMemberId() >= own.memberCount()) {
-				// The group knows this address by a later id
+				// The group knows this address under a later member ID
 				this.onPeer.accept(new Member(other.memberId(), other.address()));
 			}
 			return;

@@ -5,22 +5,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Provides the addresses of the members. Asked anew at each dial, so that addresses may
- * become known, or change, after the start. Safe for use by any thread.
+ * Provides the addresses of the members. It is consulted on every connect attempt, so
+ * addresses may become known or change after startup. Thread-safe.
  */
 public interface MemberAddresses {
 
 	/**
-	 * The base path of each member's endpoints, for example
-	 * {@code ws://localhost:8081/vr}, by member id; this member's own is among them. Port
-	 * 0 stands for an address that is not known yet and is not dialled. Of the first
-	 * configuration only; empty in a process that joins a running group.
+	 * Return the base URI of each member's endpoints, for example
+	 * {@code ws://localhost:8081/vr}, indexed by member ID and including the local
+	 * member. Port 0 marks an address that is not known yet, to which no connection is
+	 * attempted. The list covers only the initial configuration, and is empty in a
+	 * process that joins a running group.
 	 * @return the addresses
 	 */
 	List<URI> peers();
 
 	/**
-	 * The member list as text. All replicas of a group must have the same.
+	 * Return the member list as a string, which must be identical on all replicas of a
+	 * group.
 	 * @return for example {@code localhost:9001,localhost:9002}
 	 */
 	default String describe() {
@@ -28,13 +30,13 @@ public interface MemberAddresses {
 	}
 
 	/**
-	 * The base path of a member's endpoints that is not among {@link #peers()}, since the
-	 * group took it in later. By default scheme and path are those of the first of the
-	 * peers, unless the address has its own.
-	 * @param address its address as the group knows it, for example
+	 * Return the base URI of a member that joined the group later and is therefore not
+	 * among {@link #peers()}. By default, the scheme and path are those of the first
+	 * peer, unless the address has its own.
+	 * @param address the member's address as known to the group, for example
 	 * {@code localhost:9004}
 	 * @return for example {@code ws://localhost:9004/vr}
-	 * @throws IllegalArgumentException if that is no address
+	 * @throws IllegalArgumentException if the address is invalid
 	 */
 	default URI base(String address) {
 		if (address.contains("://")) {
@@ -46,7 +48,7 @@ public interface MemberAddresses {
 	}
 
 	/**
-	 * Host and port of an address as users write them.
+	 * Format the host and port of an address as users write them.
 	 * @param address the address
 	 * @return for example {@code localhost:9001}
 	 */

@@ -9,10 +9,10 @@ import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /**
- * Fences off duplicate replicas: refuses a connection that claims a member id while a
- * different process answers at that member's address. A process that claims a member's id
- * and is not the one known is accepted only after the address has been dialled anew and
- * no other process answered there.
+ * Fences off duplicate replicas by refusing a connection that claims a member ID while a
+ * different process responds at that member's address. If an unknown process claims a
+ * member's ID, the fence first probes that address, and accepts the process only if no
+ * other process responds there.
  */
 final class MemberFence {
 
@@ -20,7 +20,7 @@ final class MemberFence {
 
 	private final IntFunction<CompletableFuture<Identity>> prober;
 
-	/** Told when another process than before answers at a member's address. */
+	/** Notified when a new process responds at a member's address. */
 	private final BiConsumer<Integer, UUID> listener;
 
 	private final Map<Integer, UUID> known = new ConcurrentHashMap<>();
@@ -44,8 +44,8 @@ final class MemberFence {
 	}
 
 	/**
-	 * Decide on a process that dials in as a member. Does not block.
-	 * @return why it is refused; empty if it is accepted
+	 * Decide whether to admit a process that connects as a member. Does not block.
+	 * @return the reason for refusing the process, or empty if it is admitted
 	 */
 	CompletableFuture<Optional<Refusal>> admit(int memberId, UUID boot) {
 		if (memberId == this.roster.memberId()) {

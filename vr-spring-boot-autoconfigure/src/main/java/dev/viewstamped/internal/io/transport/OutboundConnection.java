@@ -35,7 +35,7 @@ final class OutboundConnection extends Connection {
 
 	private final CompletableFuture<Identity> outcome = new CompletableFuture<>();
 
-	/** The version of the subprotocol. */
+	/** The negotiated version of the subprotocol. */
 	private int selected;
 
 	private byte[] helloFrame = new byte[0];
@@ -51,10 +51,10 @@ final class OutboundConnection extends Connection {
 	private volatile String end = "closed";
 
 	/**
-	 * A conversation to be.
-	 * @param memberId the member that must answer; from a client, which takes any member,
-	 * the place in its list
-	 * @param opening called when both ends have proven themselves
+	 * Create a connection that is not connected yet.
+	 * @param memberId the ID of the member that must respond. A client accepts any
+	 * member, and passes the index in its address list instead
+	 * @param opening called when both ends are authenticated
 	 */
 	OutboundConnection(TransportContext context, ConnectionRole role, int memberId, String dialled,
 			BiConsumer<OutboundConnection, Identity> opening) {
@@ -68,8 +68,8 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * Connect to the other end, and read until the conversation has ended.
-	 * @param timeout how long it may take until the handshake is complete
+	 * Connect to the remote end and read until the connection closes.
+	 * @param timeout the time allowed for connecting and completing the handshake
 	 */
 	void dial(URI base, Duration timeout) {
 		context().add(this);
@@ -88,7 +88,7 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * The other end has selected a version of the protocol.
+	 * Record the protocol version that the remote end selected.
 	 */
 	void selected(int version) {
 		this.selected = version;
@@ -99,7 +99,8 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * The process that answered, or a {@link ConnectFailedException}.
+	 * Return a future that completes with the identity of the remote process, or fails
+	 * with a {@link ConnectFailedException}.
 	 */
 	CompletableFuture<Identity> outcome() {
 		return this.outcome;
@@ -114,7 +115,7 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * Give up, unless both ends have proven themselves.
+	 * Abort the connection unless the handshake has completed.
 	 */
 	void fail(ConnectFailedException failure) {
 		if (this.outcome.completeExceptionally(failure)) {
@@ -123,8 +124,9 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * End the conversation if a peer is silent: nothing is ever sent on a link from one,
-	 * so its death may show in nothing else, and a peer that lives is heard all the time.
+	 * Close the connection if the peer is silent. Nothing is ever sent on a connection
+	 * that receives from a peer, so silence may be the only sign of the peer's failure. A
+	 * live peer sends continually.
 	 */
 	@Override
 	void cutIfStuck() {
@@ -172,7 +174,7 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * The other end needs not know why this one has gone.
+	 * Abort without a close frame, since the remote end does not need the reason.
 	 */
 	@Override
 	void close(FrameSocket connection, CloseStatus why) {
@@ -183,7 +185,7 @@ final class OutboundConnection extends Connection {
 		Challenge challenge = HandshakeFrames.readChallenge(frame);
 		Refusal refusal = speak(challenge.version(), this.role);
 		if (refusal != null) {
-			// The other end is too old, and not this one
+			// It is the remote end that is too old, not this one
 			fail(ConnectFailedException.of("handshake refused: ", refusal.text()));
 			return;
 		}

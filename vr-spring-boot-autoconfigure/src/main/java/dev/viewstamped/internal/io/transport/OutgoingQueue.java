@@ -16,8 +16,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Send queue of a link, bounded in bytes. A batch is filled while the one before is sent,
- * by the loop as far as that does not block, or else by the link's writer.
+ * Send queue of a connection, bounded in bytes. One batch is filled while the previous
+ * one is being sent. The event loop sends a batch if it can do so without blocking.
+ * Otherwise the connection's writer thread sends it.
  */
 final class OutgoingQueue<M extends Message> {
 
@@ -41,10 +42,10 @@ final class OutgoingQueue<M extends Message> {
 	}
 
 	/**
-	 * Let what is queued go out: through the caller, or through the writer if that is
-	 * under way.
-	 * @return what the caller has to send, until {@link #sent()} or {@link #passOn()};
-	 * {@code null} if nothing
+	 * Release the queued messages for sending, either by the caller or, if a send is in
+	 * progress, by the writer thread.
+	 * @return the batch that the caller must send before calling {@link #sent()} or
+	 * {@link #passOn()}, or {@code null} if there is none
 	 */
 	synchronized @Nullable FrameBatch<M> flush() {
 		if (this.turn != Turn.NOBODY) {
@@ -55,7 +56,7 @@ final class OutgoingQueue<M extends Message> {
 	}
 
 	/**
-	 * What was taken is sent, and not used any more.
+	 * Mark the current batch as sent, so that it can be reused.
 	 */
 	synchronized void sent() {
 		this.sending.clear();
@@ -63,8 +64,8 @@ final class OutgoingQueue<M extends Message> {
 	}
 
 	/**
-	 * Let the writer see to what {@link #flush()} has returned.
-	 * @return {@code false} if there is no writer any more
+	 * Delegate the batch returned by {@link #flush()} to the writer thread.
+	 * @return {@code false} if the queue is closed and there is no writer any more
 	 */
 	synchronized boolean passOn() {
 		this.turn = Turn.PASSED_ON;
@@ -73,9 +74,10 @@ final class OutgoingQueue<M extends Message> {
 	}
 
 	/**
-	 * Wait for the next batch of the writer, which has sent the one before.
-	 * @return the batch, to be sent until {@link #sent()}; {@code null} once the queue is
-	 * closed
+	 * Wait for the next batch. Called by the writer thread after it has sent the previous
+	 * one.
+	 * @return the batch to send before calling {@link #sent()}, or {@code null} once the
+	 * queue is closed
 	 */
 	synchronized @Nullable FrameBatch<M> take() throws InterruptedException {
 		while (true) {
@@ -114,22 +116,23 @@ final class OutgoingQueue<M extends Message> {
 	}
 
 	/**
-	 * Who sends.
+	 * The thread that is responsible for sending the current batch.
 	 */
 	private enum Turn {
 
 		NOBODY, LOOP,
 
-		/** The writer, which has not begun. */
+		/** The writer thread, which has not taken the batch yet. */
 		PASSED_ON, WRITER
 
 	}
 
 	/**
-	 * Batch of outgoing messages, encoded one after the other into frames. Each frame has
-	 * its own buffer and ends once it is large, so that neither end of a link needs an
-	 * array much larger than one message: G1 does not move large arrays, and may find no
-	 * contiguous space for one although half of the heap is free.
+	 * Batch of outgoing messages, encoded consecutively into frames. Each frame has its
+	 * own buffer, and a new frame starts once the current one is large. Neither end of a
+	 * connection therefore needs an array much larger than one message. This matters
+	 * because G1 does not move large arrays, and may fail to find contiguous space for
+	 * one even when half of the heap is free.
 	 */
 	static final class FrameBatch<M extends Message> {
 
@@ -168,9 +171,8 @@ final class OutgoingQueue<M extends Message> {
 		}
 
 		/**
-		 * Add a message. The last one may take the batch beyond its bound.
-		 * @return {@code false} if the batch is full, or the message cannot be sent at
-		 * all
+		 * Add a message. The last message may push the batch over its size limit.
+		 * @return {@code false} if the batch is full or the message can never be sent
 		 */
 		boolean add(M message) {
 			if (this.bytes >= this.maxBytes) {
@@ -203,7 +205,7 @@ final class OutgoingQueue<M extends Message> {
 				return true;
 			}
 			catch (SizeLimitException ex) {
-				// It may fit into a frame of its own
+				// The message may still fit into a frame of its own
 				return false;
 			}
 		}
@@ -250,8 +252,8 @@ final class OutgoingQueue<M extends Message> {
 		}
 
 		/**
-		 * A frame, ready to be sent from where it is, after
-		 * {@link FrameSocket#HEADER_BYTES} of room.
+		 * Return a frame that can be sent in place, preceded by
+		 * {@link FrameSocket#HEADER_BYTES} of headroom.
 		 */
 		ByteBuffer frame(int index) {
 			ByteWriter frame = this.frames.get(index);

@@ -13,12 +13,12 @@ import dev.viewstamped.internal.protocol.model.Member;
 
 /**
  * Manages a replica's outbound connections: one to each known peer, and temporary ones to
- * replicas outside its configuration (strangers). What strangers say of themselves
- * decides nothing about who is a member.
+ * unknown peers, which are replicas outside its configuration. The identity that an
+ * unknown peer claims has no effect on membership.
  */
 final class PeerConnectors {
 
-	/** Any of them can tell where the group is. */
+	/** A few suffice, since any of them can report the group's location. */
 	private static final int MAX_STRANGERS = 8;
 
 	private static final long MAX_STRANGER_NANOS = Duration.ofSeconds(12).toNanos();
@@ -51,7 +51,8 @@ final class PeerConnectors {
 	}
 
 	/**
-	 * Dial those that are in the roster now, and nobody else. Does not block.
+	 * Connect to exactly the peers that are currently in the address book. Does not
+	 * block.
 	 */
 	synchronized void follow() {
 		AddressBook roster = this.context.roster();
@@ -77,8 +78,9 @@ final class PeerConnectors {
 	}
 
 	/**
-	 * Dial a stranger, or go on, until the roster changes or nobody has asked for it for
-	 * some seconds.
+	 * Connect to an unknown peer, or extend its connection. The connection lasts until
+	 * the address book changes or this method has not been called for that peer for
+	 * several seconds.
 	 */
 	synchronized void listenTo(Member stranger) {
 		Heard known = this.strangers.get(stranger);

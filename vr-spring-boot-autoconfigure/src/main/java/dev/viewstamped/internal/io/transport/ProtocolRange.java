@@ -7,15 +7,15 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of the protocol that one end of a link speaks. Both ends agree on the
- * newest that they share, as a WebSocket's subprotocol (RFC 6455 §1.9).
+ * The range of protocol versions that one end of a connection supports. The two ends
+ * negotiate the newest common version as a WebSocket subprotocol (RFC 6455 §1.9).
  */
 record ProtocolRange(int oldest, int newest) {
 
-	/** All that this build speaks. */
+	/** All versions that this build supports. */
 	static final ProtocolRange SPOKEN = new ProtocolRange(Versions.OLDEST_PROTOCOL, Versions.NEWEST_PROTOCOL);
 
-	/** Builds of this version know of no subprotocol. */
+	/** The protocol version of builds that do not negotiate a subprotocol. */
 	private static final int WITHOUT_SUBPROTOCOL = 9;
 
 	private static final String PREFIX = "vr.";
@@ -25,15 +25,16 @@ record ProtocolRange(int oldest, int newest) {
 	}
 
 	/**
-	 * These versions without those before another one, and the newest in any case: an end
-	 * that is too old itself learns so from the others.
+	 * Return this range without the versions older than the given one. The newest version
+	 * always remains, so that an outdated process learns from its peers that it is too
+	 * old.
 	 */
 	ProtocolRange from(int version) {
 		return (version <= this.oldest) ? this : new ProtocolRange(Math.min(version, this.newest), this.newest);
 	}
 
 	/**
-	 * The subprotocols that stand for these versions, the newest one first.
+	 * Return the subprotocol names of these versions, newest first.
 	 */
 	List<String> subprotocols() {
 		return IntStream.rangeClosed(0, this.newest - this.oldest)
@@ -42,9 +43,10 @@ record ProtocolRange(int oldest, int newest) {
 	}
 
 	/**
-	 * The version that the accepting end has selected.
-	 * @param subprotocol its answer; {@code null} if it has selected none
-	 * @return the version; perhaps none of these if none was selected
+	 * Return the version that the accepting end selected.
+	 * @param subprotocol the subprotocol in its response, or {@code null} if it selected
+	 * none
+	 * @return the version, which may be outside this range if no subprotocol was selected
 	 */
 	int selected(@Nullable String subprotocol) throws ConnectFailedException {
 		if (subprotocol == null) {
@@ -59,7 +61,7 @@ record ProtocolRange(int oldest, int newest) {
 	}
 
 	/**
-	 * These versions in a sentence.
+	 * Describe this range for use in a message.
 	 * @return for example {@code version 10} or {@code versions 9 to 10}
 	 */
 	String describe() {

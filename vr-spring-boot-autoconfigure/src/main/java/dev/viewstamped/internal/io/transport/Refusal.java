@@ -9,13 +9,13 @@ import org.springframework.util.StringUtils;
  * The reason why a connection was rejected in the handshake, with a message for the
  * operators of both ends.
  *
- * @param text what was found, and what to do about it
+ * @param text a description of the problem and its remedy
  */
 record Refusal(Reason reason, String text) {
 
 	/**
-	 * Refuse a version of the protocol.
-	 * @param spoken what is spoken instead
+	 * Create a refusal for an unsupported protocol version.
+	 * @param spoken the supported versions
 	 */
 	static Refusal version(int version, ProtocolRange spoken) {
 		return new Refusal(Reason.VERSION,
@@ -32,29 +32,29 @@ record Refusal(Reason reason, String text) {
 	}
 
 	/**
-	 * Why one end of a link refuses the other.
+	 * The reason why one end of a connection refuses the other.
 	 */
 	enum Reason {
 
-		/** A version of the protocol that the other end does not speak any more. */
+		/** The other end no longer supports the protocol version. */
 		VERSION(Code.OUTDATED),
 
-		/** Another secret, or none. */
+		/** The secret is different or missing. */
 		UNAUTHORIZED(Code.UNAUTHORIZED),
 
-		/** Another group. */
+		/** The group names differ. */
 		GROUP_MISMATCH(Code.GROUP_MISMATCH),
 
-		/** Another member list, or another member than expected. */
+		/** The member lists differ, or the member is not the expected one. */
 		MEMBER_MISMATCH(Code.MEMBER_MISMATCH),
 
-		/** The member id belongs to a process that is alive. */
+		/** The member ID belongs to another live process. */
 		DUPLICATE_MEMBER(Code.MEMBER_MISMATCH),
 
-		/** No room for another link now. */
+		/** The connection limit has been reached. */
 		BUSY(null),
 
-		/** The member that was dialled is not at this address yet, or not any more. */
+		/** The expected member is not yet, or no longer, at this address. */
 		NOT_THERE(null);
 
 		private final @Nullable Code conditionCode;
@@ -64,15 +64,16 @@ record Refusal(Reason reason, String text) {
 		}
 
 		/**
-		 * The condition that a member reports which is refused for this reason.
-		 * @return its code; {@code null} if the reason passes by itself
+		 * Return the condition that a member reports when it is refused for this reason.
+		 * @return the condition code, or {@code null} if the reason is transient
 		 */
 		@Nullable Code conditionCode() {
 			return this.conditionCode;
 		}
 
 		/**
-		 * Whether only an end that has seen the other's proof gives this reason.
+		 * Return whether this reason is given only after the other end's proof has been
+		 * verified.
 		 */
 		boolean needsProof() {
 			return this == GROUP_MISMATCH || this == MEMBER_MISMATCH || this == DUPLICATE_MEMBER || this == NOT_THERE;

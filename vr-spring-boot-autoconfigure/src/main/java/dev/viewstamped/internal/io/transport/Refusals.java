@@ -33,8 +33,8 @@ final class Refusals {
 	}
 
 	/**
-	 * Note what became of a member that dialled.
-	 * @param refusal why it was refused; {@code null} if it was not
+	 * Record the outcome of an inbound connection from a member.
+	 * @param refusal the reason why it was refused, or {@code null} if it was accepted
 	 */
 	void accepted(int memberId, @Nullable Refusal refusal) {
 		if (this.context.roster().contains(memberId)) {

@@ -26,14 +26,14 @@ import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketHandler;
 
 /**
- * Transport of a replica: its links to other members and to clients. It dials every other
- * member and receives on the links that it dialled; it sends on the links that it
- * accepted, which may come from any replica of the group. Who the others are, and who
- * this one is, may change. Links are best effort: what does not fit in a link's queue, or
- * was on a link that broke, is lost and counted.
+ * Transport of a replica, which manages its connections to other members and to clients.
+ * It connects to every other member and receives on those outbound connections. It sends
+ * on inbound connections, which may come from any replica of the group. Both the set of
+ * peers and the local identity may change. Delivery is best effort: a message that does
+ * not fit into a connection's queue, or whose connection breaks, is dropped and counted.
  * <p>
- * {@link #send}, {@link #reply} and {@link #flush} belong to the loop, which calls one at
- * a time; the other methods may be called by any thread.
+ * {@link #send}, {@link #reply} and {@link #flush} must be called by the event loop, one
+ * call at a time. The other methods may be called by any thread.
  */
 public final class ReplicaTransport implements AutoCloseable {
 
@@ -47,7 +47,7 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	private final InboundConnections accepted;
 
-	/** Whether this process is the member, by what peers have said last. */
+	/** Whether peers most recently accepted this process as the member. */
 	private final AtomicBoolean member = new AtomicBoolean();
 
 	private final MessageCodec<PeerMessage> codec = new MessageCodec<>(PeerMessageCodec.types());
@@ -70,7 +70,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * A transport that has not been started and speaks other versions of the protocol.
+	 * Create a transport that supports the given protocol versions, without starting it.
 	 */
 	ReplicaTransport(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
 			TransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
@@ -88,7 +88,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * The handler of {@code <path>/peer}.
+	 * Return the handler for {@code <path>/peer}.
 	 * @return the handler
 	 */
 	public WebSocketHandler peerHandler() {
@@ -96,7 +96,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * The handler of {@code <path>/client}.
+	 * Return the handler for {@code <path>/client}.
 	 * @return the handler
 	 */
 	public WebSocketHandler clientHandler() {
@@ -104,7 +104,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Begin to dial. Links are accepted from here on.
+	 * Start connecting to peers and accepting connections.
 	 */
 	public void start() {
 		this.accepted.open();
@@ -116,12 +116,13 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Be another member, or another life of the member, from now on. All links are made
-	 * anew. With {@link TransportSettings#NO_MEMBER} nobody is dialled, and no link of
-	 * another replica is accepted. Does not block.
-	 * @param memberId the member id
-	 * @param address where others reach this process, as the group knows it
-	 * @param boot identity of the life: random, never used by another one
+	 * Assume the identity of another member, or of a new incarnation of the same member.
+	 * All connections are re-established. With {@link TransportSettings#NO_MEMBER}, the
+	 * transport neither connects to other replicas nor accepts their connections. Does
+	 * not block.
+	 * @param memberId the member ID
+	 * @param address the address of this process as known to the group
+	 * @param boot a random, unique ID of the incarnation
 	 */
 	public void become(int memberId, String address, UUID boot) {
 		this.context.roster().become(memberId, address, boot);
@@ -131,12 +132,12 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Have links to these replicas from now on, instead of those that there were before;
-	 * at first the other members of the first configuration. Where members of the first
-	 * configuration are is asked at each dial nevertheless. Does not block.
+	 * Replace the set of peers, which initially consists of the other members of the
+	 * initial configuration. The addresses of those initial members are still looked up
+	 * on every connect attempt. Does not block.
 	 * @param others the other replicas
-	 * @param former ids of those among them that take no part in the group any more: once
-	 * their links are lost, these are dialled rarely
+	 * @param former the IDs of those replicas that no longer take part in the group. Once
+	 * their connections are lost, they are retried only rarely
 	 */
 	public void exchangeWith(List<Member> others, Set<Integer> former) {
 		this.context.roster().others(others, former);
@@ -145,7 +146,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Have links to these replicas from now on, all of which take part in the group.
+	 * Replace the set of peers with replicas that all take part in the group.
 	 * @param others the other replicas
 	 */
 	public void exchangeWith(List<Member> others) {
@@ -153,9 +154,10 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Also receive from a replica that is not among the others, until they change, or for
-	 * some seconds after the last call. Does not block.
-	 * @param stranger the replica; one without an address is not dialled
+	 * Temporarily also receive from a replica that is not a known peer. This lasts until
+	 * the set of peers changes, or for several seconds after the last call. Does not
+	 * block.
+	 * @param stranger the replica; ignored if it has no address
 	 */
 	public void listenTo(Member stranger) {
 		if (!this.context.roster().contains(stranger.memberId())) {
@@ -164,10 +166,10 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Speak only this version of the protocol and later ones with members from now on:
-	 * the group has agreed on it. Links to older processes end, and both ends say why. An
-	 * older client can go on. Does not block.
-	 * @param protocol the version
+	 * Require members to use at least the protocol version that the group has agreed on.
+	 * Connections to older processes are closed, and both ends report the reason. Older
+	 * clients are not affected. Does not block.
+	 * @param protocol the minimum version
 	 */
 	public void require(int protocol) {
 		this.context.require(protocol);
@@ -175,7 +177,7 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Queue a message for another member, or drop it. Never blocks or throws.
-	 * @param memberId the member
+	 * @param memberId the ID of the member
 	 * @param message the message
 	 */
 	public void send(int memberId, PeerMessage message) {
@@ -184,7 +186,7 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Queue a message for a client, or drop it. Never blocks or throws.
-	 * @param link the link that the client's message came from
+	 * @param link the ID of the connection on which the client's message arrived
 	 * @param message the message
 	 */
 	public void reply(long link, ClientMessage message) {
@@ -192,15 +194,16 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Let everything queued go out. Called at the end of a batch.
+	 * Send all queued messages. Called at the end of a batch.
 	 */
 	public void flush() {
 		this.context.flush();
 	}
 
 	/**
-	 * Drop all links with everything queued on them and dial anew, by name. Once this
-	 * returns, nothing that came on the old links reaches the listener. Does not block.
+	 * Drop all connections, including their queued messages, and reconnect after
+	 * resolving the host names again. Once this method returns, no message from the old
+	 * connections reaches the listener. Does not block.
 	 */
 	public void reset() {
 		this.context.cutAll("reset");
@@ -208,15 +211,15 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * The links to the other members, by member id.
-	 * @return a report of each
+	 * Return the state of the connections to the other members, ordered by member ID.
+	 * @return one report per member
 	 */
 	public List<ConnectionReport> links() {
 		return this.dialers.all().stream().map(this::report).toList();
 	}
 
 	/**
-	 * What has been counted since the start.
+	 * Return the counters accumulated since startup.
 	 * @return the counters
 	 */
 	public TransportCounters counters() {
@@ -224,15 +227,16 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * What peers' handshakes say against this member's configuration or theirs.
-	 * @return the condition; {@code null} while there is none
+	 * Return any misconfiguration of this member or its peers that the handshakes
+	 * revealed.
+	 * @return the condition, or {@code null} if there is none
 	 */
 	public @Nullable Condition condition() {
 		return this.context.refusals().current();
 	}
 
 	/**
-	 * Close all links, within a bounded time.
+	 * Close all connections within a bounded time.
 	 */
 	@Override
 	public void close() {
@@ -277,7 +281,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Ask which process answers at a member's address now.
+	 * Find out which process currently responds at a member's address.
 	 */
 	private CompletableFuture<Identity> probe(int memberId) {
 		URI base = this.context.roster().address(memberId);
@@ -298,7 +302,7 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	private void onPeer(Member member) {
 		if (this.context.roster().contains(member.memberId())) {
-			// It lives
+			// The peer is alive, so connect to it without delay
 			this.dialers.of(member.memberId()).ifPresent(Connector::hurry);
 		}
 		else {
@@ -307,7 +311,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Learns from how dials of peers end.
+	 * Handles the outcome of connect attempts to peers.
 	 */
 	private final class DialListener implements Connector.Listener {
 
@@ -319,7 +323,8 @@ public final class ReplicaTransport implements AutoCloseable {
 
 		@Override
 		public void onFailure(int memberId, @Nullable Refusal refusal) {
-			// A process that never was the member has a wrong member id
+			// A process that was never accepted as the member is misconfigured, not
+			// superseded
 			if (refusal != null && refusal.reason() == Refusal.Reason.DUPLICATE_MEMBER
 					&& ReplicaTransport.this.member.getAndSet(false)) {
 				ReplicaTransport.this.listener

@@ -32,8 +32,9 @@ final class SharedSecret {
 	}
 
 	/**
-	 * Sign what was said.
-	 * @param purpose what the signature is for; one for another purpose is not valid
+	 * Sign a handshake transcript.
+	 * @param purpose a label that binds the signature to one purpose, making it invalid
+	 * for any other
 	 */
 	byte[] sign(String purpose, byte[]... parts) {
 		if (this.key == null) {
@@ -59,8 +60,8 @@ final class SharedSecret {
 	}
 
 	/**
-	 * Check a signature in a time that does not depend on it.
-	 * @param purpose what it must be for
+	 * Verify a signature in constant time.
+	 * @param purpose the purpose for which it must have been created
 	 */
 	boolean verify(byte[] signature, String purpose, byte[]... parts) {
 		return MessageDigest.isEqual(sign(purpose, parts), signature);

@@ -22,7 +22,7 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class TransportContext {
 
-	/** More than the links that can be established, and those that are about to be. */
+	/** Exceeds the limits for established connections and pending handshakes combined. */
 	private static final int MAX_CONNECTIONS = 640;
 
 	private static final long POLL_MILLIS = 10;
@@ -47,10 +47,10 @@ final class TransportContext {
 
 	private final Refusals refusals = new Refusals(this);
 
-	/** Those whose connections are not closed yet. */
+	/** The connections whose sockets are still open. */
 	private final Set<Connection> conversations = ConcurrentHashMap.newKeySet();
 
-	/** Those with something that waits for the end of the loop's batch. */
+	/** The senders with messages to flush at the end of the event loop's batch. */
 	private final List<ConnectionSender<?>> unflushed = new ArrayList<>();
 
 	private final Semaphore frames;
@@ -59,7 +59,7 @@ final class TransportContext {
 
 	private final List<Future<?>> periodicTasks = new CopyOnWriteArrayList<>();
 
-	/** The version of the protocol that the group has agreed on. */
+	/** The protocol version that the group has agreed on. */
 	private volatile int groupProtocol;
 
 	private volatile boolean closed;
@@ -89,15 +89,16 @@ final class TransportContext {
 	}
 
 	/**
-	 * The versions of the protocol that links of a purpose may have. Clients take no part
-	 * in what the group has agreed on.
+	 * Return the protocol versions allowed for connections of the given role. Clients are
+	 * not bound by the version that the group has agreed on.
 	 */
 	ProtocolRange protocols(ConnectionRole role) {
 		return (role == ConnectionRole.CLIENT) ? this.protocols : this.protocols.from(this.groupProtocol);
 	}
 
 	/**
-	 * Speak no earlier version of the protocol than the group's with members from now on.
+	 * Require members to use at least the given protocol version, and close connections
+	 * that use an older one.
 	 */
 	void require(int protocol) {
 		this.groupProtocol = protocol;
@@ -201,7 +202,7 @@ final class TransportContext {
 	}
 
 	/**
-	 * Cut all links, and give up what is left of the connections after a while.
+	 * Close all connections, and abort those that are still open after a timeout.
 	 */
 	void close() {
 		this.closed = true;

@@ -1,14 +1,13 @@
 package dev.viewstamped.internal.io.transport;
 
 /**
- * Snapshot of a transport's counters: messages that it has sent, received or dropped, and
- * frames that it has refused.
+ * Snapshot of a transport's counters.
  *
- * @param sent messages sent
- * @param received messages received
- * @param dropped messages dropped because a queue was full, a link was down, or the other
- * end is too old to know them
- * @param malformed frames and handshakes refused
+ * @param sent the number of messages sent
+ * @param received the number of messages received
+ * @param dropped the number of messages dropped because a queue was full, a connection
+ * was down, or the remote end was too old to support them
+ * @param malformed the number of frames and handshakes rejected
  */
 public record TransportCounters(long sent, long received, long dropped, long malformed) {
 

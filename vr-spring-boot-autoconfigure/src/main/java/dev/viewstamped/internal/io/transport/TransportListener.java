@@ -6,53 +6,53 @@ import dev.viewstamped.internal.protocol.model.Member;
 
 /**
  * Listener for the messages that a replica receives from peers and clients, and for
- * connection events such as a lost peer. Called on threads of the transport, by several
- * at a time; must neither block nor throw.
+ * connection events such as a lost peer. Its methods are called concurrently on transport
+ * threads, and must neither block nor throw.
  */
 public interface TransportListener {
 
 	/**
-	 * Called with a message of another member, which has proven to be the one in the
-	 * message's header.
+	 * Called with a message from another member. The sender has been authenticated as the
+	 * member named in the header.
 	 * @param message the message
-	 * @return {@code false} if there was no room for it
+	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
 	boolean onPeerMessage(PeerMessage message);
 
 	/**
-	 * Called with a message of a client.
-	 * @param link the link that answers must take
+	 * Called with a message from a client.
+	 * @param link the ID of the connection on which to respond
 	 * @param message the message
-	 * @return {@code false} if there was no room for it
+	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
 	boolean onClientMessage(long link, ClientMessage message);
 
 	/**
-	 * Called when a client's link is gone.
-	 * @param link the link
+	 * Called when a client's connection closes.
+	 * @param link the ID of the connection
 	 */
 	void onClientClosed(long link);
 
 	/**
-	 * Called when the link to a member was lost and no process listens at its address any
-	 * more. A hint: the member may be back at any time.
-	 * @param memberId the member
+	 * Called when the connection to a member was lost and no process listens at its
+	 * address any more. This is only a hint, since the member may return at any time.
+	 * @param memberId the ID of the member
 	 */
 	void onPeerGone(int memberId);
 
 	/**
-	 * Called when a replica can be sent to that is not among those that messages are
-	 * exchanged with, and every few seconds while it can: it takes part in another epoch,
-	 * and this replica or that one has not heard of the later one. It is not dialled, so
-	 * nothing is received from it.
-	 * @param stranger the replica, with an empty address if it has said none
+	 * Called when a replica that is not a known peer connects, and every few seconds
+	 * while it stays connected. That replica is in a different epoch, and one of the two
+	 * replicas has not learned of the later epoch yet. Messages can be sent to it, but
+	 * none are received from it, because there is no outbound connection to it.
+	 * @param stranger the replica, with an empty address if it did not announce one
 	 */
 	default void onStranger(Member stranger) {
 	}
 
 	/**
-	 * Called when a newer process has taken this member's place.
-	 * @param why what was found, and what to do about it
+	 * Called when a newer process has replaced this one as the member.
+	 * @param why a description of the problem and its remedy
 	 */
 	void onSuperseded(String why);
 

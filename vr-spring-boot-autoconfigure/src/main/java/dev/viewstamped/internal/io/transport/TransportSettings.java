@@ -11,29 +11,31 @@ import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a transport: who this process is, its secrets, and limits.
+ * Settings of a transport: the identity of this process, its secrets and its limits.
  *
- * @param group the group's name; peers of another group are refused
- * @param memberId this member's id at the start; {@link #NO_MEMBER} in a client, and in a
- * process that joins a running group
- * @param boot identity of this process: random, never used by another one
- * @param memberCount the number of members in the first configuration; 0 in a process
- * that joins a running group and was not given them
- * @param secret what both ends of every link between members prove to each other;
- * {@code null} for open links
- * @param clientSecret the same for links of clients, which have no use for the other one
- * @param sslContext for dialled {@code wss} links, asked anew at each dial, since
- * certificates change while a process runs; {@code null} for the JVM's default
- * @param maxCommandBytes the largest command, in bytes
- * @param maxQueueBytes bound of what waits on one link to be sent, in bytes
- * @param ioTimeout how long a send may block before the link is given up
+ * @param group the name of the group; peers from another group are refused
+ * @param memberId the initial member ID, or {@link #NO_MEMBER} for a client or a process
+ * that joins a running group
+ * @param boot a random, unique ID of this process
+ * @param memberCount the number of members in the initial configuration, or 0 for a
+ * process that joins a running group and was not given that list
+ * @param secret the shared secret that authenticates connections between members, or
+ * {@code null} for no authentication
+ * @param clientSecret the shared secret for client connections, which do not need the
+ * members' secret
+ * @param sslContext the context for outbound {@code wss} connections, or {@code null} for
+ * the JVM's default. Consulted on every connect attempt, since certificates may be
+ * rotated at runtime
+ * @param maxCommandBytes the maximum size of a command, in bytes
+ * @param maxQueueBytes the maximum size of a connection's send queue, in bytes
+ * @param ioTimeout how long a send may block before the connection is aborted
  */
 public record TransportSettings(String group, int memberId, UUID boot, int memberCount, @Nullable String secret,
 		@Nullable String clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes,
 		int maxQueueBytes, Duration ioTimeout) {
 
 	/**
-	 * The member id of a process that is no member.
+	 * The member ID of a process that is not a member.
 	 */
 	public static final int NO_MEMBER = -1;
 
@@ -59,8 +61,8 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	}
 
 	/**
-	 * The largest frame, and so the largest message, that travels on a link. A larger
-	 * message is dropped.
+	 * Return the maximum size of a frame, and therefore of a message. Larger messages are
+	 * dropped.
 	 * @return the size in bytes
 	 */
 	public int maxFrameBytes() {
@@ -69,8 +71,9 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	}
 
 	/**
-	 * The largest frame of a client: one that holds a command of twice the size allowed,
-	 * so that it can be told what is too large.
+	 * Return the maximum size of a frame from a client. It fits a command of twice the
+	 * allowed size, so that the client can receive a proper rejection for an oversized
+	 * command.
 	 * @return the size in bytes
 	 */
 	int maxRequestFrameBytes() {
@@ -78,7 +81,7 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	}
 
 	/**
-	 * How much all frames of clients may take together before they have arrived.
+	 * Return the maximum total size of all partially received client frames.
 	 * @return the size in bytes
 	 */
 	int maxUnfinishedBytes() {
@@ -86,7 +89,8 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	}
 
 	/**
-	 * How long a dial may take, from the name's resolution to the end of the handshake.
+	 * Return the timeout for a connect attempt, from name resolution to the end of the
+	 * handshake.
 	 * @return the timeout
 	 */
 	Duration dialTimeout() {
@@ -94,8 +98,8 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	}
 
 	/**
-	 * How long nothing may be heard on the link from a peer, which sends signs of life
-	 * more often than that, before the link is given up; and how long a frame of a client
+	 * Return how long a peer may be silent before its connection is closed. Peers send
+	 * heartbeats more often than this. The same timeout limits how long a client's frame
 	 * may take to arrive.
 	 * @return the timeout
 	 */

@@ -37,8 +37,8 @@ final class WebSocketUpgrade {
 	private final String key;
 
 	/**
-	 * A handshake to be.
-	 * @param offered the versions of the protocol that the other end may select from
+	 * Prepare a handshake.
+	 * @param offered the protocol versions from which the server may select
 	 */
 	WebSocketUpgrade(URI endpoint, ProtocolRange offered, RandomGenerator random) {
 		this.endpoint = endpoint;
@@ -63,7 +63,8 @@ final class WebSocketUpgrade {
 	}
 
 	/**
-	 * Tomcat refuses names with underscores, by which machines can be reached.
+	 * Return the value of the Host header. Host names may contain underscores, but Tomcat
+	 * rejects them in this header.
 	 */
 	private String host() {
 		return this.endpoint.getRawAuthority().replace('_', '-');
@@ -75,8 +76,8 @@ final class WebSocketUpgrade {
 	}
 
 	/**
-	 * Read the other end's answer.
-	 * @return the version of the protocol that it has selected
+	 * Read the server's response.
+	 * @return the protocol version that the server selected
 	 */
 	int readAnswer(WebSocketInput in) throws IOException, ConnectFailedException {
 		String[] status = in.readLine(MAX_LINE_BYTES).split(" ", 3);

@@ -1,5 +1,5 @@
 /**
- * Transport of messages between processes: the codec, and links over WebSockets.
+ * Message transport between processes: the codec and the WebSocket connections.
  */
 @NullMarked
 package dev.viewstamped.internal.io.transport;

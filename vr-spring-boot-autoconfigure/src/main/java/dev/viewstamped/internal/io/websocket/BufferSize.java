@@ -1,9 +1,9 @@
 package dev.viewstamped.internal.io.websocket;
 
 /**
- * Decides when to shrink a reusable buffer, based on its recent peak usage. One that has
- * been much too large for a while is given back step by step, since what it holds differs
- * in size from one time to the next; a very large one sooner.
+ * Decides when to shrink a reusable buffer, based on its recent peak usage. A buffer that
+ * has been far too large for a while shrinks in steps, because usage varies from one use
+ * to the next. A very large buffer shrinks sooner.
  */
 public final class BufferSize {
 
@@ -15,7 +15,7 @@ public final class BufferSize {
 
 	private final int minBytes;
 
-	/** The most that was in use lately, and how often anything was. */
+	/** The peak usage over the current series of uses. */
 	private int largest;
 
 	private int uses;
@@ -25,7 +25,7 @@ public final class BufferSize {
 	}
 
 	/**
-	 * The size that a buffer should have after some of it was used.
+	 * Record one use of the buffer, and return the size that it should have from now on.
 	 */
 	public int after(int usedBytes, int bytes) {
 		this.largest = Math.max(this.largest, usedBytes);

@@ -5,30 +5,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Abstraction of the TCP or TLS socket beneath a WebSocket connection. One thread reads,
- * and one thread at a time writes.
+ * Abstraction of the TCP or TLS socket underneath a WebSocket connection. Supports one
+ * reader thread, and one writer at a time.
  */
 public interface ByteSocket extends Closeable {
 
 	/**
-	 * Read what has arrived, or wait until something has.
-	 * @param buffer what takes it, with room
-	 * @return the number of bytes; -1 at the end
+	 * Read the available bytes, blocking until there is at least one.
+	 * @param buffer the destination buffer, which must have space remaining
+	 * @return the number of bytes read, or -1 at the end of the stream
 	 */
 	int read(ByteBuffer buffer) throws IOException;
 
 	/**
-	 * Write some of what goes without waiting, perhaps nothing.
+	 * Write as many bytes as possible without blocking, which may be none.
 	 */
 	void offer(ByteBuffer bytes) throws IOException;
 
 	/**
-	 * Write, however long it takes.
+	 * Write all bytes, blocking for as long as necessary.
 	 */
 	void write(ByteBuffer bytes) throws IOException;
 
 	/**
-	 * Close the connection, whatever others do there now. Does not block.
+	 * Close the connection, even if other threads are using it. Does not block.
 	 */
 	@Override
 	void close();

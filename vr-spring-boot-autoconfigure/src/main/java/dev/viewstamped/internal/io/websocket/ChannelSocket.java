@@ -16,21 +16,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Socket with blocking reads and both blocking and non-blocking writes, built on a
- * non-blocking NIO channel. Whoever has to wait does so at a selector of its own, so that
- * reading, writing and writing without waiting go on beside each other, also on a channel
- * that a web server has accepted.
+ * non-blocking NIO channel. The reader and the writer each wait on their own selector.
+ * Reads and writes can therefore proceed concurrently, even on a channel that a web
+ * server accepted.
  */
 public final class ChannelSocket implements ByteSocket {
 
 	private static final Log logger = LogFactory.getLog(ChannelSocket.class);
 
-	/** How often a waiting thread looks whether the channel was closed by others. */
+	/**
+	 * The interval at which a waiting thread checks whether another thread has closed the
+	 * channel.
+	 */
 	private static final long LOOK_MILLIS = 1000;
 
-	/** The JDK keeps as much outside of the heap for each thread that writes. */
+	/**
+	 * Limits each write, because the JDK caches an off-heap buffer of the same size for
+	 * each writing thread.
+	 */
 	private static final int WRITE_BYTES = 1 << 16;
 
-	/** Nothing that was read already. */
+	/** An empty buffer, for a channel from which nothing has been read yet. */
 	public static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
 	private final SocketChannel channel;
@@ -41,18 +47,18 @@ public final class ChannelSocket implements ByteSocket {
 
 	private final Selector readable;
 
-	/** Made when a writer has to wait for the first time. */
+	/** Created the first time that a writer has to wait. */
 	private @Nullable Selector writable;
 
 	private boolean closed;
 
-	/** Whether the last read has left nothing behind, as far as one can tell. */
+	/** Whether the last read appeared to consume all available bytes. */
 	private boolean drained = true;
 
 	/**
-	 * Take over a channel, which stays open if this fails.
-	 * @param channel the channel, connected and non-blocking
-	 * @param first what was read there already
+	 * Take ownership of a channel. The channel stays open if this fails.
+	 * @param channel a connected, non-blocking channel
+	 * @param first the bytes that were already read from the channel
 	 */
 	public ChannelSocket(SocketChannel channel, ByteBuffer first, Runnable closing) throws IOException {
 		this.channel = channel;
@@ -153,7 +159,7 @@ public final class ChannelSocket implements ByteSocket {
 	public synchronized void close() {
 		this.closed = true;
 		closeQuietly(this.channel);
-		// Wakes whoever waits there, and lets go of the channel
+		// Wakes any waiting thread and releases the channel
 		closeQuietly(this.readable);
 		if (this.writable != null) {
 			closeQuietly(this.writable);

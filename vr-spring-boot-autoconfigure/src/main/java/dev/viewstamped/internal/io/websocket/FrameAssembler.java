@@ -9,14 +9,15 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reassembles fragmented WebSocket messages. Memory grows with the bytes that arrived,
- * never with what a sender claims, and no further than all links together may go.
+ * Reassembles fragmented WebSocket messages. The buffer grows with the bytes actually
+ * received, never with the length that a sender declares, and is limited by a budget that
+ * all connections share.
  */
 public final class FrameAssembler {
 
 	private static final byte[] EMPTY = new byte[0];
 
-	/** The memory that is left for all frames of which a part has arrived, in bytes. */
+	/** The remaining memory budget for all partially received frames, in bytes. */
 	private final Semaphore budget;
 
 	private byte[] buffer = EMPTY;
@@ -30,8 +31,9 @@ public final class FrameAssembler {
 	}
 
 	/**
-	 * Add a part.
-	 * @return the message, valid until the next call; {@code null} before the last part
+	 * Add a fragment.
+	 * @return the complete message, valid until the next call, or {@code null} if more
+	 * fragments follow
 	 */
 	public synchronized @Nullable ByteBuffer add(ByteBuffer part, boolean last, int maxBytes) throws IOException {
 		long total = (long) this.length + part.remaining();
@@ -74,7 +76,7 @@ public final class FrameAssembler {
 	}
 
 	/**
-	 * Forget what has arrived, and take nothing more.
+	 * Discard the buffered fragments and stop buffering.
 	 */
 	public synchronized void close() {
 		this.closed = true;

@@ -7,19 +7,20 @@ import java.time.Duration;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * Abstraction of a WebSocket connection, for sending binary frames and closing it. A send
- * may block, though not for long.
+ * Abstraction of a WebSocket connection that can send binary frames and be closed. A send
+ * may block, but only for a limited time.
  */
 public interface FrameSocket {
 
-	/** Room before a frame, where the connection writes what it needs. */
+	/** Headroom before a frame, into which the socket writes the WebSocket header. */
 	int HEADER_BYTES = 14;
 
 	/**
 	 * Send a frame.
-	 * @param frame the frame, after {@link #HEADER_BYTES} of room; not to be used any
-	 * more, since it is sent from where it is
-	 * @throws IOException if it could not be sent in time; the link is of no use then
+	 * @param frame the frame, preceded by {@link #HEADER_BYTES} of headroom. It is sent
+	 * in place, so the caller must not use it afterwards
+	 * @throws IOException if the frame could not be sent in time, which makes the
+	 * connection unusable
 	 */
 	void send(ByteBuffer frame) throws IOException;
 
@@ -28,8 +29,8 @@ public interface FrameSocket {
 	}
 
 	/**
-	 * Copy something to where it can be sent from.
-	 * @return a copy, after {@link #HEADER_BYTES} of room
+	 * Copy the given content into a buffer that can be sent in place.
+	 * @return a copy, preceded by {@link #HEADER_BYTES} of headroom
 	 */
 	static ByteBuffer withRoom(ByteBuffer content) {
 		return ByteBuffer.allocate(HEADER_BYTES + content.remaining())
@@ -39,55 +40,56 @@ public interface FrameSocket {
 	}
 
 	/**
-	 * Send a frame as far as that goes without waiting. If this takes the frame and does
-	 * not send all of it, {@link #flush()} must follow, and the frame stay as it is until
-	 * that has succeeded.
-	 * @param frame the frame, after {@link #HEADER_BYTES} of room; only to be used any
-	 * more if it is refused
-	 * @return what has become of it
+	 * Send as much of a frame as possible without blocking. If the frame is accepted but
+	 * not sent completely, the caller must call {@link #flush()} and leave the frame
+	 * unchanged until that call succeeds.
+	 * @param frame the frame, preceded by {@link #HEADER_BYTES} of headroom. The caller
+	 * may use it afterwards only if it is refused
+	 * @return the outcome
 	 */
 	default Offer offer(ByteBuffer frame) throws IOException {
 		return Offer.REFUSED;
 	}
 
 	/**
-	 * Send what was taken.
-	 * @throws IOException if it could not be sent in time; the link is of no use then
+	 * Send any pending data.
+	 * @throws IOException if the data could not be sent in time, which makes the
+	 * connection unusable
 	 */
 	default void flush() throws IOException {
 	}
 
 	/**
-	 * Close the connection. May take as long as a send.
+	 * Close the connection. May block for as long as a send.
 	 */
 	void close(CloseStatus status);
 
 	/**
-	 * Give the connection up if that was not done yet, whatever is going on there. Does
-	 * not block.
+	 * Abort the connection, regardless of any I/O in progress. Does not block, and has no
+	 * effect if the connection is already aborted.
 	 */
 	default void abandon() {
 	}
 
 	/**
-	 * Give the connection up if it takes no more.
-	 * @param timeout how long a send may take
+	 * Abort the connection if a send is stuck.
+	 * @param timeout the maximum duration of a send
 	 */
 	default void abandonIfStuck(Duration timeout) {
 	}
 
 	/**
-	 * What has become of a frame that was offered.
+	 * The outcome of offering a frame.
 	 */
 	enum Offer {
 
-		/** It is sent. */
+		/** The frame was sent completely. */
 		SENT,
 
-		/** It is taken, and some of it is still to be sent. */
+		/** The frame was accepted, but part of it has yet to be sent. */
 		TAKEN,
 
-		/** Nothing was done with it. */
+		/** The frame was not accepted and is unchanged. */
 		REFUSED
 
 	}

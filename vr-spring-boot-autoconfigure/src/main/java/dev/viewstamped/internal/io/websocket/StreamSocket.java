@@ -40,13 +40,13 @@ public final class StreamSocket implements ByteSocket {
 
 	@Override
 	public void offer(ByteBuffer bytes) {
-		// Nothing goes without a risk to wait
+		// A stream cannot be written without the risk of blocking
 	}
 
 	@Override
 	public void write(ByteBuffer bytes) throws IOException {
 		int start = bytes.position();
-		// What has failed is not sent again
+		// Consume the bytes first, so that a failed write is not repeated
 		bytes.position(bytes.limit());
 		this.out.write(bytes.array(), bytes.arrayOffset() + start, bytes.limit() - start);
 	}

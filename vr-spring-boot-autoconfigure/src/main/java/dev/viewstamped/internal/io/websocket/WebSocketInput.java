@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 
 /**
- * Parser for the frames of a WebSocket (RFC 6455 §5). What a client sends is masked, what
- * a server sends is not.
+ * Parser for WebSocket frames (RFC 6455 §5). Frames from a client are masked, and frames
+ * from a server are not.
  */
 public final class WebSocketInput {
 
@@ -36,12 +36,12 @@ public final class WebSocketInput {
 
 	private final boolean masked;
 
-	/** Whether the last part of a message is still to come. */
+	/** Whether the final fragment of a message has yet to arrive. */
 	private boolean unfinished;
 
 	/**
 	 * Create an input.
-	 * @param masked whether the other end is a client
+	 * @param masked whether the remote end is a WebSocket client, which masks its frames
 	 */
 	public WebSocketInput(Source source, boolean masked) {
 		this.in = new InputBuffer(source);
@@ -133,8 +133,8 @@ public final class WebSocketInput {
 			throw new MalformedDataException("unexpected WebSocket opcode " + code);
 		}
 		this.unfinished = !last;
-		// What is long comes in parts. Each begins with the key's first byte, since those
-		// before hold a multiple of four bytes
+		// Deliver a long frame in chunks. The chunk size is a multiple of four, so each
+		// chunk starts at the first byte of the key
 		long partBytes = (length <= receiver.maxFrameBytes()) ? length : PART_BYTES;
 		long left = length;
 		do {
@@ -146,35 +146,35 @@ public final class WebSocketInput {
 	}
 
 	/**
-	 * Takes what frames hold.
+	 * Receives the content of frames.
 	 */
 	public interface Receiver {
 
 		/**
-		 * How large a frame may be that comes as a whole.
+		 * Return the maximum size of a frame that is delivered in one piece.
 		 */
 		int maxFrameBytes();
 
 		/**
-		 * Called with the first byte of a part of a binary message.
+		 * Called when the first byte of a binary message fragment arrives.
 		 */
 		default void begun() {
 		}
 
 		/**
-		 * Called with a part of a binary message, which most often is all of it.
-		 * @param part the part, valid during the call
+		 * Called with a part of a binary message, which is usually the whole message.
+		 * @param part the part, valid only during the call
 		 */
 		void received(ByteBuffer part, boolean last);
 
 		/**
-		 * Called when the other end wants to know whether this end lives.
-		 * @param content what it wants to get back
+		 * Called when a ping frame arrives.
+		 * @param content the payload to return in the pong
 		 */
 		void pinged(ByteBuffer content) throws IOException;
 
 		/**
-		 * Called when the other end has said that it closes the connection.
+		 * Called when a close frame arrives.
 		 */
 		void closed(int code);
 
@@ -187,25 +187,31 @@ public final class WebSocketInput {
 	public interface Source {
 
 		/**
-		 * Read what there is, at least one byte.
-		 * @return the number of bytes; -1 at the end
+		 * Read the available bytes, blocking until there is at least one.
+		 * @return the number of bytes read, or -1 at the end of the stream
 		 */
 		int read(ByteBuffer buffer) throws IOException;
 
 	}
 
 	/**
-	 * Buffer for bytes that were received and not parsed yet. Grows with the bytes that
-	 * arrived, never with what a sender claims.
+	 * Buffer for bytes that have been received but not yet parsed. Grows with the bytes
+	 * actually received, never with the length that a sender declares.
 	 */
 	private static final class InputBuffer {
 
 		private static final int SMALL_BYTES = 1 << 15;
 
-		/** What is kept while nothing comes, however large the last frame was. */
+		/**
+		 * Maximum buffer size retained while idle, regardless of the size of the last
+		 * frame.
+		 */
 		private static final int MAX_IDLE_BYTES = 1 << 17;
 
-		/** The JDK keeps as much outside of the heap for each thread that reads. */
+		/**
+		 * Maximum size of one read. The JDK retains an off-heap buffer of this size for
+		 * each reading thread.
+		 */
 		private static final int READ_BYTES = 1 << 14;
 
 		private final Source source;
@@ -238,9 +244,9 @@ public final class WebSocketInput {
 		}
 
 		/**
-		 * Read bytes, and leave them where they are.
-		 * @param key what they are masked with; 0 if they are not
-		 * @return the bytes, unmasked, valid until the next call
+		 * Read bytes without copying them.
+		 * @param key the masking key, or 0 if the bytes are not masked
+		 * @return the unmasked bytes, valid until the next call
 		 */
 		ByteBuffer readBytes(int length, int key) throws IOException {
 			require(length);

@@ -8,12 +8,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the frames of a WebSocket: those of a client masked with a random key (RFC 6455
- * §5.3), those of a server as they are. They are sent from where they were written.
+ * Encodes WebSocket frames and sends them in place, without copying. A client's frames
+ * are masked with a random key (RFC 6455 §5.3), and a server's are not.
  */
 public final class WebSocketOutput {
 
-	/** The code of a close frame without a code. */
+	/** The status code reported for a close frame that has none. */
 	static final int NO_CODE = 1005;
 
 	private static final int BINARY = 2;
@@ -28,7 +28,7 @@ public final class WebSocketOutput {
 
 	private static final int MAX_REASON_BYTES = 123;
 
-	/** What is larger is not copied to the kernel by a thread that must not wait. */
+	/** Limits how much data a thread that must not block copies to the kernel. */
 	private static final int MAX_OFFERED_BYTES = (1 << 16) - FrameSocket.HEADER_BYTES;
 
 	private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -37,17 +37,20 @@ public final class WebSocketOutput {
 
 	private final @Nullable RandomGenerator keySource;
 
-	/** Keys to come, since a source that cannot be guessed is slow for so few bytes. */
+	/**
+	 * Masking keys generated in bulk, since a secure random source is slow for a few
+	 * bytes at a time.
+	 */
 	private final byte[] keys = new byte[256];
 
 	private int nextKey = this.keys.length;
 
-	/** What is left of the frame that was sent last. */
+	/** The unsent remainder of the last frame. */
 	private ByteBuffer rest = NOTHING;
 
 	/**
 	 * Create an output.
-	 * @param keySource where keys come from; {@code null} at a server
+	 * @param keySource the source of masking keys, or {@code null} on the server side
 	 */
 	public WebSocketOutput(ByteSocket socket, @Nullable RandomGenerator keySource) {
 		this.socket = socket;
@@ -55,11 +58,12 @@ public final class WebSocketOutput {
 	}
 
 	/**
-	 * Take a message, and send what goes without waiting. {@link #flush()} sends the
-	 * rest.
-	 * @param message the message, after {@link FrameSocket#HEADER_BYTES} of room; this
-	 * output's own from here on unless it is refused
-	 * @return what has become of it: it is refused if it is too large, or others wait
+	 * Accept a message and send as much of it as possible without blocking.
+	 * {@link #flush()} sends the remainder.
+	 * @param message the message, preceded by {@link FrameSocket#HEADER_BYTES} of
+	 * headroom. This output takes ownership of it unless it is refused
+	 * @return the outcome. The message is refused if it is too large or earlier data is
+	 * still pending
 	 */
 	public FrameSocket.Offer offerBinary(ByteBuffer message) throws IOException {
 		if (!offerRest() || message.remaining() > MAX_OFFERED_BYTES) {
@@ -81,7 +85,7 @@ public final class WebSocketOutput {
 	}
 
 	/**
-	 * Send what was taken, however long it takes.
+	 * Send any pending data, blocking for as long as necessary.
 	 */
 	public void flush() throws IOException {
 		if (this.rest.hasRemaining()) {
@@ -91,9 +95,9 @@ public final class WebSocketOutput {
 	}
 
 	/**
-	 * Send a message, however long it takes.
-	 * @param message the message, after {@link FrameSocket#HEADER_BYTES} of room; this
-	 * output's own from here on
+	 * Send a message, blocking for as long as necessary.
+	 * @param message the message, preceded by {@link FrameSocket#HEADER_BYTES} of
+	 * headroom. This output takes ownership of it
 	 */
 	public void writeBinary(ByteBuffer message) throws IOException {
 		write(BINARY, message);
@@ -116,7 +120,7 @@ public final class WebSocketOutput {
 	}
 
 	/**
-	 * Make a message a frame, where it is.
+	 * Turn a message into a frame in place.
 	 */
 	private ByteBuffer frame(int code, ByteBuffer message) {
 		int start = message.position();

@@ -169,9 +169,10 @@ public final class ClientMessageCodec {
 	}
 
 	/**
-	 * Only a command has a size that replicas check. Anything else that carried bytes
-	 * would get them into the log, and an entry that fits in no frame would hold up the
-	 * group. What changes the group is not a client's to ask for.
+	 * Read and validate a request. Replicas check the payload size only for commands. Any
+	 * other operation with a payload could put an entry into the log that fits in no
+	 * frame, which would stall the group. Clients also must not request operations that
+	 * change the group.
 	 */
 	private static Request readRequest(ByteReader in) throws MalformedDataException {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),

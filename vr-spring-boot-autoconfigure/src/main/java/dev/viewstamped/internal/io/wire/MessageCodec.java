@@ -16,10 +16,10 @@ import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * Encodes and decodes frames of messages. A frame is a version byte, a byte of flags
- * (none yet), the CRC32C of all the rest, and messages: each a length of four bytes, a
- * byte for its kind, and its fields. All of a link's messages are of one family, and
- * written as in the version of the protocol that the link has.
+ * Encodes and decodes frames of messages. A frame consists of a version byte, a flags
+ * byte (currently unused), the CRC32C of the rest of the frame, and the messages. Each
+ * message consists of a four-byte length, a type byte and its fields. All messages on a
+ * connection belong to one family and are encoded in the connection's protocol version.
  */
 public final class MessageCodec<M extends Message> {
 
@@ -40,7 +40,7 @@ public final class MessageCodec<M extends Message> {
 	private final int version;
 
 	/**
-	 * A codec of the newest version of the protocol.
+	 * Create a codec for the newest protocol version.
 	 */
 	public MessageCodec(List<WireFormat<? extends M>> types) {
 		this(new HashMap<>(), new HashMap<>(), Versions.NEWEST_PROTOCOL);
@@ -59,7 +59,7 @@ public final class MessageCodec<M extends Message> {
 	}
 
 	/**
-	 * A codec of the same messages for a link of the given version of the protocol.
+	 * Return a codec for the same message types in the given protocol version.
 	 */
 	public MessageCodec<M> of(int linkVersion) {
 		return new MessageCodec<>(this.byClass, this.byCode, linkVersion);
@@ -83,7 +83,7 @@ public final class MessageCodec<M extends Message> {
 	}
 
 	/**
-	 * Write a message outside of a frame: its kind and its fields.
+	 * Write the type and fields of a message without any framing.
 	 */
 	void writeContent(ByteWriter out, M message) {
 		WireFormat<? extends M> type = this.byClass.get(message.getClass());
@@ -146,10 +146,11 @@ public final class MessageCodec<M extends Message> {
 	}
 
 	/**
-	 * Wire format of one type of message.
+	 * Wire format of one message type.
 	 *
-	 * @param code the byte that stands for it; never given to another kind
-	 * @param since the first version of the protocol that has it; 0 if all have
+	 * @param code the byte that identifies the type; never reused for another type
+	 * @param since the protocol version that introduced the type, or 0 if all versions
+	 * have it
 	 */
 	public record WireFormat<M extends Message>(int code, Class<M> type, BiConsumer<ByteWriter, M> body,
 			ByteReader.Decoder<M> reader, int since) {
@@ -159,8 +160,9 @@ public final class MessageCodec<M extends Message> {
 		}
 
 		/**
-		 * The same format of a message that earlier versions do not know.
-		 * @param version the first version that has it
+		 * Return a copy of this format for a message type that earlier protocol versions
+		 * do not have.
+		 * @param version the protocol version that introduced the type
 		 */
 		WireFormat<M> since(int version) {
 			return new WireFormat<>(this.code, this.type, this.body, this.reader, version);

@@ -242,8 +242,8 @@ public final class PeerMessageCodec {
 	}
 
 	/**
-	 * Read the versions that a founder supports. An older release does not send them, but
-	 * supports the protocol version of its connection.
+	 * Read the versions that a bootstrapping member supports. An older release does not
+	 * send them, but is known to support the protocol version of its connection.
 	 */
 	private static Versions readFounderVersions(ByteReader in) throws MalformedDataException {
 		return in.readSince(11, ModelCodec::readVersions, new Versions(in.version(), 0));

@@ -24,18 +24,18 @@ final class Backoff {
 	}
 
 	/**
-	 * Delay for a transmission that nobody has answered.
-	 * @param silences how many before it were not answered either
-	 * @return nanoseconds
+	 * Return the delay before retrying a transmission that got no response.
+	 * @param silences the number of earlier transmissions that got no response either
+	 * @return the delay in nanoseconds
 	 */
 	long afterSilence(int silences) {
 		return delay(this.silentNanos, silences);
 	}
 
 	/**
-	 * Delay after a refusal that a short wait may cure.
-	 * @param refusals how many refusals before it ask for more patience
-	 * @return nanoseconds
+	 * Return the delay after a transient refusal.
+	 * @param refusals the number of earlier refusals that count towards the backoff
+	 * @return the delay in nanoseconds
 	 */
 	long afterRefusal(int refusals) {
 		return delay(this.refusedNanos, refusals);
@@ -43,7 +43,8 @@ final class Backoff {
 
 	private long delay(long baseNanos, int doublings) {
 		long nanos = baseNanos << Math.min(doublings, MAX_DOUBLINGS);
-		// Up to a quarter more, so that requests that were lost together part
+		// Add up to 25% jitter, so that requests that were lost together are not retried
+		// together
 		return nanos + (nanos >> 10) * (this.random.nextInt() & 0xff);
 	}
 

@@ -7,37 +7,38 @@ import dev.viewstamped.internal.protocol.model.Member;
 
 /**
  * Port through which a client sends its messages to replicas. A target is a replica that
- * the client can talk to: in a replica's own process there is one, target 0; else there
- * is one for each address that the client was given, or has found. Those need not be all
- * the members, nor in their order, and two may lead to the same member.
+ * the client can reach. A client in a replica's own process has only target 0. Any other
+ * client has one target for each address that it was given or has discovered. The targets
+ * need not cover all members or follow their order, and two targets may lead to the same
+ * member.
  */
 public interface ClientNetwork {
 
 	/**
-	 * Number of targets.
-	 * @return the number
+	 * Return the number of targets.
+	 * @return the number of targets
 	 */
 	int targets();
 
 	/**
-	 * Whether a message can be sent to the target now.
+	 * Return whether a message can currently be sent to the target.
 	 * @param target the target
-	 * @return {@code true} if it can
+	 * @return {@code true} if the target is connected
 	 */
 	boolean isConnected(int target);
 
 	/**
-	 * Which member is at the target, as it has proven when it was connected last.
+	 * Return the member at the target, as authenticated by the most recent connection.
 	 * @param target the target
-	 * @return its member id; -1 while it is not known, and in a replica's own process,
-	 * where the only target is right for everything
+	 * @return the member ID, or -1 if it is unknown. Always -1 in a replica's own
+	 * process, where the only target serves all requests
 	 */
 	int memberId(int target);
 
 	/**
-	 * Have targets for these members too. Targets that an earlier call has added and that
-	 * lead to none of them are not connected any more, and their places may be given to
-	 * others; the targets of the beginning stay. Nothing to do in a replica's own
+	 * Ensure that there are targets for the given members. Targets that an earlier call
+	 * added and that lead to none of these members are disconnected, and their slots may
+	 * be reused. The initial targets always remain. Has no effect in a replica's own
 	 * process.
 	 * @param members the members of the group's latest configuration
 	 */
@@ -45,10 +46,10 @@ public interface ClientNetwork {
 	}
 
 	/**
-	 * Send a message, at most once.
+	 * Send a message with at-most-once delivery.
 	 * @param target the target
 	 * @param message the message
-	 * @return {@code false} if the message was certainly not sent
+	 * @return {@code false} if the message was definitely not sent
 	 */
 	boolean send(int target, ClientMessage message);
 

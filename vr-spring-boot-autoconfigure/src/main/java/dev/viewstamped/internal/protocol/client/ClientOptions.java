@@ -3,16 +3,17 @@ package dev.viewstamped.internal.protocol.client;
 /**
  * Settings of a client session.
  *
- * @param window commands in flight together; must not be larger than the group's window
- * @param maxQueued commands that wait for a place in the window, and queries that wait
- * for an answer, before further ones are rejected
- * @param maxCommandBytes size of the largest command or query
- * @param retryNanos silence after which a request is sent again; doubles up to eight
- * times that
- * @param acknowledgeAfterIdleNanos time without a command after which the group is told
- * which replies it may forget
- * @param locateIntervalNanos how often a client that may choose between replicas asks one
- * where the primary is
+ * @param window the maximum number of commands in flight; must not exceed the group's
+ * window
+ * @param maxQueued the maximum number of commands waiting for a slot in the window, and
+ * of queries waiting for a response. Further ones are rejected
+ * @param maxCommandBytes the maximum size of a command or query
+ * @param retryNanos the initial timeout after which a request is retransmitted. It
+ * doubles with each retry, up to eight times this value
+ * @param acknowledgeAfterIdleNanos the idle time after which the client acknowledges its
+ * replies, so that the group can discard them
+ * @param locateIntervalNanos how often a client with several targets asks one of them for
+ * the current primary
  */
 public record ClientOptions(int window, int maxQueued, int maxCommandBytes, long retryNanos,
 		long acknowledgeAfterIdleNanos, long locateIntervalNanos) {

@@ -23,16 +23,17 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
- * The client of a replica group (VR Revisited §4.1 and §4.5): executes each command at
- * most once, reports whether a failed one may have been executed, and finds the primary.
- * Like the replica it is a deterministic state machine: messages and ticks go in,
- * messages and completions come out. All methods must be called by one thread at a time;
- * a method may be called from within {@link ClientNetwork#send} and from a completion.
+ * The client of a replica group (VR Revisited §4.1 and §4.5). It executes each command at
+ * most once, reports whether a failed command may have been executed, and locates the
+ * primary. Like the replica, it is a deterministic state machine that consumes messages
+ * and ticks and produces messages and completions. It is not thread-safe, but may be
+ * called reentrantly from {@link ClientNetwork#send} and from a completion.
  * <p>
- * The session is opened by the first command. A command that every transmission was
- * refused for as busy is rejected after its third refusal rather than kept until its
- * deadline: an overloaded group pushes back quickly. Once one transmission is neither
- * answered nor refused, no refusal of another one ends the command.
+ * The first command opens the session. If every transmission of a command is refused as
+ * busy, the command is rejected after the third refusal instead of waiting for its
+ * deadline, so that an overloaded group applies backpressure quickly. Once any
+ * transmission has had neither a reply nor a refusal, refusals of other transmissions no
+ * longer fail the command.
  */
 public final class ClientSession {
 
@@ -54,19 +55,21 @@ public final class ClientSession {
 
 	private final PendingTable<PendingOperatorRequest> operations;
 
-	/** For operators, and for all sessions: the end of one loses no answer. */
+	/**
+	 * The client ID for operator requests. It outlives client sessions, so that no
+	 * response is lost when a session ends.
+	 */
 	private final UUID operator;
 
 	private boolean closed;
 
 	/**
-	 * Create a client that is not known to the group yet.
+	 * Create a client that is not registered with the group yet.
 	 * @param options the settings
-	 * @param network where messages go
+	 * @param network the network for outgoing messages
 	 * @param time the clock
-	 * @param random source of the client's identity, which must never repeat in another
-	 * process
-	 * @param jitter source of small differences between delays, asked for each command
+	 * @param random the source of client IDs, which must be unique across processes
+	 * @param jitter the source of jitter for retry delays, used for every command
 	 */
 	public ClientSession(ClientOptions options, ClientNetwork network, Time time, RandomGenerator random,
 			RandomGenerator jitter) {
@@ -83,11 +86,12 @@ public final class ClientSession {
 	}
 
 	/**
-	 * Execute a command. It waits for a session and for a place in the window.
-	 * @param command the command, not to be changed afterwards
+	 * Submit a command. It is queued until a session is open and the window has a free
+	 * slot.
+	 * @param command the command, which must not be modified afterwards
 	 * @param timeoutNanos how long to wait for the outcome
-	 * @param completion takes the reply, with outcome {@code EXECUTED}, or the exception;
-	 * perhaps before this method returns
+	 * @param completion receives the reply, whose outcome is {@code EXECUTED}, or the
+	 * exception. May be called before this method returns
 	 */
 	public void submit(byte[] command, long timeoutNanos, Completion<Reply> completion) {
 		if (this.closed) {
@@ -108,13 +112,14 @@ public final class ClientSession {
 	}
 
 	/**
-	 * Answer a query.
-	 * @param query the query, not to be changed afterwards
-	 * @param consistency how fresh the answer must be
-	 * @param afterOpNumber op-number that must have been executed, 0 for none
-	 * @param timeoutNanos how long to wait for the answer
-	 * @param completion takes the reply or the exception; perhaps before this method
-	 * returns
+	 * Submit a query.
+	 * @param query the query, which must not be modified afterwards
+	 * @param consistency the required consistency of the result
+	 * @param afterOpNumber the op-number that the replica must have applied, or 0 for
+	 * none
+	 * @param timeoutNanos how long to wait for the result
+	 * @param completion receives the reply or the exception. May be called before this
+	 * method returns
 	 */
 	public void query(byte[] query, Consistency consistency, long afterOpNumber, long timeoutNanos,
 			Completion<QueryReply> completion) {
@@ -135,16 +140,17 @@ public final class ClientSession {
 	}
 
 	/**
-	 * Ask something of the primary on an operator's behalf. A change is asked for again
-	 * until a primary answers, which is safe since it is fenced by the epoch; to hand
-	 * over is asked for again only where it certainly was not done.
-	 * @param command what is asked
-	 * @param expectedEpoch the epoch that is to end; of no meaning to other commands
-	 * @param members addresses of the members of the new configuration; empty for other
+	 * Send an operator request to the primary. A reconfiguration is retried until a
+	 * primary responds, which is safe because the epoch fences it. A leadership transfer
+	 * is retried only if it definitely did not happen.
+	 * @param command the requested operation
+	 * @param expectedEpoch the epoch that a reconfiguration ends; ignored by other
 	 * commands
-	 * @param timeoutNanos how long to wait for the answer
-	 * @param completion takes the answer, which is never {@code NO_PRIMARY}, or a
-	 * {@link ReplicaUnavailableException}; perhaps before this method returns
+	 * @param members the addresses of the members of the new configuration; empty for
+	 * other commands
+	 * @param timeoutNanos how long to wait for the response
+	 * @param completion receives the response, which is never {@code NO_PRIMARY}, or a
+	 * {@link ReplicaUnavailableException}. May be called before this method returns
 	 */
 	public void operate(OperatorCommand command, long expectedEpoch, List<String> members, long timeoutNanos,
 			Completion<OperatorReply> completion) {
@@ -158,9 +164,9 @@ public final class ClientSession {
 	}
 
 	/**
-	 * Take a message from a replica. One for an earlier identity of this client is
-	 * dropped.
-	 * @param target the target that it came from
+	 * Handle a message from a replica. A message addressed to an earlier ID of this
+	 * client is dropped.
+	 * @param target the target that sent the message
 	 * @param message the message
 	 */
 	public void onMessage(int target, ClientMessage message) {
@@ -207,8 +213,8 @@ public final class ClientSession {
 	}
 
 	/**
-	 * Do what is due: end what is past its deadline, send again what was not answered.
-	 * Call it every few milliseconds.
+	 * Fail operations that are past their deadline and retransmit unanswered requests.
+	 * Must be called every few milliseconds.
 	 */
 	public void tick() {
 		if (this.closed) {
@@ -226,33 +232,36 @@ public final class ClientSession {
 	}
 
 	/**
-	 * The primary, as far as this client knows. It may be a member that none of the
-	 * targets leads to. A client in a replica's own process does not ask for it.
-	 * @return its member id, or -1 if it is unknown or was not confirmed lately
+	 * Return the primary, as far as this client knows. It may be a member that none of
+	 * the targets leads to. A client in a replica's own process does not look up the
+	 * primary.
+	 * @return the member ID of the primary, or -1 if it is unknown or has not been
+	 * confirmed recently
 	 */
 	public int primary() {
 		return this.routing.primary(this.time.monotonicNanos());
 	}
 
 	/**
-	 * The group that this client talks to.
-	 * @return its identity, {@link Header#NO_GROUP} while unknown
+	 * Return the ID of the group that this client uses.
+	 * @return the group ID, or {@link Header#NO_GROUP} while it is unknown
 	 */
 	public UUID groupId() {
 		return (this.registration.isOpen()) ? this.registration.groupId() : this.routing.groupId();
 	}
 
 	/**
-	 * Number of commands, queries and operators' requests that have no outcome yet.
-	 * @return the number
+	 * Return the number of commands, queries and operator requests that have no outcome
+	 * yet.
+	 * @return the number of pending operations
 	 */
 	public int pending() {
 		return this.commands.size() + this.queries.size() + this.operations.size();
 	}
 
 	/**
-	 * Fail everything that is pending and take nothing more. Commands that may have
-	 * happened end as such.
+	 * Fail all pending operations and reject new ones. A command that may have been
+	 * executed fails with an unknown outcome.
 	 */
 	public void close() {
 		if (this.closed) {
@@ -285,7 +294,7 @@ public final class ClientSession {
 			this.commands.onReply(reply, now);
 		}
 		else if (reply.requestNumber() != 0) {
-			// A second answer to REGISTER, sent twice, does not end the session
+			// A late reply to a retransmitted REGISTER must not end the session
 			moveTo(reply.groupId(), now);
 		}
 	}
@@ -328,8 +337,8 @@ public final class ClientSession {
 			moveTo(reply.groupId(), now);
 		}
 		else {
-			// Whatever is left of an earlier group may answer these; no proof of a new
-			// one
+			// A leftover replica of an earlier group may answer such a query, so this
+			// does not prove that there is a new group
 			this.queries.askAgain(query, Reason.NO_PRIMARY, now);
 		}
 	}
@@ -350,8 +359,8 @@ public final class ClientSession {
 
 	private void onPrimaryLocation(int target, PrimaryLocation location, long now) {
 		if (location.epoch() > 0 && this.routing.groupId().equals(Header.NO_GROUP)) {
-			// All that this client was told of may have been replaced: they know where to
-			// go on, and no primary
+			// All members that this client knows may have been replaced. They can point
+			// to the new configuration, but know no primary
 			this.routing.bind(location.groupId());
 		}
 		if (location.groupId().equals(this.routing.groupId())) {

@@ -17,15 +17,16 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Reply;
 
 /**
- * Client-side sliding window of commands: numbers, sends and completes those in flight,
- * and queues the rest until the window has room. VR Revisited §4.1 with a window of one
- * is the paper's client.
+ * Client-side sliding window of commands. It numbers, sends and completes the commands in
+ * flight, and queues the rest until the window has a free slot. With a window of one,
+ * this is the client of VR Revisited §4.1.
  */
 final class CommandWindow {
 
 	/**
-	 * Refusals as busy after which a command is rejected, if nothing but refusals came:
-	 * enough to ride out a burst, few enough that an overloaded group says so quickly.
+	 * The number of busy refusals after which a command is rejected, provided that all of
+	 * its transmissions were refused. High enough to ride out a burst, and low enough for
+	 * an overloaded group to apply backpressure quickly.
 	 */
 	static final int MAX_BUSY_REFUSALS = 3;
 
@@ -41,10 +42,10 @@ final class CommandWindow {
 
 	private final PendingTable<PendingRequest> inFlight;
 
-	/** Those that wait for a session and a place in its window. */
+	/** Commands waiting for a session or for a slot in the window. */
 	private final ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
 
-	/** Made once, and not again for each command. */
+	/** Cached to avoid an allocation for each command. */
 	private final LongSupplier finished = this::acknowledged;
 
 	private long lastNumber;
@@ -92,12 +93,13 @@ final class CommandWindow {
 	}
 
 	/**
-	 * Send what waits, as far as session, window and network allow.
-	 * @param now the time
+	 * Send as many queued commands as the session, the window and the network allow.
+	 * @param now the current time
 	 */
 	void dispatch(long now) {
 		if (this.dispatching) {
-			// Called from within a transmission below: the loop there goes on
+			// Reentrant call from a transmission in the loop below, which will continue
+			// dispatching
 			return;
 		}
 		this.dispatching = true;
@@ -198,17 +200,19 @@ final class CommandWindow {
 	}
 
 	/**
-	 * Send again at the next tick what is in flight: another replica is the primary now.
-	 * @param now the time
+	 * Retransmit the commands in flight at the next tick, because the primary has
+	 * changed.
+	 * @param now the current time
 	 */
 	void sendAgain(long now) {
 		this.inFlight.sendAgain(now);
 	}
 
 	/**
-	 * Forget the session. Commands that are certainly not logged wait for the next one.
-	 * @param now the time
-	 * @return the commands that may be logged
+	 * Discard the session. Commands that are definitely not in the log are requeued for
+	 * the next session.
+	 * @param now the current time
+	 * @return the commands that may be in the log
 	 */
 	List<PendingRequest> leaveSession(long now) {
 		List<PendingRequest> unknown = new ArrayList<>();
@@ -231,9 +235,9 @@ final class CommandWindow {
 	}
 
 	/**
-	 * Fail everything.
+	 * Fail all queued and in-flight commands.
 	 * @param why the reason
-	 * @param now the time
+	 * @param now the current time
 	 */
 	void failAll(String why, long now) {
 		this.inFlight.failAll(why, now);
@@ -249,7 +253,7 @@ final class CommandWindow {
 		if (this.inFlight.transmit(request, now)) {
 			return true;
 		}
-		// Nothing left this process, so the number is still unused
+		// Nothing was sent, so the request number is still unused
 		this.inFlight.remove(request);
 		this.lastNumber--;
 		this.queue.addFirst(request);
@@ -257,7 +261,7 @@ final class CommandWindow {
 	}
 
 	/**
-	 * Number up to which all requests are finished.
+	 * Return the request number up to which all requests have completed.
 	 */
 	private long acknowledged() {
 		while (this.acknowledged < this.lastNumber && this.inFlight.get(this.acknowledged + 1) == null) {
@@ -298,7 +302,7 @@ final class CommandWindow {
 	}
 
 	private static VrException notExecuted(PendingRequest request, Reply reply) {
-		// Another transmission may get into the log yet, and be executed
+		// Another transmission may still reach the log and be executed
 		return (request.isLoggedAtMostOnce())
 				? new CommandRejectedException("The group responded to request " + request.number() + " with "
 						+ reply.outcome() + ". The command was not applied", true)

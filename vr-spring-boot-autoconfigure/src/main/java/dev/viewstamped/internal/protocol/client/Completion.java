@@ -3,8 +3,8 @@ package dev.viewstamped.internal.protocol.client;
 import dev.viewstamped.VrException;
 
 /**
- * Callback for the outcome of a command or a query. It is called on the loop that drives
- * the {@link ClientSession}: it must not block or throw, and moves what is slow to
+ * Callback for the outcome of a command or a query. It runs on the event loop that drives
+ * the {@link ClientSession}, so it must not block or throw, and must move slow work to
  * another thread.
  *
  * @param <T> the type of the reply
@@ -12,14 +12,15 @@ import dev.viewstamped.VrException;
 public interface Completion<T> {
 
 	/**
-	 * The reply came.
+	 * Called when the reply arrives.
 	 * @param reply the reply
 	 */
 	void succeeded(T reply);
 
 	/**
-	 * There is no reply; the exception says whether the command may have happened.
-	 * @param ex the reason
+	 * Called when the operation fails without a reply. The exception indicates whether a
+	 * command may have been executed.
+	 * @param ex the cause of the failure
 	 */
 	void failed(VrException ex);
 

@@ -21,10 +21,10 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client side of joining a running group (VR Revisited §7.4 and §7.5): discovers the
- * current members and, unless this process is one, asks to be admitted as a standby. It
- * ends once the process has an id. Like the client it is a deterministic state machine,
- * to be called by one thread at a time.
+ * Client side of joining a running group (VR Revisited §7.4 and §7.5). It discovers the
+ * current members and, unless this process is one of them, asks to be admitted as a
+ * standby. It finishes once the process has a member ID. Like the client, it is a
+ * deterministic state machine and is not thread-safe.
  */
 public final class Joiner {
 
@@ -42,12 +42,12 @@ public final class Joiner {
 
 	private final UUID client;
 
-	/** Targets that have said where the group is. */
+	/** The targets that have reported the group's location. */
 	private final Set<Integer> tellers = new HashSet<>();
 
 	private @Nullable GroupLocation location;
 
-	/** The latest standby at this address that anybody has told of. */
+	/** The latest standby at this address that any replica has reported. */
 	private @Nullable Standby before;
 
 	private long firstFoundNanos;
@@ -63,23 +63,25 @@ public final class Joiner {
 	private @Nullable Joined joined;
 
 	/**
-	 * Where a process is to take part.
+	 * The result of joining a group.
 	 *
-	 * @param location where the group is
-	 * @param memberId the id that the process has there
-	 * @param standby whether it is to follow without a vote; a member otherwise
+	 * @param location the location of the group
+	 * @param memberId the member ID of this process in the group
+	 * @param standby {@code true} if the process is a non-voting standby, {@code false}
+	 * if it is a member
 	 */
 	public record Joined(GroupLocation location, int memberId, boolean standby) {
 
 	}
 
 	/**
-	 * Begin to look for the group.
-	 * @param network leads to members, as far as they are known
+	 * Create a joiner that starts searching for the group.
+	 * @param network the network that leads to the known members
 	 * @param time the clock
-	 * @param random source of an identity that must never repeat in another process
-	 * @param address where this process is reached, as members of the group would say it
-	 * @param boot identity of the life that is to take part
+	 * @param random the source of the client ID, which must be unique across processes
+	 * @param address the address of this process, in the form that the group's members
+	 * use
+	 * @param boot the unique ID of the joining incarnation
 	 */
 	public Joiner(ClientNetwork network, Time time, RandomGenerator random, String address, UUID boot) {
 		this.network = network;
@@ -91,16 +93,16 @@ public final class Joiner {
 	}
 
 	/**
-	 * The place that was found.
-	 * @return the place; {@code null} while there is none
+	 * Return the result of joining.
+	 * @return the result, or {@code null} if the process has not joined yet
 	 */
 	public @Nullable Joined joined() {
 		return this.joined;
 	}
 
 	/**
-	 * What a process without a place waits for.
-	 * @return the reason, as people read it
+	 * Describe what the process is waiting for before it can join.
+	 * @return a human-readable description
 	 */
 	public Condition waitingFor() {
 		int connected = connected();
@@ -113,8 +115,8 @@ public final class Joiner {
 	}
 
 	/**
-	 * Take a message from a replica.
-	 * @param target the target that it came from
+	 * Handle a message from a replica.
+	 * @param target the target that sent the message
 	 * @param message the message
 	 */
 	public void onMessage(int target, ClientMessage message) {
@@ -125,7 +127,7 @@ public final class Joiner {
 	}
 
 	/**
-	 * Do what is due. Call it every few milliseconds.
+	 * Send any requests that are due. Must be called every few milliseconds.
 	 */
 	public void tick() {
 		long now = this.time.monotonicNanos();
@@ -166,7 +168,7 @@ public final class Joiner {
 	}
 
 	/**
-	 * Replicas that are behind may tell of an earlier one.
+	 * Remember only the latest standby, since lagging replicas may report an earlier one.
 	 */
 	private void notice(@Nullable Standby standby) {
 		Standby known = this.before;
@@ -177,8 +179,9 @@ public final class Joiner {
 	}
 
 	/**
-	 * End if there is a place in a group. One of an address may be out of date if a
-	 * replica that is behind tells of it, so others get the time to contradict.
+	 * Finish if the group lists this process as a standby, or its address as a member. A
+	 * match by address may be stale information from a lagging replica, so the other
+	 * replicas first get time to contradict it.
 	 */
 	private void end(GroupLocation found, long now) {
 		Membership membership = found.membership();
@@ -229,8 +232,8 @@ public final class Joiner {
 	}
 
 	/**
-	 * Ask the primary, if it is known and reached, then the others in turn, which pass it
-	 * on.
+	 * Send a join request, alternating between the primary, if it is connected, and the
+	 * other replicas in turn, which forward it.
 	 */
 	private void join(GroupLocation found) {
 		int primary = found.membership().configuration().primary(found.view());

@@ -11,7 +11,8 @@ import dev.viewstamped.VrException;
 abstract class PendingOperation<R> extends RetransmittedMessage {
 
 	/**
-	 * Longest time-out. Keeps differences of two times within a {@code long}.
+	 * The maximum timeout, which ensures that the difference between two times fits into
+	 * a {@code long}.
 	 */
 	static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
 
@@ -33,10 +34,11 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 	}
 
 	/**
-	 * Say how this ends without a reply.
-	 * @param why what ended it
-	 * @param now the time
-	 * @return the exception, which tells whether anything may have been done
+	 * Create the exception for an operation that ends without a reply.
+	 * @param why the reason why the operation ended
+	 * @param now the current time
+	 * @return the exception, whose type indicates whether the operation may have taken
+	 * effect
 	 */
 	abstract VrException end(String why, long now);
 

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 
 /**
  * Client-side state of an unanswered administrative request to the primary, such as a
- * reconfiguration (VR Revisited §7.1). It needs no session: a change is fenced by the
- * epoch that it expects, so it is asked again until a primary answers.
+ * reconfiguration (VR Revisited §7.1). It needs no session: a reconfiguration is fenced
+ * by its expected epoch, so it can be retried until a primary responds.
  */
 final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
 
@@ -43,8 +43,8 @@ final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
 	}
 
 	/**
-	 * To ask twice to hand over is to ask the next primary too, so that is not sent again
-	 * unless it certainly was not done.
+	 * Retry a leadership transfer only if it definitely did not happen, since a duplicate
+	 * would also make the next primary step down.
 	 */
 	@Override
 	boolean isRetryDue(long now) {
@@ -52,9 +52,9 @@ final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
 	}
 
 	/**
-	 * Record that a replica knew no primary.
-	 * @param why what it said
-	 * @param retryAtNanos when to ask again
+	 * Record that a replica refused the request because it knows no primary.
+	 * @param why the replica's message
+	 * @param retryAtNanos the time at which to retry
 	 */
 	void refused(String why, long retryAtNanos) {
 		this.lastRefusal = why;

@@ -47,8 +47,9 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 	}
 
 	/**
-	 * Whether only the primary can answer, as it takes a quorum to know that it is one.
-	 * @return {@code false} if any replica may answer
+	 * Return whether the query must go to the primary, which needs a quorum to confirm
+	 * its leadership.
+	 * @return {@code false} if any replica may serve the query
 	 */
 	boolean isForPrimary() {
 		return this.consistency == Consistency.LINEARIZABLE || this.consistency == Consistency.LEASE;
@@ -56,8 +57,8 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 
 	/**
 	 * Record that the query was refused.
-	 * @param reason why
-	 * @return number of refusals before this one
+	 * @param reason the reason for the refusal
+	 * @return the number of earlier refusals
 	 */
 	int refused(Reason reason) {
 		this.lastRefusal = reason;

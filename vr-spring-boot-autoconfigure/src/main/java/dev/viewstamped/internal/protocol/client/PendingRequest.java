@@ -14,8 +14,9 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
 
 /**
- * Client-side state of an unanswered command. Knows which of its transmissions were
- * refused: only if all were did the command certainly not happen.
+ * Client-side state of an unanswered command. Tracks which of its transmissions were
+ * refused, because the command is known not to have been executed only if all of them
+ * were.
  */
 final class PendingRequest extends PendingOperation<Reply> {
 
@@ -23,17 +24,17 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	private final byte[] payload;
 
-	/** Every attempt up to this one was refused. */
+	/** All attempts up to and including this one were refused. */
 	private int refusedUpTo;
 
-	/** Refused attempts beyond, bit 0 for the first one. */
+	/** Bit set of the refused attempts after {@code refusedUpTo}, starting at bit 0. */
 	private long refusedBeyond;
 
 	private @Nullable Reason lastRefusal;
 
 	private int busyRefusals;
 
-	/** What the session has finished with by now. */
+	/** Supplies the request number up to which the session's requests have completed. */
 	private LongSupplier finished = () -> 0;
 
 	private long acknowledgedAtFirst;
@@ -52,11 +53,11 @@ final class PendingRequest extends PendingOperation<Reply> {
 	}
 
 	/**
-	 * Take a place in the session.
-	 * @param number number of the request
-	 * @param finished gives the number up to which all requests are finished. Later
-	 * transmissions say more than the first one: else a primary with a smaller window
-	 * would never take them
+	 * Assign the command its request number in the session.
+	 * @param number the request number
+	 * @param finished supplies the request number up to which all requests have
+	 * completed. Retransmissions carry the current value, because a primary with a
+	 * smaller window would otherwise never accept them
 	 */
 	void begin(long number, LongSupplier finished) {
 		number(number);
@@ -65,7 +66,8 @@ final class PendingRequest extends PendingOperation<Reply> {
 	}
 
 	/**
-	 * What the group knows to be finished, whichever transmission was executed.
+	 * Return the acknowledgement of the first transmission. The group has received at
+	 * least this value, whichever transmission was executed.
 	 */
 	long acknowledgedAtFirst() {
 		return this.acknowledgedAtFirst;
@@ -77,16 +79,18 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	/**
 	 * Record the refusal of a transmission.
-	 * @param attempt number of the transmission
-	 * @param reason why it was refused
-	 * @return {@code false} if there was no such transmission, or its refusal is known
+	 * @param attempt the number of the transmission
+	 * @param reason the reason for the refusal
+	 * @return {@code false} if there was no such transmission or its refusal was already
+	 * recorded
 	 */
 	boolean refused(int attempt, Reason reason) {
 		int bit = attempt - this.refusedUpTo - 1;
 		if (bit < 0 || attempt > attempts()) {
 			return false;
 		}
-		// A refusal too far ahead is left out: the outcome is then unknown, never wrong
+		// Ignore a refusal that is too far ahead. The outcome is then reported as
+		// unknown, which is safe
 		if (bit >= Long.SIZE || (this.refusedBeyond & (1L << bit)) != 0) {
 			return false;
 		}
@@ -102,25 +106,26 @@ final class PendingRequest extends PendingOperation<Reply> {
 	}
 
 	/**
-	 * Whether no transmission can have, or can get, a place in the log.
-	 * @return {@code true} if there was none or all were refused
+	 * Return whether no transmission is in the log or can still reach it.
+	 * @return {@code true} if the command was never sent or all transmissions were
+	 * refused
 	 */
 	boolean isCertainlyNotLogged() {
 		return this.refusedUpTo == attempts();
 	}
 
 	/**
-	 * Whether one transmission, and no more, may have a place in the log.
-	 * @return {@code true} if all others were refused
+	 * Return whether at most one transmission can be in the log.
+	 * @return {@code true} if all other transmissions were refused
 	 */
 	boolean isLoggedAtMostOnce() {
 		return attempts() - this.refusedUpTo - Long.bitCount(this.refusedBeyond) <= 1;
 	}
 
 	/**
-	 * Prepare to be sent in another session, which is safe only for a command that is
-	 * certainly not logged.
-	 * @param now the time
+	 * Reset the command so that it can be sent in a new session. This is safe only if the
+	 * command is definitely not in the log.
+	 * @param now the current time
 	 */
 	void moveToNewSession(long now) {
 		forgetTransmissions(now);

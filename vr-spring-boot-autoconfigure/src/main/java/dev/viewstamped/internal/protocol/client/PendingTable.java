@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import dev.viewstamped.CommandRejectedException;
 
 /**
- * A client's table of outstanding requests by number, which retransmits them and fails
- * those that time out. The entries are in a ring by their numbers, without boxing or
- * hashing, because numbers that are pending together lie close to each other.
+ * A client's table of outstanding requests, which retransmits them and fails those that
+ * time out. Pending request numbers lie close together, so the entries are stored in a
+ * ring indexed by number, without boxing or hashing.
  *
  * @param <T> the type of the entries
  */
@@ -33,9 +33,10 @@ class PendingTable<T extends PendingOperation<?>> {
 
 	/**
 	 * Create an empty table.
-	 * @param maxPending number of entries beyond which {@link #submit} rejects others
+	 * @param maxPending the number of entries at which {@link #submit} rejects further
+	 * ones
 	 * @param routing the routing
-	 * @param backoff when to send again
+	 * @param backoff the backoff for retransmissions
 	 */
 	PendingTable(int maxPending, Routing routing, Backoff backoff) {
 		this.maxPending = maxPending;
@@ -53,9 +54,9 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * Give an entry the next free number and send it.
-	 * @param pending the entry, which fails at once if there are too many
-	 * @param now the time
+	 * Assign the next free number to an entry and send it.
+	 * @param pending the entry, which fails immediately if the table is full
+	 * @param now the current time
 	 */
 	void submit(T pending, long now) {
 		if (this.size >= this.maxPending) {
@@ -76,7 +77,7 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * Make room, so that there are at least twice as many slots as given.
+	 * Grow the ring to at least twice the given number of entries.
 	 * @param entries the number of entries
 	 */
 	void ensureRoomFor(int entries) {
@@ -85,7 +86,8 @@ class PendingTable<T extends PendingOperation<?>> {
 			capacity <<= 1;
 		}
 		if (capacity > this.slots.length) {
-			// Numbers that differ in their low bits still do when more bits count
+			// No collisions are possible: numbers that differ in their low bits still
+			// differ under a wider mask
 			@Nullable PendingOperation<?>[] old = this.slots;
 			this.slots = new PendingOperation<?>[capacity];
 			for (PendingOperation<?> pending : old) {
@@ -119,8 +121,9 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * End what is past its deadline, and send again what was not answered.
-	 * @param now the time
+	 * Fail the entries that are past their deadline, and retransmit those that are due
+	 * for a retry.
+	 * @param now the current time
 	 */
 	void tick(long now) {
 		List<T> expired = new ArrayList<>(0);
@@ -137,8 +140,8 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * Send everything again at the next tick: another replica is the primary now.
-	 * @param now the time
+	 * Retransmit all entries at the next tick, because the primary has changed.
+	 * @param now the current time
 	 */
 	void sendAgain(long now) {
 		forEach((pending) -> pending.redirect(now));
@@ -149,8 +152,8 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * Remove everything.
-	 * @return the entries, in the order of their numbers
+	 * Remove all entries.
+	 * @return the entries, ordered by number
 	 */
 	List<T> removeAll() {
 		List<T> all = new ArrayList<>(this.size);
@@ -160,9 +163,9 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * Do something with each entry, in the order of their numbers. What is added
-	 * meanwhile may be left out.
-	 * @param action what to do
+	 * Perform an action for each entry, ordered by number. Entries added during the
+	 * iteration may be skipped.
+	 * @param action the action
 	 */
 	void forEach(Consumer<T> action) {
 		long first = this.lastNumber + 1;

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 
 /**
  * A client's table of outstanding read-only queries (VR Revisited §6.3), which retries or
- * fails those that a replica refuses. They need no session and no window: a query that is
- * sent twice is answered twice, and the first answer counts.
+ * fails those that a replica refuses. Queries need no session and no window: a query that
+ * is sent twice is answered twice, and the first reply wins.
  */
 final class QueryTable extends PendingTable<PendingQuery> {
 
@@ -42,7 +42,8 @@ final class QueryTable extends PendingTable<PendingQuery> {
 	}
 
 	/**
-	 * A replica works at the answer: to ask again would only make more work.
+	 * Postpone the retry, which would only add load while a replica is still processing
+	 * the query.
 	 */
 	void onUnderWay(QueryInProgress underWay, long now) {
 		PendingQuery query = get(underWay.queryNumber());
@@ -52,10 +53,10 @@ final class QueryTable extends PendingTable<PendingQuery> {
 	}
 
 	/**
-	 * Ask another replica soon, since the answer of this one is of no use.
+	 * Schedule a retry on another replica, because the response was unusable.
 	 * @param query the query
-	 * @param reason what was wrong with the answer
-	 * @param now the time
+	 * @param reason the reason why the response was unusable
+	 * @param now the current time
 	 */
 	void askAgain(PendingQuery query, Reason reason, long now) {
 		int refusals = query.refused(reason);

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
 
 /**
- * Client side of opening a session: sends REGISTER under a fresh random client id until
- * the group accepts it, and holds the session's identity. Takes the place of the paper's
+ * Client side of opening a session. It sends REGISTER under a fresh random client ID
+ * until the group accepts it, and holds the session's identity. This replaces the paper's
  * client recovery (VR Revisited §4.5).
  */
 final class Registration extends RetransmittedMessage {
@@ -61,16 +61,17 @@ final class Registration extends RetransmittedMessage {
 	}
 
 	/**
-	 * Whether the last word on a session was that the group has no room for it now.
-	 * @return {@code true} if so
+	 * Return whether the latest response to REGISTER was that the group has no capacity
+	 * for another session.
+	 * @return {@code true} if the group is busy
 	 */
 	boolean isBusy() {
 		return this.busy;
 	}
 
 	/**
-	 * Send REGISTER if it is time to.
-	 * @param now the time
+	 * Send REGISTER if a transmission is due.
+	 * @param now the current time
 	 */
 	void register(long now) {
 		if (!isOpen() && isRetryDue(now)) {
@@ -84,8 +85,8 @@ final class Registration extends RetransmittedMessage {
 	}
 
 	/**
-	 * Send again at the next tick what is in flight: another replica is the primary now.
-	 * @param now the time
+	 * Retransmit a REGISTER in flight at the next tick, because the primary has changed.
+	 * @param now the current time
 	 */
 	void sendAgain(long now) {
 		if (!isOpen() && attempts() > 0) {
@@ -94,10 +95,10 @@ final class Registration extends RetransmittedMessage {
 	}
 
 	/**
-	 * Take the answer to REGISTER.
-	 * @param reply the answer
-	 * @param now the time
-	 * @return whether the session is open; if not, the client has a new identity
+	 * Handle the reply to REGISTER.
+	 * @param reply the reply
+	 * @param now the current time
+	 * @return whether the session is open. If it is not, the client now has a new ID
 	 */
 	boolean onReply(Reply reply, long now) {
 		if (reply.outcome() == Outcome.EXECUTED) {
@@ -107,8 +108,8 @@ final class Registration extends RetransmittedMessage {
 			this.busy = false;
 			return true;
 		}
-		// The group remembers nothing of this identity, and late copies of this answer
-		// must not be taken for the answer to the next REGISTER
+		// The group stores nothing for this client ID. Use a new one, so that a late
+		// duplicate of this reply is not mistaken for the reply to the next REGISTER
 		renew(now);
 		this.busy = true;
 		retryAt(now + this.backoff.afterSilence(this.rejections++));
@@ -125,8 +126,8 @@ final class Registration extends RetransmittedMessage {
 	}
 
 	/**
-	 * Give up identity and session, and take a new identity.
-	 * @param now the time
+	 * Discard the session and generate a new client ID.
+	 * @param now the current time
 	 */
 	void renew(long now) {
 		this.client = new UUID(this.random.nextLong(), this.random.nextLong());

@@ -6,8 +6,8 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 
 /**
- * Base class for a message that a client retransmits until it is answered: counts the
- * attempts, and chooses when and to which replica to send the next one.
+ * Base class for a message that a client retransmits until it gets a response. It counts
+ * the attempts, and chooses the time and the target of the next one.
  */
 abstract class RetransmittedMessage {
 
@@ -28,18 +28,18 @@ abstract class RetransmittedMessage {
 	}
 
 	/**
-	 * Make the message for the transmission that has just been counted.
-	 * @param now the time
+	 * Create the message for the current attempt, which has already been counted.
+	 * @param now the current time
 	 * @return the message
 	 */
 	abstract ClientMessage message(long now);
 
 	/**
-	 * Send the message. An answer may come before this method returns.
+	 * Send the message. The response may arrive before this method returns.
 	 * @param routing the routing
-	 * @param backoff how long to wait for an answer
-	 * @param now the time
-	 * @return {@code false} if nothing left this process, which is then no transmission
+	 * @param backoff determines how long to wait for a response
+	 * @param now the current time
+	 * @return {@code false} if nothing was sent, in which case the attempt is not counted
 	 */
 	boolean transmit(Routing routing, Backoff backoff, long now) {
 		int next = nextTarget(routing);
@@ -60,16 +60,16 @@ abstract class RetransmittedMessage {
 	}
 
 	/**
-	 * Number of transmissions.
-	 * @return how many there were
+	 * Return the number of transmissions so far.
+	 * @return the number of transmissions
 	 */
 	int attempts() {
 		return this.attempts;
 	}
 
 	/**
-	 * Whether the latest transmission was neither answered nor refused.
-	 * @return {@code true} if there was one and nothing is known of it
+	 * Return whether the latest transmission has had neither a reply nor a refusal.
+	 * @return {@code true} if there was a transmission and its outcome is unknown
 	 */
 	boolean isOutstanding() {
 		return this.attempts > 0 && this.latestRefusal == null;
@@ -84,8 +84,8 @@ abstract class RetransmittedMessage {
 	}
 
 	/**
-	 * The target still works at the answer to the latest transmission.
-	 * @param retryAtNanos when its silence is worth another one
+	 * Record that the target is still processing the latest transmission.
+	 * @param retryAtNanos the time at which to retransmit if nothing more arrives
 	 */
 	void underWay(long retryAtNanos) {
 		this.silences = 0;
@@ -98,8 +98,8 @@ abstract class RetransmittedMessage {
 	}
 
 	/**
-	 * Send again soon, to where the primary is now.
-	 * @param now the time
+	 * Schedule an immediate retransmission to the current primary.
+	 * @param now the current time
 	 */
 	void redirect(long now) {
 		this.target = -1;
@@ -118,7 +118,7 @@ abstract class RetransmittedMessage {
 	}
 
 	/**
-	 * Choose where the next transmission goes to, from what became of the latest one.
+	 * Choose the target of the next transmission, based on the outcome of the latest one.
 	 * @param routing the routing
 	 * @return the target, or -1 if none is connected
 	 */

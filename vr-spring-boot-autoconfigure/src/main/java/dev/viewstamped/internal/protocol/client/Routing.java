@@ -12,11 +12,11 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 
 /**
- * Client-side primary discovery and failover: tracks which replica is the primary, and
- * chooses the replica to send each message to. Believes the latest (epoch, view) that it
- * has heard of in the session's group, and has targets for the members of the latest
- * epoch. While the primary does not answer, is not known or is at none of the targets,
- * another replica is asked to forward.
+ * Client-side primary discovery and failover. It tracks which replica is the primary and
+ * chooses the target of each message. It trusts the latest (epoch, view) that it has seen
+ * in the session's group, and maintains targets for the members of the latest epoch.
+ * While the primary is unresponsive, unknown or not among the targets, messages go to
+ * another replica, which forwards them.
  */
 final class Routing {
 
@@ -32,7 +32,7 @@ final class Routing {
 
 	private long view = -1;
 
-	/** Member id of the primary. */
+	/** The member ID of the primary. */
 	private int primary = -1;
 
 	private long confirmedNanos;
@@ -49,7 +49,10 @@ final class Routing {
 
 	private long locateAtNanos;
 
-	/** The latest epoch whose members are known; those of the first are given. */
+	/**
+	 * The latest epoch whose members are known. The members of the first epoch are
+	 * configured.
+	 */
 	private long locatedEpoch;
 
 	private long heardEpoch;
@@ -75,7 +78,7 @@ final class Routing {
 	}
 
 	/**
-	 * Target for something that only the primary does.
+	 * Choose the target for a message that only the primary can handle.
 	 * @return the target, or -1 if none is connected
 	 */
 	int first() {
@@ -94,9 +97,11 @@ final class Routing {
 	}
 
 	/**
-	 * Target for something that only the primary does, when one target was of no use.
-	 * @param target the useless target
-	 * @return another target if one is connected, else the same, or -1
+	 * Choose the target for a message that only the primary can handle, after an attempt
+	 * has failed.
+	 * @param target the target of the failed attempt
+	 * @return another connected target if there is one, otherwise the same target, or -1
+	 * if none is connected
 	 */
 	int after(int target) {
 		int first = first();
@@ -112,7 +117,8 @@ final class Routing {
 	}
 
 	/**
-	 * Target for something that any replica does: always the same one while it answers.
+	 * Choose the target for a message that any replica can handle. The choice stays the
+	 * same for as long as that replica responds.
 	 * @return the target, or -1 if none is connected
 	 */
 	int any() {
@@ -130,10 +136,11 @@ final class Routing {
 	}
 
 	/**
-	 * Send to a target or, if it does not take the message, to another one.
-	 * @param target the target
+	 * Send a message to the given target or, if that fails, to another one.
+	 * @param target the preferred target
 	 * @param message the message
-	 * @return the target that took it, or -1 if the message was certainly not sent
+	 * @return the target that the message was sent to, or -1 if it was definitely not
+	 * sent
 	 */
 	int send(int target, ClientMessage message) {
 		if (target < 0) {
@@ -151,9 +158,9 @@ final class Routing {
 	}
 
 	/**
-	 * A transmission to the target was not answered.
+	 * Record that a transmission to the target timed out.
 	 * @param target the target
-	 * @param sentNanos when it was sent
+	 * @param sentNanos the time of the transmission
 	 */
 	void silent(int target, long sentNanos) {
 		if (this.heardPrimaryNanos - sentNanos <= 0) {
@@ -162,7 +169,7 @@ final class Routing {
 	}
 
 	/**
-	 * The target knows no primary, thus is none.
+	 * Record that the target knows no primary, and therefore is not the primary itself.
 	 * @param target the target
 	 */
 	void refused(int target) {
@@ -174,8 +181,8 @@ final class Routing {
 	}
 
 	/**
-	 * Bind to a group. What is known of another group is forgotten.
-	 * @param groupId the group
+	 * Bind to a group, discarding any routing state of a different group.
+	 * @param groupId the ID of the group
 	 */
 	void bind(UUID groupId) {
 		if (!this.groupId.equals(groupId)) {
@@ -193,11 +200,12 @@ final class Routing {
 	}
 
 	/**
-	 * A replica of the group says that the group is in an epoch. If that is later than
-	 * the one whose members are known, it is asked at once where the group is.
-	 * @param target the target that says so
+	 * Handle the epoch that a replica of the group reported. If it is later than the
+	 * epoch whose members are known, that replica is immediately asked for the group's
+	 * location.
+	 * @param target the target that reported the epoch
 	 * @param epoch the epoch
-	 * @param now the time
+	 * @param now the current time
 	 */
 	void onEpoch(int target, long epoch, long now) {
 		if (epoch > Math.max(this.heardEpoch, this.locatedEpoch)) {
@@ -208,10 +216,10 @@ final class Routing {
 	}
 
 	/**
-	 * A replica says where the group is (VR Revisited §7.4).
-	 * @param location what it says
-	 * @param now the time
-	 * @return whether it knows a later view than was known
+	 * Handle the group location that a replica reported (VR Revisited §7.4).
+	 * @param location the reported location
+	 * @param now the current time
+	 * @return whether it names a later view than the one known so far
 	 */
 	boolean onGroup(GroupLocation location, long now) {
 		Configuration configuration = location.membership().configuration();
@@ -229,16 +237,16 @@ final class Routing {
 	}
 
 	/**
-	 * The primary of a view answered something that takes a quorum.
-	 * @param target the target that the answer came from, perhaps on the primary's behalf
+	 * Handle a primary's reply to an operation that required a quorum.
+	 * @param target the target that sent the reply, possibly on the primary's behalf
 	 * @param epoch the primary's epoch
 	 * @param view the primary's view
-	 * @param now the time
+	 * @param now the current time
 	 */
 	void onAnswer(int target, long epoch, long view, long now) {
 		onEpoch(target, epoch, now);
 		if (isNewer(epoch, view)) {
-			// Whoever has passed on the primary's answer knows where the primary is
+			// The replica that forwarded the reply knows the primary, so ask it next
 			believe(epoch, view, -1, now);
 			this.substitute = target;
 			this.locateTarget = target - 1;
@@ -254,11 +262,11 @@ final class Routing {
 	}
 
 	/**
-	 * A replica says where the primary is.
-	 * @param target the target that says so
-	 * @param location what it says
-	 * @param now the time
-	 * @return whether it is the primary of a later view than was known
+	 * Handle the primary location that a replica reported.
+	 * @param target the target that reported the location
+	 * @param location the reported location
+	 * @param now the current time
+	 * @return whether it names the primary of a later view than the one known so far
 	 */
 	boolean onLocation(int target, PrimaryLocation location, long now) {
 		boolean newer = isNewer(location.epoch(), location.view());
@@ -305,7 +313,7 @@ final class Routing {
 			}
 			if (target >= 0 && this.network.memberId(target) >= 0) {
 				this.locateTarget = target;
-				// A lost question is asked again an interval later
+				// A lost request is repeated after the next interval
 				this.network.send(target, new LocatePrimary(client));
 			}
 		}
@@ -342,9 +350,9 @@ final class Routing {
 	}
 
 	/**
-	 * The connected target that follows another one in turn.
-	 * @param target the other one
-	 * @return the target, or -1 if no other one is connected
+	 * Return the next connected target in round-robin order.
+	 * @param target the target to start after
+	 * @return the next target, or -1 if no other target is connected
 	 */
 	private int next(int target) {
 		int targets = this.network.targets();

@@ -8,17 +8,17 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 
 /**
- * Asynchronous client of a replica group, for use by any thread. Futures fail with the
- * exceptions of {@link dev.viewstamped.VrException} and never complete on the replica's
- * loop, but for those of {@link #waiting()}.
+ * Thread-safe, asynchronous client of a replica group. Its futures fail with subclasses
+ * of {@link dev.viewstamped.VrException}. They never complete on the replica's event
+ * loop, except for those of {@link #waiting()}.
  */
 public interface VrClient {
 
 	/**
 	 * Execute a command exactly once.
 	 * @param command the command
-	 * @param timeout how long to wait before the outcome is unknown
-	 * @return the reply to come, with outcome {@code EXECUTED}
+	 * @param timeout how long to wait before the outcome is reported as unknown
+	 * @return a future for the reply, whose outcome is {@code EXECUTED}
 	 */
 	CompletableFuture<Reply> submit(byte[] command, Duration timeout);
 
@@ -33,10 +33,10 @@ public interface VrClient {
 	CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber, Duration timeout);
 
 	/**
-	 * The same client for callers that do nothing with a future but wait for it, which is
-	 * quicker: nothing must depend on its futures, as that might run on the replica's
-	 * loop or on the thread of another caller.
-	 * @return the client
+	 * Return a faster variant of this client for callers that only block on the futures.
+	 * Callers must not attach dependent stages, since those might run on the replica's
+	 * event loop or on another caller's thread.
+	 * @return the client for blocking callers
 	 */
 	default VrClient waiting() {
 		return this;

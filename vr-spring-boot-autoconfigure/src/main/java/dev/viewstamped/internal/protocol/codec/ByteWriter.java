@@ -68,23 +68,23 @@ public class ByteWriter {
 	}
 
 	/**
-	 * The array that is written to now. Another one takes its place when it is full.
-	 * @return the array itself
+	 * Return the current backing array. It is replaced when it is full.
+	 * @return the array itself, not a copy
 	 */
 	public byte[] buffer() {
 		return this.buffer;
 	}
 
 	/**
-	 * Number of bytes written.
-	 * @return the place of the next one
+	 * Return the number of bytes written.
+	 * @return the position of the next byte
 	 */
 	public int position() {
 		return this.position;
 	}
 
 	/**
-	 * Forget what was written after a position.
+	 * Discard the bytes written after a position.
 	 * @param earlier the position
 	 */
 	public void rewindTo(int earlier) {
@@ -92,15 +92,15 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Forget what was written.
+	 * Discard all bytes written.
 	 */
 	public void clear() {
 		this.position = 0;
 	}
 
 	/**
-	 * Forget what was written, and go on with another array.
-	 * @param bytes its size
+	 * Discard all bytes written and allocate a new backing array.
+	 * @param bytes the size of the new array
 	 */
 	public void clear(int bytes) {
 		this.buffer = new byte[bytes];
@@ -112,16 +112,16 @@ public class ByteWriter {
 	}
 
 	/**
-	 * What was written, where it is.
-	 * @return a view, good until the next call
+	 * Return the bytes written, without copying them.
+	 * @return a view that is valid until the next call
 	 */
 	public ByteBuffer written() {
 		return ByteBuffer.wrap(this.buffer, 0, this.position);
 	}
 
 	/**
-	 * Leave room that is written later, and not by this writer.
-	 * @param bytes the room
+	 * Reserve space that the caller fills in later.
+	 * @param bytes the number of bytes to reserve
 	 */
 	public void skip(int bytes) {
 		ensure(bytes);
@@ -129,8 +129,8 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write zeros up to a multiple of a number.
-	 * @param multiple the number
+	 * Write zeros until the position is a multiple of the given number.
+	 * @param multiple the alignment
 	 */
 	public void pad(int multiple) {
 		int start = this.position;
@@ -219,10 +219,10 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write bytes after their number.
-	 * @param value an array that holds them
-	 * @param offset where they begin
-	 * @param length their number
+	 * Write bytes with a length prefix.
+	 * @param value the source array
+	 * @param offset the offset of the first byte
+	 * @param length the number of bytes
 	 */
 	public void writeBytes(byte[] value, int offset, int length) {
 		writeNumber(length);
@@ -234,10 +234,10 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write bytes without their number.
-	 * @param value an array that holds them
-	 * @param offset where they begin
-	 * @param length their number
+	 * Write bytes without a length prefix.
+	 * @param value the source array
+	 * @param offset the offset of the first byte
+	 * @param length the number of bytes
 	 */
 	public void writeRaw(byte[] value, int offset, int length) {
 		ensure(length);

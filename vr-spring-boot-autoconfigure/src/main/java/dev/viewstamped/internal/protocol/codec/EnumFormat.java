@@ -4,8 +4,9 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * Wire format of an enum: one byte, the ordinal of the constant. So new constants come
- * last. They say since which version of the protocol there is {@linkplain #since one}.
+ * Wire format of an enum: the ordinal of the constant, in one byte. New constants must
+ * therefore be added last, and must {@linkplain #since declare} the protocol version that
+ * introduced them.
  */
 public final class EnumFormat<E extends Enum<E>> {
 
@@ -24,8 +25,9 @@ public final class EnumFormat<E extends Enum<E>> {
 	}
 
 	/**
-	 * The same format with a constant that earlier versions do not know.
-	 * @param version the first version that knows it
+	 * Return a copy of this format in which the given constant is unknown to earlier
+	 * protocol versions.
+	 * @param version the protocol version that introduced the constant
 	 */
 	public EnumFormat<E> since(int version, E constant) {
 		int[] changed = this.since.clone();

@@ -2,8 +2,8 @@ package dev.viewstamped.internal.protocol.codec;
 
 /**
  * Thrown when a message type or enum constant to be sent does not exist in the protocol
- * version negotiated for the connection. Without a stack trace, since links to older
- * processes meet it again and again.
+ * version negotiated for the connection. Has no stack trace, since connections to older
+ * processes throw it repeatedly.
  */
 public final class NotInVersionException extends RuntimeException {
 

@@ -1,23 +1,23 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * Bootstrap status of a replica: it has no state, has agreed to form a new group, or
- * already belongs to one.
+ * Bootstrap status of a replica: it has no state, has agreed to bootstrap a new group, or
+ * already belongs to a group.
  */
 public enum BootstrapStatus {
 
 	/**
-	 * Nothing: this process has never been normal and has consented to no group.
+	 * The process has never had normal status and has not consented to any group.
 	 */
 	BLANK,
 
 	/**
-	 * It has consented to a group that is being formed.
+	 * The process has consented to a group that is being bootstrapped.
 	 */
 	PENDING,
 
 	/**
-	 * It has the state of a group.
+	 * The process holds the state of a group.
 	 */
 	FORMED
 

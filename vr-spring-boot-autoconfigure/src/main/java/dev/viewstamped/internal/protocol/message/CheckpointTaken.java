@@ -4,8 +4,8 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 
 /**
  * Announces the digest of the sender's latest checkpoint, so that replicas can detect
- * diverged state. All take theirs at the same op-numbers, so the digests must be the
- * same.
+ * diverged state. All replicas take checkpoints at the same op-numbers, so their digests
+ * must match.
  *
  * @param header the sender
  * @param checkpoint the checkpoint

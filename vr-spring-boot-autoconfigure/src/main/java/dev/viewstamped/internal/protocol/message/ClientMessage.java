@@ -10,8 +10,8 @@ public sealed interface ClientMessage extends Message
 		LocatePrimary, PrimaryLocation, LocateGroup, GroupFound, Join, OperatorRequest, OperatorReply {
 
 	/**
-	 * Identity of the client process: random, 128 bits, never used by another one.
-	 * @return the client's identity
+	 * Return the ID of the client, which is a random, unique 128-bit value.
+	 * @return the client ID
 	 */
 	UUID client();
 

@@ -1,12 +1,12 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * A backup's answer to {@link ConfirmView}: confirms that it is still in the primary's
- * view, and says whether it grants the read lease.
+ * A backup's response to {@link ConfirmView}. It confirms that the backup is still in the
+ * primary's view, and states whether it grants the read lease.
  *
  * @param header the backup
- * @param round the round of the question
- * @param granted whether the sender lets the view stand for as long as it was asked to
+ * @param round the round of the request
+ * @param granted whether the backup refrains from a view change for the requested time
  */
 public record ConfirmViewOk(Header header, long round, boolean granted) implements PeerMessage {
 

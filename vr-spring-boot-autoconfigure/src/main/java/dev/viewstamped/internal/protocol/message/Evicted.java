@@ -3,11 +3,11 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * Tells a client that its session was evicted from the client table, or is unknown to the
- * group. Unanswered requests of that session have an unknown outcome.
+ * Notifies a client that its session was evicted from the client table or is unknown to
+ * the group. Unanswered requests of that session have an unknown outcome.
  *
- * @param groupId the group
- * @param client identity of the client
+ * @param groupId the group ID
+ * @param client the client ID
  * @param session the session
  */
 public record Evicted(UUID groupId, UUID client, long session) implements ClientMessage {

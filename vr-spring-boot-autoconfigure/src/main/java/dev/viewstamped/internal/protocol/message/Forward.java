@@ -1,19 +1,21 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * Envelope for a client's message that a backup passes on to the primary, or for the
- * primary's answer to it.
+ * Envelope for a client's message that a backup forwards to the primary, or for the
+ * primary's response to it.
  *
  * @param header the sender
- * @param message what the client, or the primary, said
- * @param answered whether it is a command that the sender answers when it executes it
+ * @param message the message from the client or the primary
+ * @param answered whether the message is a command that the sender itself replies to once
+ * it applies the entry
  */
 public record Forward(Header header, ClientMessage message, boolean answered) implements PeerMessage {
 
 	/**
-	 * Create a message whose answer is left to the receiver, or that is one.
+	 * Create an envelope for a request that the receiver must respond to, or for a
+	 * response.
 	 * @param header the sender
-	 * @param message what the client, or the primary, said
+	 * @param message the message from the client or the primary
 	 */
 	public Forward(Header header, ClientMessage message) {
 		this(header, message, false);

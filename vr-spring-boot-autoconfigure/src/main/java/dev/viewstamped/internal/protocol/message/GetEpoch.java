@@ -1,8 +1,9 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * Request of a replica that may have missed a reconfiguration for the current epoch and
- * its members, answered by {@link StartEpoch}. Changes nothing at its sender.
+ * Request for the current epoch and its members, sent by a replica that may have missed a
+ * reconfiguration. The response is {@link StartEpoch}. Sending it does not change the
+ * sender's state.
  *
  * @param header the sender, in its own epoch
  */

@@ -6,14 +6,14 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.PageRange;
 
 /**
- * State transfer request for the pages of a checkpoint that the sender lacks (§5.1).
- * Changes nothing at its receiver.
+ * State transfer request for the pages of a checkpoint that the sender lacks (§5.1). It
+ * does not change the receiver's state.
  *
  * @param header the sender
  * @param checkpoint the checkpoint
- * @param question the sender's number of the question
- * @param offset how many bytes of the first page are not wanted
- * @param pages the pages
+ * @param question the number that the sender assigned to this request
+ * @param offset the number of bytes to skip in the first page
+ * @param pages the requested pages
  */
 public record GetPages(Header header, CheckpointId checkpoint, long question, int offset,
 		List<PageRange> pages) implements PeerMessage {

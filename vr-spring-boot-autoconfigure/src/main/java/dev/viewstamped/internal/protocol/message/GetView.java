@@ -1,11 +1,11 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * Request of a replica that missed the start of a view: asks that view's primary to send
- * {@link StartView} again.
+ * Asks the primary of a view to resend {@link StartView}. Sent by a replica that missed
+ * the start of that view.
  *
- * @param header the sender, in whatever view it is
- * @param wantedView the view asked for
+ * @param header the sender, in its current view
+ * @param wantedView the requested view
  */
 public record GetView(Header header, long wantedView) implements PeerMessage {
 

@@ -5,12 +5,12 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 
 /**
- * Tells a client or a joining process the group's current members, epoch and view
- * (NEWEPOCH, §7.4). Answers {@link LocateGroup}, and {@link Join} once the address is
- * that of a member or of the asking standby.
+ * Reports the group's current members, epoch and view to a client or a joining process
+ * (NEWEPOCH, §7.4). Sent in response to {@link LocateGroup}, and to {@link Join} once the
+ * address belongs to a member or to the requesting standby.
  *
- * @param client identity of the asking process as a client
- * @param location the group, as far as the answering replica knows
+ * @param client the client ID of the requesting process
+ * @param location the location of the group, as known to the responding replica
  */
 public record GroupFound(UUID client, GroupLocation location) implements ClientMessage {
 

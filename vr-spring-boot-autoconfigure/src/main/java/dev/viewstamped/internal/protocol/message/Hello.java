@@ -7,8 +7,8 @@ import java.util.UUID;
  * group already exists.
  *
  * @param header the sender
- * @param boot identity of the sender's process
- * @param nonce marks the answer
+ * @param boot the sender's process ID
+ * @param nonce correlates the response with this request
  */
 public record Hello(Header header, UUID boot, UUID nonce) implements PeerMessage {
 

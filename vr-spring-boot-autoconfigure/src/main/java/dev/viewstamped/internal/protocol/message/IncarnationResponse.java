@@ -5,12 +5,12 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 
 /**
- * Answer to {@link IncarnationRequest}: the sender's crash vector, from which a
- * recovering replica picks its next incarnation number.
+ * Response to {@link IncarnationRequest}: the sender's crash vector, from which a
+ * recovering replica derives its next incarnation number.
  *
  * @param header the sender
  * @param nonce the nonce of the request
- * @param crashVector the incarnations that the sender knows
+ * @param crashVector the incarnations known to the sender
  */
 public record IncarnationResponse(Header header, UUID nonce, CrashVector crashVector) implements PeerMessage {
 

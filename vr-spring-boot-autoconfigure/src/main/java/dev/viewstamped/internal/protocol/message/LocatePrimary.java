@@ -3,9 +3,9 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * A client asks where the primary is.
+ * A client's request for the current primary.
  *
- * @param client identity of the client
+ * @param client the client ID
  */
 public record LocatePrimary(UUID client) implements ClientMessage {
 

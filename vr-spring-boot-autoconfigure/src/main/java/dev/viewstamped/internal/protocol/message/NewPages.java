@@ -5,14 +5,15 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 
 /**
- * Pages of a checkpoint, in answer to {@link GetPages}: the first ones of those that were
- * asked for, as many as fit into a message.
+ * Response to {@link GetPages}: the longest prefix of the requested pages that fits into
+ * one message.
  *
  * @param header the sender
  * @param checkpoint the checkpoint
- * @param question number of the question
- * @param pages the pages in the order in which they were asked for
- * @param rest bytes of the last page that did not fit: not 0 only if it is alone
+ * @param question the number of the request
+ * @param pages the pages, in the requested order
+ * @param rest the number of bytes of the last page that did not fit; non-zero only if it
+ * is the only page
  */
 public record NewPages(Header header, CheckpointId checkpoint, long question, List<byte[]> pages,
 		int rest) implements PeerMessage {
@@ -22,8 +23,8 @@ public record NewPages(Header header, CheckpointId checkpoint, long question, Li
 	}
 
 	/**
-	 * How much it brings.
-	 * @return bytes of all pages
+	 * Return the total size of the pages.
+	 * @return the size in bytes
 	 */
 	public long bytes() {
 		long bytes = 0;

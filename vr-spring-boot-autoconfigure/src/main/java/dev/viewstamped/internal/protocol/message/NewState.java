@@ -6,12 +6,12 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
 
 /**
- * NEWSTATE (§5.2): entries of the sender's log, in answer to {@link GetState}.
+ * NEWSTATE (§5.2): entries of the sender's log, in response to {@link GetState}.
  *
- * @param header the sender; its view is the one whose log this is a piece of
- * @param parent viewstamp of the entry before the first one
- * @param entries the entries, by ascending op-number without a gap; empty if the sender
- * has none from there on
+ * @param header the sender, in the view whose log the entries belong to
+ * @param parent the viewstamp of the entry that precedes the first one
+ * @param entries the entries, with consecutive op-numbers; empty if the sender has none
+ * from the requested op-number on
  * @param commitNumber the sender's commit-number
  */
 public record NewState(Header header, Viewstamp parent, List<Entry> entries, long commitNumber) implements PeerMessage {

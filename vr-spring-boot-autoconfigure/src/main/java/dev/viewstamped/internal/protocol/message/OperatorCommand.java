@@ -3,12 +3,12 @@ package dev.viewstamped.internal.protocol.message;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * Type of an operator's request to the primary, such as a change of the members.
+ * The type of an operator's request to the primary, such as a membership change.
  */
 public enum OperatorCommand {
 
 	/**
-	 * Say how far the latest change of the group is. Changes nothing.
+	 * Report the progress of the latest reconfiguration. Has no side effects.
 	 */
 	REPORT,
 
@@ -18,13 +18,13 @@ public enum OperatorCommand {
 	RECONFIGURE,
 
 	/**
-	 * Give the role of the primary to a backup that is up to date.
+	 * Transfer leadership to an up-to-date backup.
 	 */
 	HAND_OVER,
 
 	/**
-	 * Agree at once on the newest {@link Versions} that all members can do. Primaries of
-	 * protocol version 9 do not know it.
+	 * Upgrade immediately to the newest {@link Versions} that all members support.
+	 * Primaries on protocol version 9 do not support this command.
 	 */
 	UPGRADE
 

@@ -5,41 +5,43 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 
 /**
- * Reply to an administrative request: whether it was accepted, and the progress of the
- * latest reconfiguration. Answers {@link OperatorRequest}.
+ * Reply to an {@link OperatorRequest}: whether it was accepted, and the progress of the
+ * latest reconfiguration.
  *
- * @param client identity of the client
- * @param number the client's number of the request
- * @param outcome what became of it
- * @param message what was done, or why not and what to do about it
- * @param opNumber op-number of the reconfiguration, if one was accepted; else 0
- * @param change the latest change of the group, as the answering replica knows it
+ * @param client the client ID
+ * @param number the number that the client assigned to the request
+ * @param outcome the outcome of the request
+ * @param message a description of the action taken, or the reason for the rejection and
+ * its remedy
+ * @param opNumber the op-number of the reconfiguration if one was accepted, otherwise 0
+ * @param change the latest reconfiguration, as known to the responding replica
  */
 public record OperatorReply(UUID client, long number, Outcome outcome, String message, long opNumber,
 		GroupChange change) implements ClientMessage {
 
 	/**
-	 * What became of a request.
+	 * The outcome of a request.
 	 */
 	public enum Outcome {
 
 		/**
-		 * It was done, or is being done and cannot be lost any more.
+		 * The request has completed, or is in progress and can no longer be lost.
 		 */
 		ACCEPTED,
 
 		/**
-		 * It was not done: the group is in another epoch, or a change is under way.
+		 * Rejected because the group is in a different epoch or a reconfiguration is in
+		 * progress.
 		 */
 		CONFLICT,
 
 		/**
-		 * It was not done: what is asked cannot be.
+		 * Rejected because the request is invalid.
 		 */
 		INVALID,
 
 		/**
-		 * It was not done: the replica is not the primary and knows none.
+		 * Rejected because the replica is not the primary and knows no primary.
 		 */
 		NO_PRIMARY
 

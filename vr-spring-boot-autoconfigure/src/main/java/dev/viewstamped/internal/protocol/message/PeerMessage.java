@@ -10,7 +10,7 @@ public sealed interface PeerMessage extends Message
 		StartEpoch, EpochStarted, GetEpoch, GetReadIndex, ReadIndex {
 
 	/**
-	 * What every message between replicas says of its sender.
+	 * Return the header, which identifies the sender.
 	 * @return the header
 	 */
 	Header header();
@@ -22,26 +22,26 @@ public sealed interface PeerMessage extends Message
 	Kind kind();
 
 	/**
-	 * Kinds of messages. In durable mode a message waits for the disk if what it says has
-	 * to be true after a crash of its sender, too.
+	 * The kinds of messages. In durable mode, a message is held back until the disk is
+	 * synced if its content must remain true after the sender crashes.
 	 */
 	enum Kind {
 
 		/**
-		 * A quorum counts on it, so it waits until the disk has all that was written
-		 * before.
+		 * A message that a quorum relies on. It is held back until all earlier writes are
+		 * on disk.
 		 */
 		PROMISE,
 
 		/**
-		 * It tells the log of a view, so it waits until the disk has that its sender is
-		 * normal in the view.
+		 * A message that carries the log of a view. It is held back until the sender's
+		 * normal status in that view is on disk.
 		 */
 		LOG,
 
 		/**
-		 * It comes from a process that has no state yet, or answers one: they stand
-		 * outside any group.
+		 * A message from or to a process that has no state yet, and therefore belongs to
+		 * no group.
 		 */
 		OUTSIDE_GROUP,
 

@@ -3,16 +3,16 @@ package dev.viewstamped.internal.protocol.message;
 import dev.viewstamped.internal.protocol.model.Build;
 
 /**
- * Heartbeat between members, answered by {@link Pong}. Not in the paper: it lets every
- * member know which others it can reach.
+ * Heartbeat between members, answered by {@link Pong}. It is not in the paper, and lets
+ * every member know which other members it can reach.
  *
  * @param header the sender
  * @param normal whether the sender's status is normal
  * @param stopping whether the sender's application is about to stop
- * @param build what the sender runs
- * @param stateQuotaBytes the largest state that the sender can hold;
+ * @param build the software that the sender runs
+ * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota
- * @param sentAtNanos the sender's monotonic clock, sent back by the answer
+ * @param sentAtNanos the sender's monotonic clock, which the response echoes
  */
 public record Ping(Header header, boolean normal, boolean stopping, Build build, long stateQuotaBytes,
 		long sentAtNanos) implements PeerMessage {

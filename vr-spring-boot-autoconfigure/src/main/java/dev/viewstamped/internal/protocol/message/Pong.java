@@ -1,11 +1,11 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * Answer to the heartbeat {@link Ping}, used to measure round-trip time and clock skew.
+ * Response to the heartbeat {@link Ping}, used to measure round-trip time and clock skew.
  *
  * @param header the sender
- * @param sentAtNanos the value of the ping
- * @param wallClockNanos the sender's wall clock, nanoseconds of the Unix epoch
+ * @param sentAtNanos the timestamp echoed from the ping
+ * @param wallClockNanos the sender's wall clock, in nanoseconds since the Unix epoch
  */
 public record Pong(Header header, long sentAtNanos, long wallClockNanos) implements PeerMessage {
 

@@ -6,13 +6,13 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * Bootstrap message by which the coordinator, the member with the lowest id, proposes to
- * form a new, empty group.
+ * Bootstrap message by which the coordinator, the member with the lowest ID, proposes a
+ * new, empty group.
  *
- * @param header the coordinator, with the new group's identity
- * @param boots the process of each member, by ascending member id
- * @param tokens the latest token of each member, by ascending member id
- * @param versions the newest versions that all founders support
+ * @param header the coordinator, with the ID of the new group
+ * @param boots the process ID of each member, ordered by member ID
+ * @param tokens the latest token of each member, ordered by member ID
+ * @param versions the newest versions that all initial members support
  */
 public record Propose(Header header, List<UUID> boots, List<UUID> tokens, Versions versions) implements PeerMessage {
 

@@ -3,10 +3,10 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * Tells a client that its query is still being worked on, so that it does not ask again,
- * here or elsewhere.
+ * Notifies a client that its query is still being processed, so that the client does not
+ * retry it on this or another replica.
  *
- * @param client identity of the client
+ * @param client the client ID
  * @param queryNumber the number of the query
  */
 public record QueryInProgress(UUID client, long queryNumber) implements ClientMessage {

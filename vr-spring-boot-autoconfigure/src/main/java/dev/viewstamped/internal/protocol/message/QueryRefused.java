@@ -3,11 +3,11 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * Tells a client that a replica does not answer its {@link QueryRequest}, and why.
+ * Notifies a client that a replica refused its {@link QueryRequest}.
  *
- * @param client identity of the client
+ * @param client the client ID
  * @param queryNumber the number of the query
- * @param reason why
+ * @param reason the reason for the refusal
  */
 public record QueryRefused(UUID client, long queryNumber, Refused.Reason reason) implements ClientMessage {
 

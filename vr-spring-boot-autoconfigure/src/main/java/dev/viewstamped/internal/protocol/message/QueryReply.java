@@ -3,22 +3,23 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * A replica's reply to a read-only query: the result, and the op-number it was read at.
+ * A replica's reply to a read-only query: the result, and the op-number at which it was
+ * read.
  *
- * @param groupId the group
- * @param client identity of the client
+ * @param groupId the group ID
+ * @param client the client ID
  * @param queryNumber the number of the query
- * @param epoch the answering replica's epoch
- * @param view the answering replica's view
- * @param opNumber the last op-number that the answering replica had executed
- * @param result what the service returned
+ * @param epoch the responding replica's epoch
+ * @param view the responding replica's view
+ * @param opNumber the last op-number that the responding replica had applied
+ * @param result the result that the service returned
  */
 public record QueryReply(UUID groupId, UUID client, long queryNumber, long epoch, long view, long opNumber,
 		byte[] result) implements ClientMessage {
 
 	/**
-	 * Size of the largest result of a query: more than that of a command, which each
-	 * replica has to keep.
+	 * The maximum size of a query result. It exceeds the limit for a command result,
+	 * which every replica must retain.
 	 */
 	public static final int MAX_RESULT_BYTES = 16 * 1024 * 1024;
 

@@ -5,13 +5,14 @@ import java.util.UUID;
 import dev.viewstamped.ReadOptions.Consistency;
 
 /**
- * A client's request to any replica to answer a query, which changes nothing (§6.3).
+ * A client's read-only query, which may be sent to any replica (§6.3).
  *
- * @param client identity of the client
- * @param queryNumber the client's number of the query; the same one may be sent again
- * @param consistency how fresh the answer must be
- * @param afterOpNumber op-number that must have been executed, 0 for none
- * @param timeoutMillis for how long the client waits for an answer from now on
+ * @param client the client ID
+ * @param queryNumber the number that the client assigned to the query; reused on
+ * retransmission
+ * @param consistency the required consistency of the result
+ * @param afterOpNumber the op-number that the replica must have applied, or 0 for none
+ * @param timeoutMillis how much longer the client will wait for a response
  * @param payload the query
  */
 public record QueryRequest(UUID client, long queryNumber, Consistency consistency, long afterOpNumber,

@@ -1,13 +1,14 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * The primary's answer to {@link GetReadIndex}: the op-number that a backup must have
- * executed before it serves its waiting linearizable reads.
+ * The primary's response to {@link GetReadIndex}: the op-number that a backup must have
+ * applied before it serves its waiting linearizable reads.
  *
  * @param header the primary
- * @param round the round of the question
- * @param opNumber all that anybody was told of before the question is up to this op
- * @param commitNumber what the backup may take for committed
+ * @param round the round of the request
+ * @param opNumber an op-number that covers every result returned to any client before the
+ * request
+ * @param commitNumber the op-number up to which the backup may treat entries as committed
  */
 public record ReadIndex(Header header, long round, long opNumber, long commitNumber) implements PeerMessage {
 

@@ -7,12 +7,13 @@ import dev.viewstamped.internal.protocol.model.History;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RECOVERYRESPONSE (§4.3 step 2): the view of a normal member, and the primary's log.
+ * RECOVERYRESPONSE (§4.3 step 2): the view of a member whose status is normal and, from
+ * the primary, its log.
  *
  * @param header the sender
  * @param nonce the nonce of the request
- * @param crashVector the incarnations that the sender knows
- * @param history the viewstamps of the log, from the primary only
+ * @param crashVector the incarnations known to the sender
+ * @param history the viewstamps of the log; sent only by the primary
  * @param commitNumber the sender's commit-number
  */
 public record RecoveryResponse(Header header, UUID nonce, CrashVector crashVector, @Nullable History history,

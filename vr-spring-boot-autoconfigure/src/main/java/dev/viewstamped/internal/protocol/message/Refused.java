@@ -3,28 +3,29 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * Tells a client that one attempt of its request was rejected without being appended to
- * the log, and why. Says nothing of other transmissions of the same request.
+ * Notifies a client that one transmission of its request was rejected without being
+ * appended to the log. It implies nothing about other transmissions of the same request.
  *
- * @param client identity of the client
+ * @param client the client ID
  * @param requestNumber the number of the request
- * @param attempt number of the refused transmission
- * @param reason why
+ * @param attempt the number of the refused transmission
+ * @param reason the reason for the refusal
  */
 public record Refused(UUID client, long requestNumber, int attempt, Reason reason) implements ClientMessage {
 
 	/**
-	 * Why a request or a query was refused.
+	 * The reason why a request or a query was refused.
 	 */
 	public enum Reason {
 
 		/**
-		 * A bound is reached.
+		 * A capacity limit has been reached.
 		 */
 		BUSY,
 
 		/**
-		 * The replica is not the primary and knows none, or cannot answer now.
+		 * The replica is not the primary and knows no primary, or it cannot currently
+		 * serve the request.
 		 */
 		NO_PRIMARY,
 
@@ -34,7 +35,7 @@ public record Refused(UUID client, long requestNumber, int attempt, Reason reaso
 		TOO_LARGE,
 
 		/**
-		 * No handler for the command or query.
+		 * There is no handler for the command or query.
 		 */
 		UNKNOWN_COMMAND
 

@@ -4,14 +4,14 @@ import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Membership;
 
 /**
- * STARTEPOCH (§7.1): a new epoch has begun, since the reconfiguration that ends the one
- * before is committed. Sent to the members of the new epoch and of the old one, and as
- * the answer to any message of an earlier epoch and to {@link GetEpoch}. What the paper
- * calls NEWEPOCH is the same to a replica; clients get {@link GroupFound}.
+ * STARTEPOCH (§7.1): a new epoch has started, because the reconfiguration that ends the
+ * previous one is committed. Sent to the members of both epochs, and in response to
+ * {@link GetEpoch} or to any message from an earlier epoch. Between replicas it also
+ * serves as the paper's NEWEPOCH. Clients receive {@link GroupFound} instead.
  *
  * @param header the sender, in the new epoch
- * @param membership the new and the old configuration, and how the epoch begins
- * @param history the viewstamps of the log up to the reconfiguration; all of it is
+ * @param membership the new and old configurations, and the initial state of the epoch
+ * @param history the viewstamps of the log up to the reconfiguration, all of which is
  * committed
  */
 public record StartEpoch(Header header, Membership membership, History history) implements PeerMessage {

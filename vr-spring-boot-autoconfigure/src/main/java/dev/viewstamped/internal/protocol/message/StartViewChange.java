@@ -5,8 +5,9 @@ package dev.viewstamped.internal.protocol.message;
  * pre-vote), or the announcement that the sender has moved to the new view after a quorum
  * voted for it.
  *
- * @param header the sender; its view is the one to leave, or the one entered
- * @param entered which of the two
+ * @param header the sender, with the view that it votes to leave or the view that it has
+ * entered
+ * @param entered {@code true} for an announcement, {@code false} for a pre-vote
  */
 public record StartViewChange(Header header, boolean entered) implements PeerMessage {
 

@@ -1,6 +1,5 @@
 /**
- * The messages of the protocol, one record each, named as in the paper, and the values
- * that they are made of.
+ * The messages of the protocol. Each is a record, named as in the paper.
  */
 @NullMarked
 package dev.viewstamped.internal.protocol.message;

@@ -5,13 +5,13 @@ import dev.viewstamped.Viewstamp;
 /**
  * Identity of a checkpoint (§5.1).
  *
- * @param viewstamp identity of the last entry whose effects are in it
- * @param digest digest of its root page, and so of all that it holds
+ * @param viewstamp the viewstamp of the last entry that the checkpoint includes
+ * @param digest the digest of its root page, which covers its entire content
  */
 public record CheckpointId(Viewstamp viewstamp, Digest digest) {
 
 	/**
-	 * The op-number up to which the checkpoint holds the effects of the log.
+	 * Return the op-number of the last entry that the checkpoint includes.
 	 * @return the op-number
 	 */
 	public long opNumber() {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The members of the group in one epoch (VR Revisited §7).
  *
- * @param epoch the configuration's number, 0 for the first
- * @param members the members, by ascending member id
+ * @param epoch the number of the configuration, starting at 0
+ * @param members the members, ordered by member ID
  */
 public record Configuration(long epoch, List<Member> members) {
 
@@ -28,35 +28,35 @@ public record Configuration(long epoch, List<Member> members) {
 	}
 
 	/**
-	 * Number of members: the paper's K.
-	 * @return the size
+	 * Return the number of members, which the paper calls K.
+	 * @return the number of members
 	 */
 	public int size() {
 		return this.members.size();
 	}
 
 	/**
-	 * The member that is primary in a view.
+	 * Return the primary of the given view.
 	 * @param view the view
-	 * @return its member id
+	 * @return the member ID of the primary
 	 */
 	public int primary(long view) {
 		return this.members.get((int) (view % this.members.size())).memberId();
 	}
 
 	/**
-	 * Whether the id is that of a member.
-	 * @param memberId the id
-	 * @return {@code true} if it is
+	 * Return whether the given ID belongs to a member.
+	 * @param memberId the member ID
+	 * @return {@code true} if this configuration contains the member
 	 */
 	public boolean contains(int memberId) {
 		return member(memberId) != null;
 	}
 
 	/**
-	 * Find a member.
-	 * @param memberId its id
-	 * @return the member; {@code null} if there is none
+	 * Find a member by ID.
+	 * @param memberId the member ID
+	 * @return the member, or {@code null} if there is none
 	 */
 	public @Nullable Member member(int memberId) {
 		for (Member member : this.members) {
@@ -68,8 +68,8 @@ public record Configuration(long epoch, List<Member> members) {
 	}
 
 	/**
-	 * The greatest member id.
-	 * @return the id of the last member
+	 * Return the highest member ID.
+	 * @return the ID of the last member
 	 */
 	public int maxMemberId() {
 		return this.members.get(this.members.size() - 1).memberId();

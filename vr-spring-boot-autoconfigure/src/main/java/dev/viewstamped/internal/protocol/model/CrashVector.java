@@ -4,9 +4,9 @@ import java.util.Arrays;
 
 /**
  * The highest known incarnation (restart count) of each member, used to discard messages
- * that a member sent before it crashed and lost its state. Quorums that are used to learn
- * state or promises must be consistent with one another's vectors (Michael, Ports,
- * Sharma, Szekeres: Recovering Shared Objects Without Stable Storage, DISC 2017).
+ * that a member sent before it crashed and lost its state. The responses in a quorum that
+ * is used to learn state or votes must be consistent with one another's vectors (Michael,
+ * Ports, Sharma, Szekeres: Recovering Shared Objects Without Stable Storage, DISC 2017).
  */
 public final class CrashVector {
 
@@ -17,8 +17,8 @@ public final class CrashVector {
 	}
 
 	/**
-	 * A vector of the given incarnations.
-	 * @param incarnations the incarnation of each member id
+	 * Create a vector from the given incarnations.
+	 * @param incarnations the incarnations, indexed by member ID
 	 * @return the vector
 	 */
 	public static CrashVector of(long... incarnations) {
@@ -26,16 +26,16 @@ public final class CrashVector {
 	}
 
 	/**
-	 * The incarnation known of a member.
-	 * @param memberId the member
-	 * @return its incarnation, 0 if nothing is known
+	 * Return the known incarnation of a member.
+	 * @param memberId the member ID
+	 * @return the incarnation, or 0 if none is known
 	 */
 	public long get(int memberId) {
 		return (memberId < this.incarnations.length) ? this.incarnations[memberId] : 0;
 	}
 
 	/**
-	 * Length of the vector: one more than the greatest member id in it.
+	 * Return the length of the vector, which is one more than its highest member ID.
 	 * @return the length
 	 */
 	public int length() {
@@ -43,9 +43,9 @@ public final class CrashVector {
 	}
 
 	/**
-	 * The elementwise maximum of two vectors.
+	 * Return the element-wise maximum of this vector and another.
 	 * @param other the other vector
-	 * @return the merged vector; this one if the other adds nothing
+	 * @return the merged vector, or this instance if nothing changes
 	 */
 	public CrashVector merge(CrashVector other) {
 		CrashVector result = this;
@@ -56,10 +56,11 @@ public final class CrashVector {
 	}
 
 	/**
-	 * This vector with at least the given incarnation of a member.
-	 * @param memberId the member
-	 * @param incarnation the incarnation heard of
-	 * @return a vector; this one if it knows that incarnation or a later one
+	 * Return a vector in which the member has at least the given incarnation.
+	 * @param memberId the member ID
+	 * @param incarnation the observed incarnation
+	 * @return the updated vector, or this instance if it already has that incarnation or
+	 * a later one
 	 */
 	public CrashVector with(int memberId, long incarnation) {
 		if (get(memberId) >= incarnation) {

@@ -11,7 +11,7 @@ package dev.viewstamped.internal.protocol.model;
 public record Digest(long first, long second, long third, long fourth) {
 
 	/**
-	 * The digest in 64 hex digits.
+	 * Return the digest as 64 hexadecimal digits.
 	 */
 	@Override
 	public String toString() {

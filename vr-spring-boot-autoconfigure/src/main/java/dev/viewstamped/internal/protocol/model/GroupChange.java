@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
  * of each member.
  *
  * @param epoch the epoch
- * @param phase where the change is
- * @param members the members of the epoch, those that are to come, and those that were
- * replaced
- * @param waitingFor what the change waits for, as people read it; {@code null} if for
- * nothing
+ * @param phase the phase of the reconfiguration
+ * @param members the current, prospective and replaced members
+ * @param waitingFor a human-readable description of what the reconfiguration is waiting
+ * for, or {@code null} if it is not waiting
  */
 public record GroupChange(long epoch, Phase phase, List<MemberProgress> members, @Nullable String waitingFor) {
 
@@ -22,35 +21,36 @@ public record GroupChange(long epoch, Phase phase, List<MemberProgress> members,
 	}
 
 	/**
-	 * Where a change is.
+	 * The phase of a reconfiguration.
 	 */
 	public enum Phase {
 
-		/** There was no change since the group was formed. */
+		/** The group has not been reconfigured since bootstrap. */
 		NONE,
 
-		/** New members fetch the state. */
+		/** The new members are fetching the state. */
 		WARMING,
 
-		/** The reconfiguration is in the log and not known to be committed. */
+		/** The reconfiguration is in the log but is not known to be committed. */
 		COMMITTING,
 
-		/** The new epoch has begun, and CHECKEPOCH was not executed in it yet. */
+		/** The new epoch has started, but CHECKEPOCH has not been applied in it yet. */
 		TRANSITIONING,
 
-		/** CHECKEPOCH was executed in the epoch. */
+		/** CHECKEPOCH has been applied in the epoch. */
 		COMPLETE
 
 	}
 
 	/**
-	 * How far a member is.
+	 * The progress of one member.
 	 *
-	 * @param memberId its id
-	 * @param address its address
-	 * @param state {@code member}, {@code standby}, {@code warming},
-	 * {@code transitioning}, {@code replaced}, {@code unreachable}
-	 * @param lag ops that it has not acknowledged; -1 if unknown
+	 * @param memberId the member ID
+	 * @param address the member's address
+	 * @param state one of {@code member}, {@code standby}, {@code warming},
+	 * {@code transitioning}, {@code replaced} or {@code unreachable}
+	 * @param lag the number of entries that the member has not acknowledged, or -1 if
+	 * unknown
 	 */
 	public record MemberProgress(int memberId, String address, String state, long lag) {
 

@@ -1,9 +1,10 @@
 package dev.viewstamped.internal.protocol.model;
 
 /**
- * Estimates the heap that a payload takes, for the bounds of logs and queues. G1 gives an
- * array of more than half a region whole regions. The estimate assumes regions of 1 MB,
- * which heaps of up to 2 GB have, whatever the collector.
+ * Estimates the heap usage of a payload, for the size limits of logs and queues. G1
+ * allocates whole regions to an array that is larger than half a region. Regardless of
+ * the actual collector, the estimate assumes 1 MB regions, which G1 uses for heaps of up
+ * to 2 GB.
  */
 public final class HeapSize {
 
@@ -15,9 +16,10 @@ public final class HeapSize {
 	}
 
 	/**
-	 * Estimate the heap that a byte array takes.
+	 * Estimate the heap usage of a byte array.
 	 * @param length the length of the array
-	 * @return the length, or the size of the regions that it needs
+	 * @return the length or, for a large array, the total size of the regions that it
+	 * occupies
 	 */
 	public static long ofArray(int length) {
 		long bytes = (long) ARRAY_HEADER_BYTES + length;

@@ -7,21 +7,22 @@ import dev.viewstamped.Viewstamp;
 
 /**
  * Compact form of a log's viewstamps: for each view that added entries, the last
- * op-number that it added. It stands where the paper sends the log itself (§4.2, §5.3):
- * two histories tell the op-number up to which two logs are the same, and entries are
- * pulled by op-number. The 1988 paper knew the idea under this name.
+ * op-number that it added. A history is sent where the paper sends the log itself (§4.2,
+ * §5.3). Comparing two histories yields the op-number up to which the two logs match, and
+ * the remaining entries are then fetched by op-number. The name comes from the 1988
+ * paper.
  * <p>
- * A history need not reach back to the first entry. What is before its beginning is in a
- * checkpoint (§5.1), so it is committed, and in every log that a later view can have.
+ * A history need not reach back to the first entry. Earlier entries are covered by a
+ * checkpoint (§5.1), so they are committed and are part of the log of every later view.
  *
- * @param begin identity of the entry after which the history begins,
- * {@link Viewstamp#ZERO} if it is that of the whole log
- * @param runs the runs after that entry by ascending op-number
+ * @param begin the viewstamp of the entry that precedes the history, or
+ * {@link Viewstamp#ZERO} if the history covers the whole log
+ * @param runs the runs after that entry, ordered by op-number
  */
 public record History(Viewstamp begin, List<Run> runs) {
 
 	/**
-	 * Of an empty log.
+	 * The history of an empty log.
 	 */
 	public static final History EMPTY = new History(List.of());
 
@@ -49,7 +50,7 @@ public record History(Viewstamp begin, List<Run> runs) {
 		for (int i = 0; i < runs.size(); i++) {
 			Run run = runs.get(i);
 			Viewstamp before = (i == 0) ? begin : runs.get(i - 1).viewstamp(runs.get(i - 1).lastOpNumber());
-			// The view of the entry before the beginning may have added more
+			// The first run may continue the view of the entry that precedes the history
 			boolean ascends = run.epoch() > before.epoch() || (run.epoch() == before.epoch()
 					&& (run.view() > before.view() || (i == 0 && run.view() == before.view())));
 			if (!ascends || run.lastOpNumber() <= before.opNumber()) {
@@ -60,26 +61,27 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * The history of a log from its first entry on.
-	 * @param runs the runs by ascending op-number; empty for an empty log
+	 * Create the history of a log that starts at its first entry.
+	 * @param runs the runs, ordered by op-number; empty for an empty log
 	 */
 	public History(List<Run> runs) {
 		this(Viewstamp.ZERO, runs);
 	}
 
 	/**
-	 * Op-number of the last entry.
-	 * @return the op-number, 0 for an empty log
+	 * Return the op-number of the last entry.
+	 * @return the op-number, or 0 for an empty log
 	 */
 	public long opNumber() {
 		return this.runs.isEmpty() ? this.begin.opNumber() : this.runs.get(this.runs.size() - 1).lastOpNumber();
 	}
 
 	/**
-	 * The viewstamp at an op-number.
-	 * @param opNumber an op-number from that of {@link #begin()} to {@link #opNumber()}
-	 * @return the viewstamp, {@link Viewstamp#ZERO} at 0
-	 * @throws IllegalArgumentException if it is not known
+	 * Return the viewstamp at the given op-number.
+	 * @param opNumber an op-number between that of {@link #begin()} and
+	 * {@link #opNumber()}, inclusive
+	 * @return the viewstamp, which is {@link Viewstamp#ZERO} at op-number 0
+	 * @throws IllegalArgumentException if the op-number is outside this history
 	 */
 	public Viewstamp viewstamp(long opNumber) {
 		if (opNumber < this.begin.opNumber() || opNumber > opNumber()) {
@@ -89,20 +91,20 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * Whether the entry is known to belong to the log of this history.
-	 * @param entry an entry
-	 * @return {@code true} if the viewstamps agree; {@code false} for entries before the
-	 * beginning
+	 * Return whether the entry is known to be in the log that this history describes.
+	 * @param entry the entry
+	 * @return {@code true} if the viewstamps match; always {@code false} for entries
+	 * before the start of this history
 	 */
 	public boolean contains(Entry entry) {
 		return contains(entry.viewstamp());
 	}
 
 	/**
-	 * Whether an entry is known to belong to the log of this history.
-	 * @param viewstamp identity of the entry
-	 * @return {@code true} if the viewstamps agree; {@code false} for entries before the
-	 * beginning
+	 * Return whether an entry is known to be in the log that this history describes.
+	 * @param viewstamp the viewstamp of the entry
+	 * @return {@code true} if the viewstamps match; always {@code false} for entries
+	 * before the start of this history
 	 */
 	public boolean contains(Viewstamp viewstamp) {
 		long opNumber = viewstamp.opNumber();
@@ -110,10 +112,10 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * The op-number up to which two logs are known to be the same.
+	 * Return the op-number up to which two logs are known to match.
 	 * @param other the history of the other log
-	 * @return the last op-number at which the viewstamps agree; 0 if at none, or if one
-	 * history begins where the other has ended or has another entry
+	 * @return the last op-number at which the viewstamps match. This is 0 if there is
+	 * none, or if one history does not contain the entry at which the other starts
 	 */
 	public long commonWith(History other) {
 		Viewstamp later = (this.begin.opNumber() > other.begin.opNumber()) ? this.begin : other.begin;
@@ -140,12 +142,13 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * The op-number up to which this log and another are the same, where a part of this
-	 * one is known to be committed.
-	 * @param other the history of the other log, which is that of a later view
-	 * @param committed op-number up to which this log is known to be committed
-	 * @return as in {@link #commonWith(History)}; but {@code committed} if the other
-	 * history begins after that and does not tell more: what is committed is in both
+	 * Return the op-number up to which this log matches another, given that a prefix of
+	 * this log is known to be committed.
+	 * @param other the history of the other log, which belongs to a later view
+	 * @param committed the op-number up to which this log is known to be committed
+	 * @return the same as {@link #commonWith(History)}, but at least {@code committed} if
+	 * the other history starts after that op-number, since committed entries are in both
+	 * logs
 	 */
 	public long commonWith(History other, long committed) {
 		long common = commonWith(other);
@@ -153,9 +156,10 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * This history without what comes after an entry.
-	 * @param opNumber an op-number from that of {@link #begin()} to {@link #opNumber()}
-	 * @return the history up to it
+	 * Return this history truncated after the given op-number.
+	 * @param opNumber an op-number between that of {@link #begin()} and
+	 * {@link #opNumber()}, inclusive
+	 * @return the truncated history
 	 */
 	public History upTo(long opNumber) {
 		if (opNumber == opNumber()) {
@@ -171,9 +175,9 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * This history with a beginning so late that it has few runs.
-	 * @param maxRuns how many runs at most
-	 * @return the history of the latest entries
+	 * Return this history limited to its most recent runs.
+	 * @param maxRuns the maximum number of runs
+	 * @return the history of the most recent entries
 	 */
 	public History latest(int maxRuns) {
 		int dropped = this.runs.size() - maxRuns;
@@ -185,7 +189,8 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	/**
-	 * Index of the first run that reaches an op-number; the number of runs if none does.
+	 * Return the index of the first run that reaches the op-number, or the number of runs
+	 * if none does.
 	 */
 	private int runOf(long opNumber) {
 		int low = 0;

@@ -1,10 +1,10 @@
 package dev.viewstamped.internal.protocol.model;
 
 /**
- * A member of the group: its id and its address.
+ * A member of the group: its ID and its address.
  *
- * @param memberId a small number, assigned by the group and never reused
- * @param address where the member is reached; an attribute, not its identity
+ * @param memberId a small number that the group assigns and never reuses
+ * @param address the member's address, which is an attribute and not part of its identity
  */
 public record Member(int memberId, String address) {
 

@@ -8,21 +8,21 @@ import dev.viewstamped.Viewstamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members and standbys of the group, with the members of the epoch before (§7): a
- * function of the executed log, and so the same at all replicas that have executed as
- * much; a part of every checkpoint.
+ * The members and standbys of the group, and the members of the previous epoch (§7). The
+ * membership is a function of the applied log, so it is identical on all replicas that
+ * have applied the same entries. It is part of every checkpoint.
  *
  * @param configuration the members of the latest epoch
- * @param incarnations the life of each member with which the epoch began, in the order of
- * the members: only exactly that life may enter view 0 of the epoch without recovery
- * @param oldConfiguration the members of the epoch before; {@code null} in epoch 0
- * @param epochStart viewstamp of the reconfiguration that ended the epoch before, which
- * is the last op of that epoch; zero in epoch 0
- * @param standbys replicas that follow without a vote, by ascending id
- * @param nextMemberId the id that the next newcomer gets
- * @param checkedEpoch the latest epoch in which CHECKEPOCH (§7.3) was executed: a quorum
- * of its members was normal in it
- * @param versions what the group has agreed that all its members do alike
+ * @param incarnations the incarnation of each member at the start of the epoch, in member
+ * order. Only that exact incarnation may enter view 0 of the epoch without recovery
+ * @param oldConfiguration the members of the previous epoch, or {@code null} in epoch 0
+ * @param epochStart the viewstamp of the reconfiguration that was the last entry of the
+ * previous epoch, or zero in epoch 0
+ * @param standbys the non-voting replicas, ordered by ID
+ * @param nextMemberId the ID for the next process that joins
+ * @param checkedEpoch the latest epoch in which CHECKEPOCH (§7.3) was applied, which
+ * shows that a quorum of its members had normal status
+ * @param versions the versions that the group has agreed to use
  */
 public record Membership(Configuration configuration, List<Long> incarnations, @Nullable Configuration oldConfiguration,
 		Viewstamp epochStart, List<Standby> standbys, int nextMemberId, long checkedEpoch, Versions versions) {
@@ -37,9 +37,8 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * The membership of a group that was formed by the members of its first
-	 * configuration.
-	 * @param first the first configuration
+	 * Create the membership of a newly bootstrapped group.
+	 * @param first the initial configuration
 	 * @return the membership
 	 */
 	public static Membership first(Configuration first) {
@@ -48,9 +47,9 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * This membership with other versions.
-	 * @param agreed what the group has agreed on
-	 * @return the membership
+	 * Return a copy of this membership with the given versions.
+	 * @param agreed the versions that the group has agreed on
+	 * @return the new membership
 	 */
 	public Membership withVersions(Versions agreed) {
 		return new Membership(this.configuration, this.incarnations, this.oldConfiguration, this.epochStart,
@@ -58,7 +57,7 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * The epoch.
+	 * Return the current epoch.
 	 * @return the number of the latest configuration
 	 */
 	public long epoch() {
@@ -78,10 +77,10 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * The life of a replica that the group counts on.
-	 * @param memberId the id of a member or of a standby
-	 * @return the incarnation of a member that may enter the epoch without recovery, or
-	 * of the latest process of a standby; -1 if the id has no place
+	 * Return the incarnation that the group has recorded for a replica.
+	 * @param memberId the ID of a member or a standby
+	 * @return for a member, the incarnation that may enter the epoch without recovery;
+	 * for a standby, that of its latest process; or -1 if the ID belongs to neither
 	 */
 	public long incarnation(int memberId) {
 		List<Member> members = this.configuration.members();
@@ -95,8 +94,9 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * The members of the epoch before that take no part in this one.
-	 * @return their ids
+	 * Return the members of the previous epoch that are neither members nor standbys in
+	 * this one.
+	 * @return their member IDs
 	 */
 	public Set<Integer> replaced() {
 		Set<Integer> replaced = new TreeSet<>();
@@ -109,9 +109,9 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * The standby at an address.
+	 * Find the standby at the given address.
 	 * @param address the address
-	 * @return the standby; {@code null} if there is none
+	 * @return the standby, or {@code null} if there is none
 	 */
 	public @Nullable Standby standbyAt(String address) {
 		for (Standby standby : this.standbys) {
@@ -123,9 +123,9 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * The standby of an id.
-	 * @param memberId the id
-	 * @return the standby; {@code null} if there is none
+	 * Find the standby with the given ID.
+	 * @param memberId the ID
+	 * @return the standby, or {@code null} if there is none
 	 */
 	public @Nullable Standby standby(int memberId) {
 		for (Standby standby : this.standbys) {

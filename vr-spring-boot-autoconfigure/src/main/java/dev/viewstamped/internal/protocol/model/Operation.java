@@ -1,46 +1,46 @@
 package dev.viewstamped.internal.protocol.model;
 
 /**
- * Type of a request that is written to the log, such as a command or a change of the
- * membership.
+ * The type of a request that is written to the log, such as a command or a membership
+ * change.
  */
 public enum Operation {
 
 	/**
-	 * Open a session; the entry's op-number becomes the session.
+	 * Open a session. The op-number of the entry identifies the session.
 	 */
 	REGISTER,
 
 	/**
-	 * Call up the service.
+	 * Invoke the service.
 	 */
 	COMMAND,
 
 	/**
-	 * Nothing but to forget the replies that the client has seen.
+	 * Discard the cached replies that the client has received. Has no other effect.
 	 */
 	ACKNOWLEDGE,
 
 	/**
-	 * Take a newcomer among the standbys (§7.5). Made by the primary.
+	 * Admit a joining process as a standby (§7.5). Created by the primary.
 	 */
 	ADMIT,
 
 	/**
-	 * End the epoch (RECONFIGURATION, §7.1): its last entry. Made by the primary on an
-	 * operator's word.
+	 * End the epoch (RECONFIGURATION, §7.1). This is the last entry of the epoch, and the
+	 * primary creates it at an operator's request.
 	 */
 	RECONFIGURE,
 
 	/**
-	 * Show that a quorum of the epoch's members is normal (CHECKEPOCH, §7.3). Made by the
-	 * primary of each epoch but the first.
+	 * Show that a quorum of the epoch's members has normal status (CHECKEPOCH, §7.3).
+	 * Created by the primary of every epoch except the first.
 	 */
 	CHECK_EPOCH,
 
 	/**
-	 * Agree on newer {@link Versions}. Made by the primary once all members can do them;
-	 * replicas of protocol version 9 do not know it.
+	 * Agree on newer {@link Versions}. Created by the primary once all members support
+	 * them. Replicas on protocol version 9 do not support this operation.
 	 */
 	UPGRADE
 

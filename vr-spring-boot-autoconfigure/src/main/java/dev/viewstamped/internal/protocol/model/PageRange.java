@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * A range of sibling pages in a checkpoint's Merkle tree, as requested in state transfer.
  *
- * @param path the child to go to at each level, from the root page down to the page above
- * them; empty for the root page itself, which is child 0 of nothing
- * @param from the first of them
- * @param to the child after the last one
+ * @param path the child index at each level, from the root page down to the parent of the
+ * range. Empty for the root page itself, which counts as child 0 of an imaginary parent
+ * @param from the index of the first page, inclusive
+ * @param to the end index, exclusive
  */
 public record PageRange(List<Integer> path, int from, int to) {
 

@@ -2,19 +2,20 @@ package dev.viewstamped.internal.protocol.model;
 
 /**
  * A protocol version and an application feature level, as negotiated in rolling upgrades.
- * A process has the newest that it is able to do; the group has those that it has agreed
- * on, which only rise.
+ * For a process, these are the newest versions that it supports. For the group, they are
+ * the agreed versions, which only ever increase.
  *
- * @param protocol the version of the protocol, which covers log entries, checkpoints and
- * files too
- * @param level the level of the application; 0 unless it declares one
+ * @param protocol the protocol version, which also covers log entries, checkpoints and
+ * files
+ * @param level the application's feature level, which is 0 unless the application
+ * declares one
  */
 public record Versions(int protocol, int level) {
 
-	/** The oldest version of the protocol that is still spoken. */
+	/** The oldest protocol version that this build supports. */
 	public static final int OLDEST_PROTOCOL = 9;
 
-	/** The newest version of the protocol that this build speaks. */
+	/** The newest protocol version that this build supports. */
 	public static final int NEWEST_PROTOCOL = 12;
 
 	/** The versions of an empty log. */
@@ -26,27 +27,27 @@ public record Versions(int protocol, int level) {
 	}
 
 	/**
-	 * Whether a process that can do these can do others too.
-	 * @param others what is asked for
-	 * @return {@code true} if none of them is newer
+	 * Return whether a process that supports these versions also supports the given ones.
+	 * @param others the required versions
+	 * @return {@code true} if neither required version is newer than its counterpart here
 	 */
 	public boolean cover(Versions others) {
 		return this.protocol >= others.protocol && this.level >= others.level;
 	}
 
 	/**
-	 * What two can do together.
-	 * @param others what the other one can do
-	 * @return the older one of each
+	 * Return the newest versions that two processes both support.
+	 * @param others the versions that the other process supports
+	 * @return the component-wise minimum
 	 */
 	public Versions common(Versions others) {
 		return new Versions(Math.min(this.protocol, others.protocol), Math.min(this.level, others.level));
 	}
 
 	/**
-	 * The newer one of each.
-	 * @param others other versions
-	 * @return versions that cover both
+	 * Return the component-wise maximum of these versions and the given ones.
+	 * @param others the other versions
+	 * @return the oldest versions that cover both
 	 */
 	public Versions union(Versions others) {
 		return new Versions(Math.max(this.protocol, others.protocol), Math.max(this.level, others.level));

@@ -77,7 +77,8 @@ final class Conditions {
 
 	private Condition withoutQuorum(int missing) {
 		List<Integer> blank = this.protocols.liveness.blank();
-		// The primary's log is the others' to recover from, as long as its view lasts
+		// The other members can recover from the primary's log for as long as its view
+		// lasts
 		boolean hasPrimary = this.state.isNormal() && !blank.contains(this.state.primary());
 		if (this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary), this.state.commitNumber());
@@ -135,7 +136,10 @@ final class Conditions {
 		return null;
 	}
 
-	/** Half of a group of even size can begin no view, if its primary has no state. */
+	/**
+	 * Return how many members must have state. In a group of even size, half of the
+	 * members are not enough to start a new view when the primary has lost its state.
+	 */
 	private int neededWithState(boolean hasPrimary) {
 		return hasPrimary ? this.state.quorums().neededOthersToRecover() : this.state.quorums().needed();
 	}

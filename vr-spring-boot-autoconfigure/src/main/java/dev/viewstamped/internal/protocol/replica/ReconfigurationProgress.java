@@ -17,8 +17,8 @@ import dev.viewstamped.internal.protocol.replica.epoch.WarmUp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the progress of the latest reconfiguration, as far as this replica knows. That
- * it is complete is known from CHECKEPOCH (§7.3) and never guessed.
+ * Reports the progress of the latest reconfiguration, as known to this replica.
+ * Completion is established by CHECKEPOCH (§7.3) and is never guessed.
  */
 final class ReconfigurationProgress {
 

@@ -21,9 +21,10 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of the group: the entry point of the protocol. It knows no thread, clock or
- * socket: inputs go in, messages and up-calls come out through ports, and the same inputs
- * give the same outputs. Not thread-safe: the loop that owns it makes one call at a time.
+ * One replica of the group, and the entry point of the protocol. It uses no threads,
+ * clocks or sockets directly. It consumes inputs and emits messages and up-calls through
+ * ports, and the same inputs always produce the same outputs. Not thread-safe: the event
+ * loop that owns it makes one call at a time.
  */
 public final class Replica {
 
@@ -72,8 +73,9 @@ public final class Replica {
 	}
 
 	/**
-	 * Begin: go on from what an earlier process has left in the storage, or else form a
-	 * group with the other members, or recover the state from them.
+	 * Start the replica. It resumes from the state that an earlier process left in the
+	 * storage. If there is none, it bootstraps a group with the other members or recovers
+	 * the state from them.
 	 */
 	public void start() {
 		this.state.readClock();
@@ -86,12 +88,13 @@ public final class Replica {
 		}
 		this.state.participants().updatePeers();
 		tick();
-		// Nobody could be heard while the storage was read
+		// Reset the failure detector, since no messages could be received while the
+		// storage was being read
 		this.protocols.liveness.forget();
 	}
 
 	/**
-	 * A message from another member, proven to be its sender.
+	 * Handle a message from another member, whose identity has been authenticated.
 	 * @param message the message
 	 */
 	public void onMessage(PeerMessage message) {
@@ -103,8 +106,8 @@ public final class Replica {
 	}
 
 	/**
-	 * A message from a client.
-	 * @param origin where the answer goes
+	 * Handle a message from a client.
+	 * @param origin the connection to send the response to
 	 * @param message the message
 	 */
 	public void onClientMessage(long origin, ClientMessage message) {
@@ -115,8 +118,8 @@ public final class Replica {
 	}
 
 	/**
-	 * The link of a client was closed.
-	 * @param origin the link
+	 * Handle the closing of a client's connection.
+	 * @param origin the connection
 	 */
 	public void onClientClosed(long origin) {
 		this.protocols.routes.forget(origin);
@@ -125,10 +128,11 @@ public final class Replica {
 	}
 
 	/**
-	 * The link to a member was lost, and no process listens at its address any more. A
-	 * hint that saves waiting: if the member is the primary, this replica votes to leave
-	 * its view at once, unless the primary is heard again.
-	 * @param memberId the member
+	 * Handle a hint that the connection to a member was lost and no process listens at
+	 * its address any more. The hint speeds up failover: if the member is the primary,
+	 * this replica votes for a view change without waiting for the timeout, unless it
+	 * receives another message from the primary.
+	 * @param memberId the member ID
 	 */
 	public void onPeerGone(int memberId) {
 		if (this.state.status() != Status.STOPPED) {
@@ -138,10 +142,11 @@ public final class Replica {
 	}
 
 	/**
-	 * A replica has made a link that is not among those that messages are exchanged with:
-	 * if it was replaced, it may not know. If this replica has no state or misses a
-	 * quorum, it is the other one that may know of a group, and is dialled to tell.
-	 * @param stranger the other one, with an empty address if it has said none
+	 * Handle a connection from a replica that is not a known peer. That replica may have
+	 * been replaced without knowing it. Conversely, if this replica has no state or lacks
+	 * a quorum, the other replica may know the group's location, so this replica connects
+	 * to it to find out.
+	 * @param stranger the other replica, with an empty address if it did not announce one
 	 */
 	public void onStranger(Member stranger) {
 		if (this.state.status() != Status.STOPPED) {
@@ -257,9 +262,9 @@ public final class Replica {
 	}
 
 	/**
-	 * The storage has made durable what was handed over until a flush. Never called from
-	 * within a call to the storage.
-	 * @param sequence the number that the flush returned
+	 * Handle the notification that all writes up to a flush are durable. Never called
+	 * from within a call to the storage.
+	 * @param sequence the sequence number that the flush returned
 	 */
 	public void onStored(long sequence) {
 		if (this.state.status() != Status.STOPPED) {
@@ -270,8 +275,8 @@ public final class Replica {
 	}
 
 	/**
-	 * The loop did not run for longer than the view-change timeout: what the replica
-	 * believes of the others may be long outdated.
+	 * Handle a pause of the event loop that exceeded the view-change timeout. The
+	 * replica's knowledge of the other members may now be stale.
 	 */
 	public void onGap() {
 		this.state.readClock();
@@ -283,12 +288,14 @@ public final class Replica {
 	}
 
 	/**
-	 * Whether this life cannot go on and another one could: the group has gone to a later
-	 * epoch in which this life has no place, since it is not the one with which the epoch
-	 * began, or has no state. The owner of this replica ends this life and begins one
-	 * with {@link ReplicaOptions#inGroup}, if its address is among the members there.
-	 * Asked after each input.
-	 * @return where the group is now; {@code null} while this life goes on
+	 * Return the group's current location if this incarnation cannot take part in the
+	 * latest epoch, either because the epoch started with a different incarnation or
+	 * because this one has no state.
+	 * <p>
+	 * The runtime checks this after every input. If the local address is still a member,
+	 * it stops this replica and starts a new incarnation with
+	 * {@link ReplicaOptions#inGroup}.
+	 * @return the location, or {@code null} if this incarnation can continue
 	 */
 	public @Nullable GroupLocation relocation() {
 		GroupLocation location = this.protocols.epochs.relocation();
@@ -296,9 +303,9 @@ public final class Replica {
 	}
 
 	/**
-	 * Give the role of the primary to a backup that is up to date, if this replica has
-	 * it: it begins the view change itself, so that nobody waits for a time-out. Nothing
-	 * happens if it is not the primary or no backup is in contact.
+	 * Transfer leadership to an up-to-date backup. The primary starts the view change
+	 * itself, so the backups need not wait for a timeout. Has no effect if this replica
+	 * is not the primary or no backup is reachable.
 	 */
 	public void handOver() {
 		if (this.state.status() != Status.STOPPED) {
@@ -308,24 +315,24 @@ public final class Replica {
 	}
 
 	/**
-	 * The application is about to stop, as soon as the others can do without this
-	 * replica. They are told, so that members that stop together do not wait for each
-	 * other; nothing else changes.
+	 * Announce that the application will stop as soon as the group can do without this
+	 * replica. This keeps members that stop at the same time from waiting for each other,
+	 * and has no other effect.
 	 */
 	public void stopping() {
 		this.protocols.liveness.stopping();
 	}
 
 	/**
-	 * Stop for good. The replica ignores all further input.
-	 * @param condition why
+	 * Stop the replica permanently. It ignores all further input.
+	 * @param condition the reason for stopping
 	 */
 	public void stop(Condition condition) {
 		this.state.stop(condition);
 	}
 
 	/**
-	 * The replica at this moment.
+	 * Return a report of the replica's current state.
 	 * @return the report
 	 */
 	public ReplicaReport report() {

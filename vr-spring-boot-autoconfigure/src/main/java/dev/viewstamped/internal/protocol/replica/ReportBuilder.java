@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.replica.transfer.CheckpointTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the report of a replica for operators, health and metrics.
+ * Builds the report of a replica for operators, health checks and metrics.
  */
 final class ReportBuilder {
 
@@ -32,8 +32,8 @@ final class ReportBuilder {
 	}
 
 	/**
-	 * The replica at this moment.
-	 * @param condition what keeps it from serving, if anything
+	 * Build a report of the replica's current state.
+	 * @param condition the condition that prevents the replica from serving, if any
 	 */
 	ReplicaReport report(@Nullable Condition condition) {
 		List<PeerReport> peers = new ArrayList<>();

@@ -7,10 +7,10 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inner page of a B+tree, whose children are all of the same height. The key of each
- * separates it from the one before: it is greater than all keys there, and not greater
- * than any below the page itself. When the branch is sealed, the value of each key is the
- * digest of the page (Merkle tree).
+ * An inner page of a B+tree, whose children all have the same height. Each child's key
+ * separates it from the previous child. The key is greater than all keys in the previous
+ * child, and not greater than any key in the child itself. Once the branch is sealed, the
+ * value of each key is the child's digest, which makes the tree a Merkle tree.
  */
 final class Branch extends Page {
 
@@ -20,8 +20,8 @@ final class Branch extends Page {
 
 	/**
 	 * Create a branch.
-	 * @param digest its digest, if that is known
-	 * @param owner who may change it in place
+	 * @param digest the digest, if known
+	 * @param owner the owner that may modify the branch in place
 	 */
 	Branch(byte[] bytes, @Nullable Digest digest, Page[] children, @Nullable PageOwner owner) {
 		super(bytes, digest, owner);
@@ -29,7 +29,7 @@ final class Branch extends Page {
 	}
 
 	/**
-	 * A branch of two neighbours.
+	 * Create a branch with two adjacent children.
 	 */
 	static Branch of(Page left, byte[] separator, Page right, PageOwner edits) {
 		byte[][] keys = { new byte[0], separator };
@@ -38,7 +38,7 @@ final class Branch extends Page {
 	}
 
 	/**
-	 * Digests of the pages below an encoded branch.
+	 * Return the digests of the children of an encoded branch.
 	 */
 	static Digest[] digests(byte[] page) {
 		Digest[] digests = new Digest[PageBytes.width(page)];
@@ -53,14 +53,14 @@ final class Branch extends Page {
 	}
 
 	/**
-	 * The pages, not to be changed.
+	 * Return the children. The array must not be modified.
 	 */
 	Page[] children() {
 		return this.children;
 	}
 
 	/**
-	 * Which child has a key, if it is there.
+	 * Return the index of the child whose range includes a key.
 	 */
 	int childFor(byte[] key) {
 		int index = PageBytes.find(bytes(), key);
@@ -87,10 +87,11 @@ final class Branch extends Page {
 	}
 
 	/**
-	 * Put a page in the place of a child.
-	 * @param page the page; or, as high as this one, a branch of those that come in its
-	 * place
-	 * @return this branch if it has changed in place; else a new one, possibly too large
+	 * Replace a child.
+	 * @param page the new child, or a branch of the same height as this one whose
+	 * children replace the old child
+	 * @return this branch if it was modified in place, otherwise a new branch that may be
+	 * too large
 	 */
 	Branch with(int index, Page page, PageOwner edits) {
 		if (page == this.children[index]) {
@@ -118,22 +119,23 @@ final class Branch extends Page {
 		return this;
 	}
 
-	/** Join a child with the next one. */
+	/** Merge a child with the next one. */
 	private Branch join(int index, PageOwner edits) {
 		Page left = this.children[index];
 		Page right = this.children[index + 1];
 		Page joined = right.isEmpty() ? left
 				: (left.isEmpty() && left instanceof Leaf) ? right : left.join(right, edits);
 		if (left.isEmpty() && joined instanceof Branch branch && !right.isEmpty()) {
-			// The empty page stays below, where it has the place of the first key
+			// The empty page remains one level down, where it holds the slot of the first
+			// key
 			joined = branch.joinSmall(0, edits);
 		}
 		return splice(index, 2, new Page[] { joined }, new byte[0][], edits);
 	}
 
 	/**
-	 * The first of the new children takes the place, and so the key, of the first that
-	 * goes.
+	 * Replace a range of children. The first new child takes over the slot, and therefore
+	 * the key, of the first removed child.
 	 */
 	private Branch splice(int index, int removed, Page[] added, byte[][] separators, PageOwner edits) {
 		Page[] pages = new Page[this.children.length - removed + added.length];

@@ -2,18 +2,18 @@ package dev.viewstamped.internal.protocol.state;
 
 /**
  * Change notification that a long-polling query subscribes to, so that it runs again when
- * its result may have changed. Belongs to the replica's loop.
+ * its result may have changed. Confined to the replica's event loop.
  */
 public interface ChangeSignal {
 
 	/**
-	 * Have a listener called whenever there may be something to tell.
-	 * @param listener the listener, which only takes note
+	 * Register a listener that is called whenever the result may have changed.
+	 * @param listener the listener, which should do no more than record the notification
 	 */
 	void listen(Runnable listener);
 
 	/**
-	 * Call a listener no more.
+	 * Remove a listener.
 	 * @param listener the listener
 	 */
 	void leave(Runnable listener);

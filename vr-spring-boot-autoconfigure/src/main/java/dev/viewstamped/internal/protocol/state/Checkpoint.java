@@ -16,20 +16,20 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint (VR Revisited §5.1): the state after a log entry, as a Merkle tree of
- * pages. Replicas that have executed the same entries have the same pages and digests.
- * Immutable, and safe for use by any thread.
+ * A checkpoint (VR Revisited §5.1), which is the state after a log entry as a Merkle tree
+ * of pages. Replicas that have applied the same entries have the same pages and digests.
+ * Immutable and thread-safe.
  * <p>
- * The root page is a branch of the snapshot's trees by their names. Before them it has a
- * leaf that tells the format and the entry's viewstamp.
+ * The root page is a branch that holds the snapshot's trees by name. Its first child is a
+ * leaf that holds the format and the entry's viewstamp.
  */
 public final class Checkpoint {
 
 	private static final int ROOT_HEIGHT = 0xFF;
 
 	/**
-	 * Members compare the digests of their checkpoints: a release that changes it must
-	 * not be taken for diverged while others run the one before.
+	 * Members compare the digests of their checkpoints. A release that changes the format
+	 * must not be mistaken for diverged while other members run the previous release.
 	 */
 	private static final String FORMAT = "vr checkpoint 4";
 
@@ -49,10 +49,10 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * Make a checkpoint: encode and digest the pages that no earlier checkpoint has. That
-	 * takes time, so call it on no loop. Others may use the snapshot meanwhile, and the
-	 * maps that it is of may change.
-	 * @param viewstamp identity of the last entry whose effects are in the snapshot
+	 * Take a checkpoint by encoding and digesting the pages that no earlier checkpoint
+	 * contains. This is slow, so do not call it on an event loop. Other threads may use
+	 * the snapshot and modify its source maps in the meantime.
+	 * @param viewstamp the viewstamp of the last entry that the snapshot includes
 	 * @param snapshot the state
 	 * @return the checkpoint
 	 */
@@ -85,8 +85,9 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * A checkpoint of pages that came from elsewhere.
-	 * @throws IllegalStateException if another version of this library has written it
+	 * Create a checkpoint from pages that were received or loaded.
+	 * @throws IllegalStateException if another version of this library wrote the
+	 * checkpoint
 	 */
 	static Checkpoint of(Branch root) {
 		Leaf header = (Leaf) root.child(0);
@@ -107,7 +108,7 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * Identity of the last entry whose effects are in the checkpoint.
+	 * Return the viewstamp of the last entry that the checkpoint covers.
 	 * @return the viewstamp
 	 */
 	public Viewstamp viewstamp() {
@@ -115,7 +116,7 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * The op-number up to which the checkpoint holds the effects of the log.
+	 * Return the op-number of the last entry that the checkpoint covers.
 	 * @return the op-number
 	 */
 	public long opNumber() {
@@ -123,7 +124,7 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * Digest of the root page, and so of all that the checkpoint holds.
+	 * Return the digest of the root page, which covers the entire checkpoint.
 	 * @return the digest
 	 */
 	public Digest digest() {
@@ -131,7 +132,7 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * The state.
+	 * Return the state.
 	 * @return the snapshot
 	 */
 	public Snapshot snapshot() {
@@ -139,8 +140,9 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * How much of the state is in memory for this checkpoint beside earlier ones.
-	 * @return bytes of the pages that were encoded for it; 0 if it came from elsewhere
+	 * Return how much memory this checkpoint uses in addition to earlier ones.
+	 * @return the size of the pages that were encoded for it, or 0 if it was received or
+	 * loaded
 	 */
 	public long newBytes() {
 		return this.newBytes;
@@ -148,10 +150,11 @@ public final class Checkpoint {
 
 	/**
 	 * Find a page.
-	 * @param path the child to go to at each level, to the page above it; empty for the
-	 * root page, which is child 0 of nothing
-	 * @param child which child of the page above it is
-	 * @return its bytes, not to be changed; {@code null} if there is no such page
+	 * @param path the child index at each level down to the page's parent. The root page
+	 * has an empty path and index 0.
+	 * @param child the index of the page in its parent
+	 * @return the bytes of the page, which must not be modified, or {@code null} if there
+	 * is no such page
 	 */
 	public byte @Nullable [] page(List<Integer> path, int child) {
 		Page[] children = { this.root };
@@ -165,23 +168,24 @@ public final class Checkpoint {
 	}
 
 	/**
-	 * Write the checkpoint: its pages from the root page down, each before its children.
-	 * @param out where they go, in small pieces; not closed
-	 * @throws IOException if that fails
+	 * Write the pages of the checkpoint, starting with the root and writing each page
+	 * before its children.
+	 * @param out the target stream, which receives many small writes and is not closed
+	 * @throws IOException if writing fails
 	 */
 	public void write(OutputStream out) throws IOException {
 		CheckpointStream.write(this.root, out);
 	}
 
 	/**
-	 * Read what {@link #write} has written, and verify it.
-	 * @param digest digest of the checkpoint
-	 * @param in where it comes from, in small pieces; read to the end of the checkpoint
-	 * and no further, not closed
+	 * Read and verify a checkpoint that {@link #write} wrote.
+	 * @param digest the expected digest of the checkpoint
+	 * @param in the source stream. It is read in small pieces up to the end of the
+	 * checkpoint, and is not closed.
 	 * @return the checkpoint
-	 * @throws IOException if that fails, or what is read is not the checkpoint
-	 * @throws IllegalStateException if it is, but another version of this library has
-	 * written it
+	 * @throws IOException if reading fails or the data does not match the digest
+	 * @throws IllegalStateException if the data matches but another version of this
+	 * library wrote it
 	 */
 	public static Checkpoint read(Digest digest, InputStream in) throws IOException {
 		return of(new CheckpointStream(in).read(digest));

@@ -13,34 +13,34 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles a checkpoint on the receiving side of a state transfer: tracks which pages of
- * its Merkle tree are missing, and verifies those that arrive. It goes from the root page
- * down, level by level. Each page names the digests of those below it, so that what comes
- * is verified and then used as it is, and what is at hand already is not asked for. Not
- * thread-safe, and does not care which thread calls.
+ * Assembles a checkpoint on the receiving side of a state transfer. Tracks which pages of
+ * the Merkle tree are missing, level by level from the root, and verifies the pages that
+ * arrive. Each page lists the digests of its children, so received pages can be verified
+ * and used as they are, and locally available pages are not requested. Not thread-safe,
+ * but not bound to a particular thread.
  */
 public final class CheckpointAssembly {
 
 	private final Digester digester = new Digester();
 
-	/** Pages below which nothing is missing, of other checkpoints. */
+	/** Complete subtrees from other checkpoints, by digest. */
 	private final Map<Digest, Page> atHand = new HashMap<>();
 
-	/** Has the root page as its only child. */
+	/** The artificial family whose only child is the root page. */
 	private final Family top;
 
-	/** In the order in which their missing children are asked for. */
+	/** Families with missing children, in the order in which those are requested. */
 	private final Queue<Family> families = new ArrayDeque<>();
 
-	/** Which child of the first family is missing. */
+	/** The index of the next missing child in the first family. */
 	private int next;
 
-	/** The part of that child that is here, if it is large. */
+	/** The bytes of that child received so far, if it arrives in parts. */
 	private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
 
 	private @Nullable Checkpoint checkpoint;
 
-	/** Pages that are known to be missing, and may have others below them. */
+	/** The number of known missing pages that may have children. */
 	private long missingBranches;
 
 	private long missingLeaves;
@@ -50,11 +50,10 @@ public final class CheckpointAssembly {
 	private long fetchedBytes;
 
 	/**
-	 * Begin to fetch a checkpoint.
-	 * @param digest its digest
-	 * @param atHand checkpoints from which pages are taken that are the same
-	 * @param earlier what was being fetched before and is not used any more: pages that
-	 * have come for it are taken, too
+	 * Start assembling a checkpoint.
+	 * @param digest the digest of the checkpoint
+	 * @param atHand local checkpoints whose identical pages are reused
+	 * @param earlier an abandoned earlier assembly whose received pages are also reused
 	 */
 	public CheckpointAssembly(Digest digest, List<Checkpoint> atHand, @Nullable CheckpointAssembly earlier) {
 		atHand.forEach((other) -> offer(other.root()));
@@ -68,21 +67,21 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * Neighbours that are missing.
+	 * A range of adjacent missing pages.
 	 *
-	 * @param path where the page above them is, as in {@link Checkpoint#page}
-	 * @param from the first child that is missing
-	 * @param to the child after the last one
+	 * @param path the path of their parent, as in {@link Checkpoint#page}
+	 * @param from the index of the first missing child
+	 * @param to the index after the last missing child
 	 */
 	public record MissingPages(List<Integer> path, int from, int to) {
 
 	}
 
 	/**
-	 * Pages that are known to be missing.
-	 * @param limit how many at most
-	 * @return the pages in the order in which {@link #accept} takes them; empty if none
-	 * is missing
+	 * Return the pages that are known to be missing.
+	 * @param limit the maximum number of pages
+	 * @return the pages in the order in which {@link #accept} expects them, or an empty
+	 * list if none is missing
 	 */
 	public List<MissingPages> missing(int limit) {
 		List<MissingPages> missing = new ArrayList<>();
@@ -106,21 +105,21 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * How many bytes of the first missing page are here already.
-	 * @return the bytes
+	 * Return how much of the first missing page has already been received.
+	 * @return the number of bytes
 	 */
 	public int offset() {
 		return this.begun.size();
 	}
 
 	/**
-	 * Take pages. If one is not what is missing, it and those after it are dropped.
-	 * @param pages the first missing pages in their order, not changed by anyone from now
-	 * on
-	 * @param rest how many bytes of the last one are still to come
-	 * @return how many were of use
-	 * @throws IllegalStateException if another version of this library has written the
-	 * checkpoint; the assembly is of no use any more
+	 * Accept received pages. An unexpected page is dropped, along with all pages after
+	 * it.
+	 * @param pages the first missing pages, in order; must not be modified afterwards
+	 * @param rest the number of bytes of the last page that are still to come
+	 * @return the number of pages accepted
+	 * @throws IllegalStateException if another version of this library wrote the
+	 * checkpoint, after which the assembly is unusable
 	 */
 	public int accept(List<byte[]> pages, int rest) {
 		int useful = 0;
@@ -137,16 +136,16 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * Whether no page is missing.
-	 * @return {@code true} if the checkpoint can be had
+	 * Return whether all pages are present.
+	 * @return {@code true} if the checkpoint is available
 	 */
 	public boolean isComplete() {
 		return this.checkpoint != null;
 	}
 
 	/**
-	 * The checkpoint.
-	 * @return the checkpoint, which has the digest that was asked for
+	 * Return the assembled checkpoint.
+	 * @return the checkpoint, which has the requested digest
 	 * @throws IllegalStateException if pages are missing
 	 */
 	public Checkpoint checkpoint() {
@@ -158,9 +157,10 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * How far the fetch is: for operators. It is 0 until the branches, which come first,
-	 * have told how many pages there are.
-	 * @return about which part of the missing pages has come, from 0 to 1
+	 * Return the progress of the fetch, for operators. It is 0 until the branches, which
+	 * arrive first, have revealed the number of pages.
+	 * @return the approximate fraction of the missing pages that has been received, from
+	 * 0 to 1
 	 */
 	public double progress() {
 		if (isComplete()) {
@@ -170,15 +170,15 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * Bytes of pages that came and were of use: for operators.
-	 * @return the bytes
+	 * Return the size of the pages that were received and accepted, for operators.
+	 * @return the number of bytes
 	 */
 	public long fetchedBytes() {
 		return this.fetchedBytes;
 	}
 
 	/**
-	 * Use a page where it is needed, or those below it if some of them are missing.
+	 * Make the complete subtrees at or below a page available for reuse.
 	 */
 	private boolean offer(@Nullable Page page) {
 		if (page == null) {
@@ -248,7 +248,7 @@ public final class CheckpointAssembly {
 		}
 	}
 
-	/** Go on to the next page that is missing. */
+	/** Advance to the next missing page. */
 	private void skip() {
 		Family family = this.families.peek();
 		while (family != null) {
@@ -271,7 +271,7 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * The pages below one, which come one by one.
+	 * The children of one page, which arrive one at a time.
 	 */
 	private static final class Family {
 
@@ -279,10 +279,10 @@ public final class CheckpointAssembly {
 
 		private final Digest[] digests;
 
-		/** As far as they are here. */
+		/** The children received so far. */
 		private final Page[] pages;
 
-		/** Whether all of them are known to be leaves. */
+		/** Whether all children are known to be leaves. */
 		private final boolean leaves;
 
 		Family(List<Integer> path, Digest[] digests, boolean leaves) {

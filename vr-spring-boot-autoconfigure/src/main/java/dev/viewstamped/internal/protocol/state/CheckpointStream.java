@@ -13,13 +13,13 @@ import dev.viewstamped.internal.protocol.model.Digest;
 
 /**
  * Writes a checkpoint to a byte stream, and reads it back while verifying its digests.
- * The stream holds the pages, each after its length and before its children. They need no
- * decoding. Since each page names the digests of those below it, all are verified with
- * the one digest that whoever reads must know.
+ * Each page is prefixed with its length and followed by its children. The pages need no
+ * decoding. Each page lists the digests of its children, so the root digest, which the
+ * reader must know, verifies them all.
  */
 final class CheckpointStream {
 
-	/** Leaves are verified by several processors, as many at a time. */
+	/** The number of leaves that are collected and then verified in parallel. */
 	private static final int BATCH = 1024;
 
 	private static final int SLICE = 64;

@@ -3,16 +3,16 @@ package dev.viewstamped.internal.protocol.state;
 import java.util.Arrays;
 
 /**
- * The bytes of a large page, in arrays that the garbage collector can move. G1 gives an
- * array of more than half a region whole regions, so a state of 520 KB values would take
- * twice the memory that the quota counts. Immutable.
+ * The bytes of a large page, split into arrays that the garbage collector can move. G1
+ * allocates whole regions to any array larger than half a region, so a state of 520 KB
+ * values would otherwise use twice the memory that the quota counts. Immutable.
  */
 final class ChunkedBytes {
 
-	/** Smaller arrays leave little of a region unused. */
+	/** Smaller arrays waste little of a region. */
 	static final int MIN_BYTES = 256 * 1024;
 
-	/** Larger ones leave little unused as well, and are expensive to join. */
+	/** Larger arrays also waste little, and are expensive to join. */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
 	private static final int CHUNK_BYTES = 32 * 1024;

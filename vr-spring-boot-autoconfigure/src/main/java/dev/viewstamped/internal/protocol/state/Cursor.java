@@ -10,19 +10,19 @@ public final class Cursor {
 	private final byte @Nullable [] toExclusive;
 
 	/**
-	 * The branches above the leaf by their height, and which of their children it is
-	 * below.
+	 * The branches above the current leaf, indexed by height, and the index of the
+	 * current child in each.
 	 */
 	private final Branch[] path;
 
 	private final int[] places;
 
-	/** The leaf, with all that was put into it. */
+	/** The encoded current leaf, including its buffered changes. */
 	private byte[] page = Leaf.EMPTY.bytes();
 
 	private int index;
 
-	/** Index after the last entry of the leaf that is in the range. */
+	/** The index after the leaf's last entry in the range. */
 	private int end;
 
 	Cursor(Page root, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
@@ -34,8 +34,8 @@ public final class Cursor {
 	}
 
 	/**
-	 * Go to the next entry.
-	 * @return {@code false} if there is none in the range
+	 * Advance to the next entry.
+	 * @return {@code false} if the range has no more entries
 	 */
 	public boolean next() {
 		this.index++;
@@ -49,7 +49,7 @@ public final class Cursor {
 	}
 
 	/**
-	 * The key of the entry.
+	 * Return the key of the current entry.
 	 * @return the key
 	 */
 	public byte[] key() {
@@ -57,8 +57,8 @@ public final class Cursor {
 	}
 
 	/**
-	 * The value of the entry, which is made when asked for.
-	 * @return the value, not to be changed
+	 * Return the value of the current entry, which is created on demand.
+	 * @return the value, which must not be modified
 	 */
 	public byte[] value() {
 		return PageBytes.value(this.page, this.index);
@@ -77,7 +77,7 @@ public final class Cursor {
 		return false;
 	}
 
-	/** Go to the place before the first entry that counts. */
+	/** Move to the position before the first entry in the range. */
 	private void descend(Page top, byte @Nullable [] fromInclusive) {
 		Page page = top;
 		while (page instanceof Branch branch) {

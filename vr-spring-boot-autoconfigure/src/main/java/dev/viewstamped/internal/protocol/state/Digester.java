@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.model.Digest;
  */
 final class Digester {
 
-	/** Bytes of a digest. */
+	/** The length of a digest in bytes. */
 	static final int LENGTH = 32;
 
 	private final MessageDigest sha256;
@@ -34,7 +34,7 @@ final class Digester {
 	}
 
 	/**
-	 * Bytes of which digests were computed.
+	 * Return the number of bytes hashed so far.
 	 */
 	long bytes() {
 		return this.bytes;

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine's result for a command or query: immediate, deferred to another
+ * The state machine's result for a command or query. It is immediate, deferred to another
  * thread, or provisional while a long-polling query waits for a change.
  */
 public final class HandlerResult {
@@ -27,61 +27,62 @@ public final class HandlerResult {
 	}
 
 	/**
-	 * An answer that is at hand.
-	 * @param result what the service returned
-	 * @return the answer
+	 * Create an immediate result.
+	 * @param result the value that the service returned
+	 * @return the handler result
 	 */
 	public static HandlerResult of(byte[] result) {
 		return new HandlerResult(result, null, null, 0);
 	}
 
 	/**
-	 * An answer that is still to be worked out.
-	 * @param work gives what the service returns; called once, on any thread
-	 * @return the answer
+	 * Create a deferred result.
+	 * @param work computes the service's return value; called once, on any thread
+	 * @return the handler result
 	 */
 	public static HandlerResult by(Supplier<byte[]> work) {
 		return new HandlerResult(null, work, null, 0);
 	}
 
 	/**
-	 * An answer that tells nothing new.
-	 * @param result what the service returned
-	 * @param news what to wait for before it is asked again
-	 * @param waitMillis how long to wait at most
-	 * @return the answer
+	 * Create a provisional result for a long-polling query that has no change to report
+	 * yet.
+	 * @param result the value that the service returned
+	 * @param news signals when to run the query again
+	 * @param waitMillis the maximum time to wait
+	 * @return the handler result
 	 */
 	public static HandlerResult unless(byte[] result, ChangeSignal news, long waitMillis) {
 		return new HandlerResult(result, null, news, waitMillis);
 	}
 
 	/**
-	 * What the service returned.
-	 * @return the result; {@code null} if it is still to be worked out
+	 * Return the value that the service returned.
+	 * @return the value, or {@code null} if the result is deferred
 	 */
 	public byte @Nullable [] result() {
 		return this.result;
 	}
 
 	/**
-	 * What works the answer out.
-	 * @return the work; {@code null} if the result is at hand
+	 * Return the work that computes a deferred result.
+	 * @return the work, or {@code null} if the result is already available
 	 */
 	public @Nullable Supplier<byte[]> work() {
 		return this.work;
 	}
 
 	/**
-	 * What to wait for before the result is used.
-	 * @return the news; {@code null} if there is nothing to wait for
+	 * Return the signal to wait for before the result is used.
+	 * @return the signal, or {@code null} if there is nothing to wait for
 	 */
 	public @Nullable ChangeSignal news() {
 		return this.news;
 	}
 
 	/**
-	 * How long to wait for news.
-	 * @return milliseconds
+	 * Return the maximum time to wait for the signal.
+	 * @return the time in milliseconds
 	 */
 	public long waitMillis() {
 		return this.waitMillis;

@@ -7,30 +7,31 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leaf page of a B+tree, with entries. Those that were put since the page was encoded
- * stand in a {@link LeafBuffer} beside its bytes, so that to put one copies little;
- * {@link #pack} merges them.
+ * A leaf page of a B+tree, which holds entries. Entries that were put since the page was
+ * encoded are held in a separate {@link LeafBuffer}, so that a put copies very little.
+ * {@link #pack} merges them into the page.
  */
 final class Leaf extends Page {
 
 	static final Leaf EMPTY = new Leaf(PageBytes.of(0, new byte[0][], new byte[0][]), null, null);
 
 	/**
-	 * Has the page on which it rests. Read before the bytes, and cleared after they are
-	 * written: so a reader that finds nothing here finds all entries in the bytes.
+	 * The write buffer, which references its base page. It is read before the bytes and
+	 * cleared after they are written, so a reader that finds no buffer finds all entries
+	 * in the bytes.
 	 */
 	private volatile @Nullable LeafBuffer draft;
 
 	/**
-	 * The bytes of a large leaf, which never has a draft. The superclass then holds only
-	 * their header.
+	 * The bytes of a large leaf, which never has a write buffer. The superclass then
+	 * holds only the header.
 	 */
 	private final @Nullable ChunkedBytes chunks;
 
 	/**
 	 * Create a leaf.
-	 * @param digest its digest, if that is known
-	 * @param owner who may change it in place
+	 * @param digest the digest, if known
+	 * @param owner the owner that may modify the leaf in place
 	 */
 	Leaf(byte[] bytes, @Nullable Digest digest, @Nullable PageOwner owner) {
 		super(ChunkedBytes.suits(bytes) ? Arrays.copyOf(bytes, PageBytes.EMPTY_LENGTH) : bytes, digest, owner);
@@ -61,7 +62,7 @@ final class Leaf extends Page {
 	Page put(byte[] key, byte[] value, PageOwner edits) {
 		LeafBuffer changed = this.draft;
 		if (this.chunks != null || value.length >= ChunkedBytes.MIN_BYTES) {
-			// A draft would keep large arrays until the next checkpoint
+			// A write buffer would retain large arrays until the next checkpoint
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
 			boolean grownAtEnd = put(merged, key, value, edits);
 			return new Leaf(merged.encode(), null, edits).fit(grownAtEnd, edits);
@@ -98,8 +99,8 @@ final class Leaf extends Page {
 	}
 
 	/**
-	 * Merge what was put into the bytes, which changes no entry. Threads that race come
-	 * to equal bytes.
+	 * Merge the write buffer into the bytes, without changing any entry. Racing threads
+	 * produce equal bytes.
 	 */
 	byte[] pack() {
 		LeafBuffer changed = this.draft;

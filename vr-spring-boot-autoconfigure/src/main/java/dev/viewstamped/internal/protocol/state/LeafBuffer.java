@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Write buffer of a B+tree leaf: the inserted and updated entries that are not yet merged
- * into its encoded bytes. To put one copies a few references, where a new encoding would
- * copy the whole page.
+ * Write buffer of a B+tree leaf. Holds the inserted and updated entries that are not yet
+ * merged into the leaf's encoded bytes. A put copies only a few references, whereas
+ * re-encoding would copy the whole page.
  */
 final class LeafBuffer {
 
@@ -16,15 +16,17 @@ final class LeafBuffer {
 	private final byte[] page;
 
 	/**
-	 * New values of keys that the page has, by their index; {@code null} if there are
-	 * none.
+	 * New values for keys in the page, by index, or {@code null} if there are none.
 	 */
 	private byte @Nullable [] @Nullable [] replaced;
 
-	/** Keys that the page does not have, in ascending order. */
+	/** Keys that are not in the page, in ascending order. */
 	private byte[][] keys = new byte[0][];
 
-	/** Where each of them belongs in the page: the index of the next greater key. */
+	/**
+	 * The insertion point of each new key, which is the index of the next greater key in
+	 * the page.
+	 */
 	private int[] places = new int[0];
 
 	private byte[][] values = new byte[0][];
@@ -51,14 +53,14 @@ final class LeafBuffer {
 	}
 
 	/**
-	 * Number of entries.
+	 * Return the number of entries.
 	 */
 	int width() {
 		return PageBytes.width(this.page) + this.added;
 	}
 
 	/**
-	 * Bytes that {@link #encode()} gives.
+	 * Return the length of the array that {@link #encode()} produces.
 	 */
 	int length() {
 		return this.length;
@@ -89,7 +91,7 @@ final class LeafBuffer {
 
 	/**
 	 * Set the value of a key.
-	 * @return whether the key is a new one, and greater than all others
+	 * @return whether the key is new and greater than all other keys
 	 */
 	boolean put(byte[] key, byte[] value) {
 		int index = PageBytes.find(this.page, key);
@@ -137,7 +139,7 @@ final class LeafBuffer {
 	}
 
 	/**
-	 * The page with all entries.
+	 * Encode the page with all buffered changes.
 	 */
 	byte[] encode() {
 		return PageBytes.merge(this.page, this.replaced, this.length, this.added, this.places, this.keys, this.values);

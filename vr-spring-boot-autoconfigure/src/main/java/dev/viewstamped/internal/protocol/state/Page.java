@@ -5,21 +5,21 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of a copy-on-write B+tree: a {@link Leaf} with entries or a {@link Branch} of
- * pages. It holds its keys as {@link PageBytes}, and beside them what has changed since
- * they were encoded. The {@link PageOwner} that made a page may change it in place until
- * anybody else is shown it; after that only {@link #seal} touches it, which changes no
- * entry. Any other change makes a new page.
+ * A page of a copy-on-write B+tree, either a {@link Leaf} with entries or a
+ * {@link Branch} with child pages. A page holds its keys as {@link PageBytes}, plus any
+ * changes made since they were encoded. The {@link PageOwner} that created a page may
+ * modify it in place until the page is shared. After that, only {@link #seal} modifies
+ * it, without changing any entry. Any other change creates a new page.
  * <p>
- * A page may be sealed by one thread while others read or copy it. Its fields are
- * therefore volatile, and the encoded bytes have the same keys at the same places before
- * and after.
+ * One thread may seal a page while others read or copy it. The fields are therefore
+ * volatile, and the encoded bytes have the same keys at the same positions before and
+ * after sealing.
  */
 abstract sealed class Page permits Leaf, Branch {
 
 	static final int MAX_WIDTH = 64;
 
-	/** Bytes of a page, unless a single entry has more. */
+	/** The maximum size of a page in bytes, unless a single entry is larger. */
 	static final int MAX_LENGTH = 4 * 1024;
 
 	private static final int SMALL = 4;
@@ -38,29 +38,30 @@ abstract sealed class Page permits Leaf, Branch {
 
 	/**
 	 * Set the value of a key.
-	 * @return this page if it has changed in place; else a new one, or a branch of new
-	 * ones if one would be too large
+	 * @return this page if it was modified in place, otherwise a new page, or a branch of
+	 * new pages if one page would be too large
 	 */
 	abstract Page put(byte[] key, byte[] value, PageOwner edits);
 
 	/**
 	 * Remove a key.
-	 * @return this page if it has no such key or has changed in place; else a new one
+	 * @return this page if the key is absent or the page was modified in place, otherwise
+	 * a new page
 	 */
 	abstract Page remove(byte[] key, PageOwner edits);
 
 	/**
-	 * Bytes of the page when it is encoded.
+	 * Return the encoded size of the page in bytes.
 	 */
 	abstract int length();
 
 	/**
-	 * Whether there is no entry in or below the page.
+	 * Return whether the page and its descendants have no entries.
 	 */
 	abstract boolean isEmpty();
 
 	/**
-	 * Count the entries in and below the page. Goes to every leaf.
+	 * Count the entries in and below the page. Visits every leaf.
 	 */
 	abstract long entries();
 
@@ -70,30 +71,30 @@ abstract sealed class Page permits Leaf, Branch {
 	abstract long entryBytes();
 
 	/**
-	 * A new page with some of the slots.
+	 * Return a new page with a range of this page's slots.
 	 */
 	abstract Page part(int from, int to, PageOwner edits);
 
 	/**
-	 * A key that is greater than all before a slot, and not greater than any from there
-	 * on.
+	 * Return a key that is greater than all keys before a slot, and not greater than any
+	 * key from that slot on.
 	 */
 	abstract byte[] separator(int index);
 
 	/**
-	 * A new page with the slots of this one and of its right neighbour.
+	 * Return a new page with the slots of this page and its right sibling.
 	 */
 	abstract Page join(Page right, PageOwner edits);
 
 	/**
-	 * Encode what has changed.
-	 * @return the bytes that the page has from now on
+	 * Encode any pending changes.
+	 * @return the new bytes of the page
 	 */
 	abstract byte[] encode(Digester digester);
 
 	/**
-	 * Encode and digest the page and those below it, as far as that was not done before.
-	 * Threads that race do the same work twice, and come to equal bytes.
+	 * Encode and digest the page and its descendants, skipping pages that are already
+	 * sealed. Racing threads duplicate the work but produce equal bytes.
 	 */
 	final Digest seal(Digester digester) {
 		Digest known = this.digest;
@@ -105,15 +106,15 @@ abstract sealed class Page permits Leaf, Branch {
 	}
 
 	/**
-	 * Digest of the encoded page.
-	 * @return the digest; {@code null} as long as the page is not sealed
+	 * Return the digest of the encoded page.
+	 * @return the digest, or {@code null} if the page is not sealed yet
 	 */
 	final @Nullable Digest digest() {
 		return this.digest;
 	}
 
 	/**
-	 * The encoded page, which lacks what has changed unless the page is sealed.
+	 * Return the encoded page, which may lack recent changes unless the page is sealed.
 	 */
 	byte[] bytes() {
 		return this.bytes;
@@ -128,16 +129,16 @@ abstract sealed class Page permits Leaf, Branch {
 	}
 
 	/**
-	 * Number of entries, or of pages below.
+	 * Return the number of entries or children.
 	 */
 	int width() {
 		return PageBytes.width(this.bytes);
 	}
 
 	/**
-	 * Cut the page if it is too large, and what comes of that again.
-	 * @param grownAtEnd whether it has grown at its end: keys that come in their order
-	 * are to leave full pages behind
+	 * Split the page recursively if it is too large.
+	 * @param grownAtEnd whether the page grew at its end, in which case the split leaves
+	 * it full, which suits keys that are inserted in ascending order
 	 * @return this page, or a branch of its parts
 	 */
 	final Page fit(boolean grownAtEnd, PageOwner edits) {
@@ -157,7 +158,10 @@ abstract sealed class Page permits Leaf, Branch {
 		return width() > MAX_WIDTH || (length() > MAX_LENGTH && width() >= 2 * leastWidth());
 	}
 
-	/** A branch of one page would be a step that leads nowhere. */
+	/**
+	 * Return the minimum number of slots. A branch with a single child would add a
+	 * useless level.
+	 */
 	private int leastWidth() {
 		return (this instanceof Branch) ? 2 : 1;
 	}
@@ -173,14 +177,14 @@ abstract sealed class Page permits Leaf, Branch {
 	}
 
 	/**
-	 * Whether the page should be joined with a neighbour if there is a small one.
+	 * Return whether the page is small enough to be merged with a small sibling.
 	 */
 	final boolean isSmall() {
 		return length() < MAX_LENGTH / SMALL && width() < MAX_WIDTH / SMALL;
 	}
 
 	/**
-	 * Whether this page and a neighbour make one that has room for more.
+	 * Return whether merging this page with a sibling would leave spare capacity.
 	 */
 	final boolean fitsWith(Page neighbour) {
 		return isEmpty() || neighbour.isEmpty() || (length() + neighbour.length() <= MAX_LENGTH - MAX_LENGTH / SMALL

@@ -8,20 +8,26 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binary format of a page of a B+tree: keys in ascending order and a value for each, in
- * one byte array that never changes. It is the same in memory, on the wire and on disk,
- * and it is what digests are made of. Equal entries give equal bytes. <pre>
+ * Binary format of a B+tree page. A page is one immutable byte array with keys in
+ * ascending order and a value for each key. The format is the same in memory, on the
+ * network and on disk, and digests are computed from it. Equal entries produce equal
+ * bytes.
+ *
+ * <pre>
  * int     height in the tree (8 bits), number n of entries (24 bits)
  * int[]   2n + 1 offsets: where the keys begin, then the values, then the end
  * byte[]  the keys, and after them the values
- * </pre> So a key is found by binary search in the bytes, close together as the keys are.
+ * </pre>
+ *
+ * A lookup is therefore a binary search directly in the bytes, where the keys are
+ * contiguous.
  */
 final class PageBytes {
 
-	/** Of a page without entries. */
+	/** The length of a page without entries. */
 	static final int EMPTY_LENGTH = 2 * Integer.BYTES;
 
-	/** What an entry takes besides its key and its value. */
+	/** The overhead of an entry in addition to its key and value. */
 	static final int ENTRY_LENGTH = 2 * Integer.BYTES;
 
 	private static final int WIDTH_BITS = 24;
@@ -35,7 +41,7 @@ final class PageBytes {
 
 	/**
 	 * Encode entries.
-	 * @param height height of the page, 0 for a leaf
+	 * @param height the height of the page, which is 0 for a leaf
 	 */
 	static byte[] of(int height, byte[][] keys, byte[][] values) {
 		Writer writer = new Writer(height, keys.length, EMPTY_LENGTH + length(keys, values));
@@ -54,7 +60,8 @@ final class PageBytes {
 
 	/**
 	 * Find a key.
-	 * @return its index; if it is not there, {@code -index - 1} of the first greater key
+	 * @return the index of the key or, if it is absent, {@code -index - 1} of the first
+	 * greater key
 	 */
 	static int find(byte[] page, byte[] key) {
 		int low = 0;
@@ -76,8 +83,8 @@ final class PageBytes {
 	}
 
 	/**
-	 * As {@link Arrays#compareUnsigned}, which takes longer to begin than this does for a
-	 * key of the usual length.
+	 * Equivalent to {@link Arrays#compareUnsigned}, whose setup alone costs more than
+	 * this method does for a typical key.
 	 */
 	private static int compare(byte[] page, int from, int to, byte[] key) {
 		int common = Math.min(to - from, key.length);
@@ -85,7 +92,7 @@ final class PageBytes {
 			return Arrays.compareUnsigned(page, from, to, key, 0, key.length);
 		}
 		int last = common - Long.BYTES;
-		// The last word may overlap the one before, which is equal
+		// The last word may overlap the previous one, which is known to be equal
 		for (int at = 0;; at = Math.min(at + Long.BYTES, last)) {
 			long left = (long) LONG.get(page, from + at);
 			long right = (long) LONG.get(key, at);
@@ -112,8 +119,8 @@ final class PageBytes {
 	}
 
 	/**
-	 * The shortest key that divides two neighbours.
-	 * @param index index of the second of them, at least 1
+	 * Return the shortest key that separates two adjacent keys.
+	 * @param index the index of the second key, at least 1
 	 * @return a key that is greater than the first and not greater than the second
 	 */
 	static byte[] separator(byte[] page, int index) {
@@ -124,7 +131,7 @@ final class PageBytes {
 	}
 
 	/**
-	 * How much some of the entries take.
+	 * Return the encoded size of a range of entries.
 	 */
 	static int length(byte[] page, int from, int to) {
 		int width = width(page);
@@ -133,8 +140,8 @@ final class PageBytes {
 	}
 
 	/**
-	 * Put entries in place of others.
-	 * @param index the first entry to replace
+	 * Replace a range of entries.
+	 * @param index the index of the first entry to replace
 	 */
 	static byte[] splice(byte[] page, int index, int removed, byte[][] keys, byte[][] values) {
 		int width = width(page);
@@ -151,7 +158,8 @@ final class PageBytes {
 
 	/**
 	 * Replace values.
-	 * @param values for each entry the new value, or {@code null} if it stays
+	 * @param values the new value for each entry, or {@code null} to leave that entry
+	 * unchanged
 	 */
 	static byte[] withValues(byte[] page, byte[] @Nullable [] values) {
 		int length = page.length;
@@ -163,10 +171,10 @@ final class PageBytes {
 	}
 
 	/**
-	 * Replace values, and add entries.
-	 * @param replaced for each entry of the page its new value, or {@code null} if it
-	 * stays; {@code null} if all stay
-	 * @param places for each of them the index of the next greater key in the page
+	 * Replace values and add entries.
+	 * @param replaced the new value for each existing entry, or {@code null} to leave
+	 * that entry unchanged. The array itself is {@code null} if no value changes.
+	 * @param places for each added key, the index of the next greater key in the page
 	 */
 	static byte[] merge(byte[] page, byte @Nullable [] @Nullable [] replaced, int length, int added, int[] places,
 			byte[][] keys, byte[][] values) {
@@ -199,7 +207,7 @@ final class PageBytes {
 	}
 
 	/**
-	 * Take some entries only.
+	 * Extract a range of entries.
 	 */
 	static byte[] range(byte[] page, int from, int to) {
 		int width = width(page);
@@ -210,8 +218,8 @@ final class PageBytes {
 	}
 
 	/**
-	 * Join neighbours of the same height.
-	 * @param right a page with greater keys
+	 * Merge two sibling pages of the same height.
+	 * @param right the page with the greater keys
 	 */
 	static byte[] join(byte[] left, byte[] right) {
 		int leftWidth = width(left);
@@ -236,13 +244,13 @@ final class PageBytes {
 		return Arrays.copyOfRange(page, offset(page, index), offset(page, index + 1));
 	}
 
-	/** Where a key or, after all keys, a value begins. */
+	/** Return the offset of a key or value. Values are indexed after all keys. */
 	private static int offset(byte[] page, int index) {
 		return (int) INT.get(page, Integer.BYTES * (index + 1));
 	}
 
 	/**
-	 * Writes keys and values one after the other, each with its offset.
+	 * Writes keys and values sequentially, along with their offsets.
 	 */
 	private static final class Writer {
 
@@ -270,7 +278,7 @@ final class PageBytes {
 			end(string.length);
 		}
 
-		/** Copy what another page has side by side. */
+		/** Copy a contiguous run of keys or values from another page. */
 		void copy(byte[] from, int first, int end) {
 			int begin = offset(from, first);
 			int length = offset(from, end) - begin;

@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.protocol.state;
 
 /**
- * Ownership token for copy-on-write: marks the pages that a map has made since its
- * entries were last shared, and may still change in place.
+ * Ownership token for copy-on-write. Marks the pages that a map has created since it last
+ * shared its entries, and that it may therefore still modify in place.
  */
 final class PageOwner {
 
@@ -16,14 +16,14 @@ final class PageOwner {
 	}
 
 	/**
-	 * Number of entries after the changes.
+	 * Return the number of entries after the changes.
 	 */
 	long size() {
 		return this.size;
 	}
 
 	/**
-	 * Encoded length of the entries after the changes.
+	 * Return the encoded length of the entries after the changes.
 	 */
 	long bytes() {
 		return this.bytes;

@@ -3,13 +3,14 @@ package dev.viewstamped.internal.protocol.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only view of one map of the replicated state: a B+tree of pages, ordered by its
- * keys as unsigned bytes. Trees of different moments share the pages that are the same.
+ * Read-only view of one map of the replicated state. It is a B+tree of pages whose keys
+ * are ordered as unsigned bytes. Different versions of a tree share their unchanged
+ * pages.
  */
 public final class PageTree {
 
 	/**
-	 * A tree without entries.
+	 * The empty tree.
 	 */
 	public static final PageTree EMPTY = new PageTree(Leaf.EMPTY, 0, 0);
 
@@ -36,23 +37,23 @@ public final class PageTree {
 	/**
 	 * Look up a value.
 	 * @param key the key
-	 * @return the value, not to be changed; {@code null} if there is none
+	 * @return the value, which must not be modified, or {@code null} if there is none
 	 */
 	public byte @Nullable [] get(byte[] key) {
 		return leafFor(key).get(key);
 	}
 
 	/**
-	 * Whether there is a value for a key.
+	 * Return whether the tree contains a key.
 	 * @param key the key
-	 * @return {@code true} if there is one
+	 * @return {@code true} if the key has a value
 	 */
 	public boolean contains(byte[] key) {
 		return leafFor(key).contains(key);
 	}
 
 	/**
-	 * Number of entries.
+	 * Return the number of entries.
 	 * @return the number of entries
 	 */
 	public long size() {
@@ -60,11 +61,12 @@ public final class PageTree {
 	}
 
 	/**
-	 * Walk over a range: O(log n) to begin, O(1) for each entry.
-	 * @param fromInclusive the first key; {@code null} to begin with the first there is
-	 * @param toExclusive the key at which to stop; {@code null} to go on to the end
-	 * @return a cursor before the first entry of the range, which is empty if it ends
-	 * before it begins
+	 * Iterate over a range of keys. This costs O(log n) to start and O(1) for each entry.
+	 * @param fromInclusive the first key, or {@code null} to start at the first entry
+	 * @param toExclusive the key at which to stop, or {@code null} to continue to the
+	 * last entry
+	 * @return a cursor positioned before the first entry of the range. The range is empty
+	 * if its end precedes its start.
 	 */
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
 		return new Cursor(this.root, fromInclusive, toExclusive);

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable snapshot of the replicated state: the maps that have entries, and sections of
- * bytes beside them. Immutable, and cheap, since it shares its pages with the maps and
- * with the snapshots of other moments.
+ * Immutable snapshot of the replicated state, consisting of the non-empty maps and
+ * additional sections of bytes. A snapshot is cheap because it shares its pages with the
+ * maps and with other snapshots.
  */
 public final class Snapshot {
 
 	/**
-	 * Of a service that has not executed anything.
+	 * The snapshot of a service that has applied no entries.
 	 */
 	public static final Snapshot EMPTY = new Snapshot(new TreeMap<>());
 
@@ -28,7 +28,10 @@ public final class Snapshot {
 
 	private static final int CHUNK_LENGTH = 16 * 1024;
 
-	/** A section is a tree, too: of its chunks by their numbers. */
+	/**
+	 * The trees of maps and sections. A section is stored as a tree of its chunks, keyed
+	 * by offset.
+	 */
 	private final SortedMap<String, PageTree> trees;
 
 	Snapshot(SortedMap<String, PageTree> trees) {
@@ -36,9 +39,9 @@ public final class Snapshot {
 	}
 
 	/**
-	 * A snapshot without sections.
-	 * @param maps the maps by their names. One without entries makes no difference, so
-	 * that it does not matter which replica knows of it already
+	 * Create a snapshot without sections.
+	 * @param maps the maps by name. Empty maps are omitted, so it does not matter which
+	 * replicas already know of them.
 	 */
 	static Snapshot of(SortedMap<String, PageTree> maps) {
 		SortedMap<String, PageTree> trees = new TreeMap<>();
@@ -51,16 +54,16 @@ public final class Snapshot {
 	}
 
 	/**
-	 * The entries of a map.
-	 * @param name the map's name
-	 * @return the entries; none if there is no such map
+	 * Return the entries of a map.
+	 * @param name the name of the map
+	 * @return the entries, or an empty tree if there is no such map
 	 */
 	public PageTree map(String name) {
 		return this.trees.getOrDefault(MAP + name, PageTree.EMPTY);
 	}
 
 	/**
-	 * Names of the maps that have entries.
+	 * Return the names of the non-empty maps.
 	 * @return the names in alphabetical order
 	 */
 	public List<String> mapNames() {
@@ -72,11 +75,11 @@ public final class Snapshot {
 	}
 
 	/**
-	 * This snapshot with one more section.
-	 * @param name name of the section
-	 * @param bytes its bytes
+	 * Return a copy of this snapshot with an additional section.
+	 * @param name the name of the section
+	 * @param bytes the contents of the section
 	 * @return the new snapshot
-	 * @throws IllegalArgumentException if there is a section of that name
+	 * @throws IllegalArgumentException if a section with that name already exists
 	 */
 	public Snapshot with(String name, byte[] bytes) {
 		if (this.trees.containsKey(SECTION + name)) {
@@ -93,9 +96,9 @@ public final class Snapshot {
 	}
 
 	/**
-	 * The bytes of a section.
-	 * @param name name of the section
-	 * @return its bytes; {@code null} if there is no such section
+	 * Return the contents of a section.
+	 * @param name the name of the section
+	 * @return the contents, or {@code null} if there is no such section
 	 */
 	public byte @Nullable [] section(String name) {
 		PageTree chunks = this.trees.get(SECTION + name);
@@ -111,7 +114,7 @@ public final class Snapshot {
 	}
 
 	/**
-	 * Maps and sections as trees, by names that tell one from the other.
+	 * Return all trees, keyed by names whose prefix distinguishes maps from sections.
 	 */
 	SortedMap<String, PageTree> trees() {
 		return this.trees;

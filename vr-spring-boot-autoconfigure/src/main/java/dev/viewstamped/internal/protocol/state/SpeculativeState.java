@@ -6,14 +6,17 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary's speculative state, on which it executes commands: the result of its whole
- * log, including uncommitted entries. Beside it stands the applied state, which has
- * committed entries only and which all else reads. The two share their pages; both change
- * by nothing but the entries, in the same order.
+ * The primary's speculative state, against which it executes commands. It is the result
+ * of the primary's whole log, including uncommitted entries. Everything else reads the
+ * applied state, which contains only committed entries. The two states share pages, and
+ * both change only through the same entries in the same order.
  */
 public final class SpeculativeState {
 
-	/** What both have changed is there twice, so begin anew after so many bytes. */
+	/**
+	 * Pages that both states have changed exist twice, so the speculative state is
+	 * rebuilt after this many bytes.
+	 */
 	private static final long MOST_BYTES_APART = 4 * 1024 * 1024;
 
 	private final StateMaps applied;
@@ -27,17 +30,17 @@ public final class SpeculativeState {
 	private long bytesApart;
 
 	/**
-	 * Create the head of a log without entries that are not applied.
-	 * @param applied the state that the applied entries lead to
+	 * Create the speculative state of a log that has no unapplied entries.
+	 * @param applied the applied state
 	 */
 	public SpeculativeState(StateMaps applied) {
 		this(applied, null);
 	}
 
 	/**
-	 * Create the head of a log without entries that are not applied.
-	 * @param applied the state that the applied entries lead to
-	 * @param observer told of each change of the applied state, if there is one
+	 * Create the speculative state of a log that has no unapplied entries.
+	 * @param applied the applied state
+	 * @param observer an optional observer of each change to the applied state
 	 */
 	public SpeculativeState(StateMaps applied, @Nullable ChangeObserver observer) {
 		this.applied = applied;
@@ -45,8 +48,8 @@ public final class SpeculativeState {
 	}
 
 	/**
-	 * The maps as the next command finds them. Only {@link #appended} changes them.
-	 * @return the maps, until anything else is called here
+	 * Return the maps that the next command sees. Only {@link #appended} changes them.
+	 * @return the maps, which are valid until another method of this class is called
 	 */
 	public StateMaps maps() {
 		StateMaps present = this.maps;
@@ -63,9 +66,9 @@ public final class SpeculativeState {
 	}
 
 	/**
-	 * An entry was appended to the log.
-	 * @param opNumber its op-number
-	 * @param payload what it carries: a {@link WriteSet}
+	 * Add the changes of an entry that was appended to the log.
+	 * @param opNumber the op-number of the entry
+	 * @param payload the payload of the entry, an encoded {@link WriteSet}
 	 */
 	public void appended(long opNumber, byte[] payload) {
 		WriteSet call = WriteSet.decode(payload);
@@ -77,11 +80,11 @@ public final class SpeculativeState {
 	}
 
 	/**
-	 * Apply an entry to the applied state. If it is not the next one of those that were
-	 * appended, the log has become another one, and they are forgotten.
-	 * @param opNumber its op-number
-	 * @param payload what it carries
-	 * @return the same, decoded
+	 * Apply an entry to the applied state. If it is not the next appended entry, the log
+	 * has been replaced, so all appended entries are discarded.
+	 * @param opNumber the op-number of the entry
+	 * @param payload the payload of the entry
+	 * @return the decoded payload
 	 */
 	public WriteSet apply(long opNumber, byte[] payload) {
 		Appended next = this.pending.pollFirst();
@@ -98,7 +101,7 @@ public final class SpeculativeState {
 	}
 
 	/**
-	 * Forget all that was appended and is not applied.
+	 * Discard all entries that were appended but not applied.
 	 */
 	public void forget() {
 		this.pending.clear();

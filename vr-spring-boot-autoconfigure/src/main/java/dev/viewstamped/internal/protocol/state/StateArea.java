@@ -17,7 +17,7 @@ public enum StateArea {
 	/** HTTP sessions. */
 	SESSIONS,
 
-	/** Events that wait for a listener on one instance. */
+	/** Events that are waiting for a listener that runs on one instance. */
 	OUTBOX,
 
 	/** Scheduled commands. */
@@ -36,8 +36,8 @@ public enum StateArea {
 
 	/**
 	 * Return the area of a map.
-	 * @return the area; {@code null} for the events of the latest command, which the next
-	 * command that publishes replaces
+	 * @return the area, or {@code null} for the events of the latest command, which the
+	 * next publishing command replaces
 	 */
 	static @Nullable StateArea of(String map) {
 		if (!map.startsWith("vr.")) {

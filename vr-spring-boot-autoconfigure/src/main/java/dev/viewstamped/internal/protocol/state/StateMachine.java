@@ -18,96 +18,100 @@ import dev.viewstamped.Viewstamp;
 public interface StateMachine {
 
 	/**
-	 * Whether the service has a handler for the command. Asked before the command gets a
-	 * place in the log.
-	 * @param command a command; not to be changed
+	 * Return whether the service has a handler for a command. Called before the command
+	 * is appended to the log.
+	 * @param command the command, which must not be modified
 	 * @return {@code true} if the command can be executed
 	 */
 	boolean knows(byte[] command);
 
 	/**
-	 * Whether the service can read all that is in a command that it knows.
-	 * @param command a command; not to be changed
-	 * @return {@code false} if it has members or constants that came with a later release
+	 * Return whether the service can decode every part of a known command.
+	 * @param command the command, which must not be modified
+	 * @return {@code false} if the command has properties or constants that a later
+	 * release introduced
 	 */
 	default boolean readsAll(byte[] command) {
 		return true;
 	}
 
 	/**
-	 * Whether the service has a handler for the query.
-	 * @param query a query; not to be changed
-	 * @return {@code false} if {@link #answer} could only say that there is none
+	 * Return whether the service has a handler for a query.
+	 * @param query the query, which must not be modified
+	 * @return {@code false} if {@link #answer} would only report that there is no handler
 	 */
 	default boolean answers(byte[] query) {
 		return true;
 	}
 
 	/**
-	 * Turn a command into the payload of its log entry (§4.4). Called at the primary
-	 * only. The command sees what all entries of the log lead to, committed or not, and
-	 * its own entry comes right after them: nothing is appended before it is known. If
-	 * anything else becomes of the log meanwhile, the payload is dropped.
-	 * @param invocation the place that the entry will have, and whose request it is
-	 * @param command the command; not to be changed
-	 * @return the payload, or work that gives it on another thread; what either throws
-	 * stops the replica
+	 * Turn a command into the payload of its log entry (§4.4). Called only at the
+	 * primary. The command sees the effects of all log entries, committed or not. Its own
+	 * entry directly follows them, because nothing is appended until the payload is
+	 * known. If the log changes in any other way in the meantime, the payload is
+	 * discarded.
+	 * @param invocation the position of the future entry and the request that it came
+	 * from
+	 * @param command the command, which must not be modified
+	 * @return the payload, or work that computes it on another thread. An exception from
+	 * this method or from that work stops the replica.
 	 */
 	default HandlerResult execute(Invocation invocation, byte[] command) {
 		return HandlerResult.of(command);
 	}
 
 	/**
-	 * Give up the command whose work runs on another thread: it takes too long. The
-	 * work's own result is not used any more.
-	 * @return the payload of the entry in its place, which says so to the caller
+	 * Abort the command that is running on another thread because it is taking too long.
+	 * Its result is discarded.
+	 * @return a substitute payload for the entry, which reports the abort to the caller
 	 */
 	default byte[] giveUp() {
 		throw new IllegalStateException("No command is running on another thread");
 	}
 
 	/**
-	 * An entry was appended to the log of this primary, or is found there when its view
-	 * begins: later commands see what it leads to.
-	 * @param opNumber op-number of the entry
-	 * @param payload what {@link #execute} has given for it, here or at an earlier
+	 * Called when this primary appends an entry, or finds one in its log when its view
+	 * starts. Later commands see the entry's effects.
+	 * @param opNumber the op-number of the entry
+	 * @param payload the payload that {@link #execute} returned, here or at an earlier
 	 * primary
 	 */
 	default void appended(long opNumber, byte[] payload) {
 	}
 
 	/**
-	 * Forget what was appended and is not applied: a view begins, perhaps with another
-	 * log.
+	 * Discard all entries that were appended but not applied. Called when a view starts,
+	 * possibly with a different log.
 	 */
 	default void forgetAppended() {
 	}
 
 	/**
-	 * Apply a committed entry. The same calls in the same order lead to the same state
-	 * and give the same results on every replica; what this method throws stops the
+	 * Apply a committed entry. The same calls in the same order must produce the same
+	 * state and results on every replica. An exception from this method stops the
 	 * replica.
-	 * @param viewstamp identity of the entry
-	 * @param timestampNanos replicated time of the entry, nanoseconds of the Unix epoch
-	 * @param payload what the entry carries; not to be changed
+	 * @param viewstamp the viewstamp of the entry
+	 * @param timestampNanos the replicated time of the entry, in nanoseconds since the
+	 * Unix epoch
+	 * @param payload the payload of the entry, which must not be modified
 	 * @return the result for the client
 	 */
 	byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload);
 
 	/**
-	 * Answer a query from the state as it is now: that of the entries applied so far. A
-	 * handler's exception is a result; what this method throws stops the replica.
-	 * @param query the query; not to be changed
+	 * Run a query against the applied state. A handler's exception is returned as a
+	 * result, whereas an exception from this method stops the replica.
+	 * @param query the query, which must not be modified
 	 * @return the result
 	 */
 	byte[] query(byte[] query);
 
 	/**
-	 * Answer a query from the state as it is now, or have it worked out elsewhere from a
-	 * snapshot of that state, if the query may take long and needs nothing else. What the
-	 * work throws has no effect on the replica.
-	 * @param query the query; not to be changed
-	 * @return the answer
+	 * Run a query against the applied state, or defer it to another thread if it may be
+	 * slow and needs only a snapshot of that state. An exception from the deferred work
+	 * does not affect the replica.
+	 * @param query the query, which must not be modified
+	 * @return the immediate or deferred result
 	 */
 	default HandlerResult answer(byte[] query) {
 		return HandlerResult.of(query(query));
@@ -116,25 +120,26 @@ public interface StateMachine {
 	/**
 	 * Return how much of a quota the applied state uses, for reports.
 	 * @param quotaBytes the state quota of the group
-	 * @return the usage; {@link StateQuota#NONE} if the service enforces no quota
+	 * @return the usage, or {@link StateQuota#NONE} if the service enforces no quota
 	 */
 	default StateQuota quota(long quotaBytes) {
 		return StateQuota.NONE;
 	}
 
 	/**
-	 * The state as it is now, which entries that are applied later do not change. Takes a
-	 * moment for each map, however large it is.
+	 * Return a snapshot of the current state that later entries do not affect. The cost
+	 * per map is constant, regardless of its size.
 	 * @return the snapshot
 	 */
 	Snapshot snapshot();
 
 	/**
-	 * Take the state of a snapshot in place of the present one. Takes a moment for each
-	 * map, however large it is.
-	 * @param opNumber op-number of the last entry in it, 0 if there is none
-	 * @param snapshot a snapshot of this service, of a checkpoint of another replica, or
-	 * {@link Snapshot#EMPTY}
+	 * Replace the current state with a snapshot. The cost per map is constant, regardless
+	 * of its size.
+	 * @param opNumber the op-number of the last entry that the snapshot includes, or 0 if
+	 * there is none
+	 * @param snapshot a snapshot from this service or from another replica's checkpoint,
+	 * or {@link Snapshot#EMPTY}
 	 */
 	void restore(long opNumber, Snapshot snapshot);
 

@@ -3,14 +3,14 @@ package dev.viewstamped.internal.protocol.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered map of the replicated state, from bytes to bytes: a copy-on-write B+tree.
- * One thread at a time changes it. Others read the entries as they were when
- * {@link #share()} was called: from then on changes copy the pages that they touch, the
- * first time.
+ * An ordered map of the replicated state, from bytes to bytes, implemented as a
+ * copy-on-write B+tree. Only one thread at a time may modify it. Other threads read the
+ * entries as they were when {@link #share()} was called. After that call, the first
+ * change to each page copies the page.
  * <p>
- * The shape of the tree, and so the digests of its pages, depends on nothing but the
- * changes and their order. So replicas that make the same changes come to the same pages,
- * whatever else they do with them.
+ * The shape of the tree, and therefore the digests of its pages, depends only on the
+ * changes and their order. Replicas that make the same changes have identical pages,
+ * regardless of how else they use the map.
  */
 public final class StateMap {
 
@@ -25,15 +25,15 @@ public final class StateMap {
 
 	/**
 	 * Set the value of a key.
-	 * @param key the key, not changed by anyone from now on
-	 * @param value the value, not changed by anyone from now on
+	 * @param key the key, which must not be modified afterwards
+	 * @param value the value, which must not be modified afterwards
 	 */
 	public void put(byte[] key, byte[] value) {
 		become(this.root.put(key, value, this.edits));
 	}
 
 	/**
-	 * Remove the value of a key, if there is one.
+	 * Remove a key if it is present.
 	 * @param key the key
 	 */
 	public void remove(byte[] key) {
@@ -41,8 +41,8 @@ public final class StateMap {
 	}
 
 	/**
-	 * The entries as they are now, for the thread that changes them.
-	 * @return the entries, not to be used any more after the next change
+	 * Return the current entries, for use by the thread that modifies the map.
+	 * @return the entries, which are valid only until the next change
 	 */
 	public PageTree entries() {
 		PageTree known = this.shared;
@@ -50,8 +50,9 @@ public final class StateMap {
 	}
 
 	/**
-	 * The entries as they are now, which later changes do not touch.
-	 * @return the entries, for any thread; the same object until there is a change
+	 * Return a snapshot of the entries that later changes do not affect.
+	 * @return the entries, which any thread may read. The same object is returned until
+	 * the map changes.
 	 */
 	public PageTree share() {
 		PageTree entries = entries();
@@ -63,8 +64,8 @@ public final class StateMap {
 	}
 
 	/**
-	 * Take other entries in place of the present ones.
-	 * @param entries entries that were shared
+	 * Replace the current entries.
+	 * @param entries previously shared entries
 	 */
 	void restore(PageTree entries) {
 		this.root = entries.root();

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The replicated state: maps by their names. One thread at a time creates and changes
- * them, takes snapshots and restores them.
+ * The replicated state, which consists of named maps. Only one thread at a time may
+ * create or modify maps, take snapshots or restore them.
  */
 public final class StateMaps {
 
@@ -23,9 +23,9 @@ public final class StateMaps {
 	}
 
 	/**
-	 * The map of a name. It is created if there is none.
+	 * Return the map with the given name, creating it if necessary.
 	 * @param name the name
-	 * @return the map, the same one for as long as this state is used
+	 * @return the map, which is the same instance for the lifetime of this state
 	 */
 	public StateMap map(String name) {
 		return this.maps.computeIfAbsent(name, this::create);
@@ -53,8 +53,8 @@ public final class StateMaps {
 	}
 
 	/**
-	 * The state as it is now, which later changes do not touch. Takes a moment for each
-	 * map, however large it is.
+	 * Return a snapshot of the current state that later changes do not affect. The cost
+	 * per map is constant, regardless of its size.
 	 * @return the snapshot
 	 */
 	public Snapshot snapshot() {
@@ -64,10 +64,10 @@ public final class StateMaps {
 	}
 
 	/**
-	 * Take the state of a snapshot in place of the present one. A map that the snapshot
-	 * lacks is empty from then on. One that nobody has asked for here is kept with the
-	 * others: another release of the application may have it.
-	 * @param snapshot a snapshot of this or another replica
+	 * Replace the current state with a snapshot. Maps that the snapshot lacks become
+	 * empty. Maps that this replica has never used are retained too, because another
+	 * release of the application may declare them.
+	 * @param snapshot a snapshot from this or another replica
 	 */
 	public void restore(Snapshot snapshot) {
 		snapshot.mapNames().forEach(this::map);

@@ -6,19 +6,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the changes of a command fit into the state. All replicas hold the same
- * state, so without a bound they would run out of memory together. Not in the paper.
+ * Decides whether a command's changes fit into the state quota. All replicas hold the
+ * same state, so without a limit they would all run out of memory together. The quota is
+ * not part of the paper.
  * <ul>
  * <li>An area may grow only within its share, and the state only within the quota. A
  * command that grows neither always fits, however large the state already is.</li>
- * <li>A command that removes entries may exceed both by the reserve, so that the events,
- * timers and audit entries that it records cannot keep it from freeing space.</li>
- * <li>Locks, HTTP sessions and the records of a removal fit while their area is smaller
- * than the reserve, even if the application has filled the quota.</li>
+ * <li>A command that removes entries may exceed both limits by the reserve, so that the
+ * events, timers and audit entries that it records cannot prevent it from freeing
+ * space.</li>
+ * <li>Locks, HTTP sessions and the records of a removal fit as long as their area is
+ * smaller than the reserve, even if the application has filled the quota.</li>
  * </ul>
  *
- * @param quotaBytes the size up to which the state may grow
- * @param shares the parts of the quota that features may take
+ * @param quotaBytes the maximum size of the state
+ * @param shares the shares of the quota that the library's features may use
  * @param used the size of the state before the command
  */
 public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
@@ -33,7 +35,7 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	private static final long MIN_RESERVE_BYTES = 256 * 1024;
 
 	/**
-	 * Return whether there is a quota.
+	 * Return whether a quota is enforced.
 	 * @return {@code false} for {@link #NONE}
 	 */
 	public boolean isEnforced() {
@@ -41,9 +43,9 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * Return the size up to which an area may grow.
+	 * Return the maximum size of an area.
 	 * @param area the area
-	 * @return bytes
+	 * @return the limit in bytes
 	 */
 	public long limitBytes(StateArea area) {
 		int percent = this.shares.percent(area);
@@ -51,16 +53,16 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * Return by how much a command that removes entries may exceed the limits.
-	 * @return bytes
+	 * Return the amount by which a command that removes entries may exceed the limits.
+	 * @return the reserve in bytes
 	 */
 	public long reserveBytes() {
 		return Math.max(this.quotaBytes / QUOTA_PER_RESERVE, MIN_RESERVE_BYTES);
 	}
 
 	/**
-	 * Return the used part of the quota as a whole, and of each share.
-	 * @return the limits, the quota first
+	 * Return the usage of the overall quota and of each share.
+	 * @return the usages, starting with the overall quota
 	 */
 	public List<Usage> usages() {
 		List<Usage> usages = new ArrayList<>();
@@ -74,17 +76,18 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * Check the changes of a command.
-	 * @param growth the effect of the changes
+	 * Check a command's changes against the limits.
+	 * @param growth the effect of the changes on the size of the state
 	 * @param mayUseReserve whether the command may use the reserve even if it removes no
-	 * entry
-	 * @return the limit that the changes exceed most; {@code null} if they fit
+	 * entries
+	 * @return the limit that the changes exceed the most, or {@code null} if they fit
 	 */
 	public @Nullable Excess check(StateGrowth growth, boolean mayUseReserve) {
 		StateSize size = growth.size();
 		boolean reserved = mayUseReserve || growth.removesEntries();
 		long extraBytes = reserved ? reserveBytes() : 0;
-		// The timer that ends a session or a lease is bounded by the session or lease
+		// Timers that expire sessions or leases are already bounded by the number of
+		// sessions or leases
 		boolean ownTimers = size.bytes(StateArea.SESSIONS) != 0 || size.bytes(StateArea.LOCKS) != 0;
 		boolean withinReserve = true;
 		Excess worst = null;
@@ -103,8 +106,8 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * An area gets beyond its share and the reserve only if the quota is lowered. That
-	 * must not keep the application from freeing space.
+	 * An area exceeds its share plus the reserve only if the quota was lowered. That must
+	 * not prevent the application from freeing space.
 	 */
 	private boolean shrinksOversizedState(StateGrowth growth, StateArea area) {
 		return growth.removesEntries() && growth.size().totalBytes() < 0
@@ -112,7 +115,7 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * Sessions and locks have reserves of their own, and must not use up that of
+	 * Sessions and locks have their own reserves, and must not consume the reserve for
 	 * removals.
 	 */
 	private long countedBytes(boolean reserved) {
@@ -129,7 +132,7 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 		};
 	}
 
-	/** A command is not held responsible for what was above the limit before it. */
+	/** Any excess that existed before the command does not count against it. */
 	private static long excessBytes(long usedBytes, long growthBytes, long limitBytes, long extraBytes) {
 		long overBytes = Math.max(0, usedBytes + growthBytes - limitBytes) - extraBytes;
 		return Math.min(overBytes, growthBytes);
@@ -140,20 +143,21 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * The used part of a limit.
+	 * The usage of one limit.
 	 *
-	 * @param share the area whose share it is; {@code null} for the quota as a whole
+	 * @param share the area to which the limit applies, or {@code null} for the overall
+	 * quota
 	 * @param usedBytes the current size
 	 * @param limitBytes the limit
 	 */
 	public record Usage(@Nullable StateArea share, long usedBytes, long limitBytes) {
 
-		/** From here on an operator should act. */
+		/** The usage at which an operator should act. */
 		public static final int WARNING_PERCENT = 80;
 
 		/**
-		 * Return the used part.
-		 * @return percent, rounded down; may exceed 100
+		 * Return the usage as a percentage.
+		 * @return the percentage, rounded down, which may exceed 100
 		 */
 		public long percent() {
 			return 100 * this.usedBytes / this.limitBytes;
@@ -176,8 +180,9 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	/**
 	 * A limit that a command would exceed.
 	 *
-	 * @param share the area whose share it is; {@code null} for the quota as a whole
-	 * @param bytes how much the command would have to free in order to fit
+	 * @param share the area to which the limit applies, or {@code null} for the overall
+	 * quota
+	 * @param bytes the amount that the command would have to free in order to fit
 	 */
 	public record Excess(@Nullable StateArea share, long bytes) {
 

@@ -1,12 +1,12 @@
 package dev.viewstamped.internal.protocol.state;
 
 /**
- * The parts of the quota that the library's features may take, so that none of them can
+ * The shares of the quota that the library's features may use, so that none of them can
  * crowd out the application.
  *
- * @param sessionsPercent the share of HTTP sessions
- * @param outboxPercent the share of the outbox
- * @param timersPercent the share of timers
+ * @param sessionsPercent the share for HTTP sessions
+ * @param outboxPercent the share for the outbox
+ * @param timersPercent the share for timers
  */
 public record StateShares(int sessionsPercent, int outboxPercent, int timersPercent) {
 

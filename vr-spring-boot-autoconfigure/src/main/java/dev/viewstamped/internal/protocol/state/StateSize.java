@@ -5,14 +5,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size of the replicated state, or its growth by one command, for each
- * {@link StateArea}. An entry counts with its encoded key and value, plus
- * {@value #ENTRY_OVERHEAD_BYTES} bytes for its part of a page. The size depends only on
- * the entries, so it is the same on all replicas. Immutable.
+ * The size of the replicated state, or its growth through one command, for each
+ * {@link StateArea}. An entry's size is that of its encoded key and value, plus
+ * {@value #ENTRY_OVERHEAD_BYTES} bytes of page overhead. The size depends only on the
+ * entries, so it is the same on all replicas. Immutable.
  */
 public final class StateSize {
 
-	/** What an entry takes on the heap in addition to its key and value. */
+	/** The heap overhead of an entry, in addition to its key and value. */
 	public static final int ENTRY_OVERHEAD_BYTES = 32;
 
 	private static final int AREAS = StateArea.values().length;
@@ -32,7 +32,7 @@ public final class StateSize {
 
 	/**
 	 * Return the size of an entry.
-	 * @param value the value; {@code null} for an entry that does not exist
+	 * @param value the value, or {@code null} for an entry that does not exist
 	 */
 	static long ofEntry(byte[] key, byte @Nullable [] value) {
 		return (value != null) ? (long) ENTRY_OVERHEAD_BYTES + key.length + value.length : 0;
@@ -41,15 +41,15 @@ public final class StateSize {
 	/**
 	 * Return the size of one area.
 	 * @param area the area
-	 * @return bytes; negative for an area that a command shrinks
+	 * @return the size in bytes, which is negative for an area that a command shrinks
 	 */
 	public long bytes(StateArea area) {
 		return this.bytes[area.ordinal()];
 	}
 
 	/**
-	 * Return the size of all areas.
-	 * @return bytes; negative for a command that shrinks the state
+	 * Return the total size of all areas.
+	 * @return the size in bytes, which is negative for a command that shrinks the state
 	 */
 	public long totalBytes() {
 		long total = 0;

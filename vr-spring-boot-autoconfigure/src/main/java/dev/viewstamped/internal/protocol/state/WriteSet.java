@@ -10,9 +10,10 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decoded log record of a command that the primary has executed: its name, its reply, and
- * the write set that every replica applies. The buffer of the primary has such records in
- * Viewstamped Replication of 1988. To apply one takes nothing of the application.
+ * Decoded log record of a command that the primary executed: its name, its reply, and the
+ * write set that every replica applies. It corresponds to the records in the primary's
+ * buffer in the 1988 Viewstamped Replication paper. Applying a record requires no
+ * application code.
  */
 public final class WriteSet {
 
@@ -26,7 +27,7 @@ public final class WriteSet {
 
 	private final byte[] reply;
 
-	/** Made when they are first needed. */
+	/** Decoded lazily. */
 	private @Nullable List<Change> changes;
 
 	private WriteSet(byte[] payload) throws MalformedDataException {
@@ -39,10 +40,10 @@ public final class WriteSet {
 	}
 
 	/**
-	 * Begin to read a record.
+	 * Decode the header of a record. The changes are decoded when they are first applied.
 	 * @param payload the payload of a log entry
 	 * @return the record
-	 * @throws IllegalArgumentException if it is none
+	 * @throws IllegalArgumentException if the payload is malformed
 	 */
 	public static WriteSet decode(byte[] payload) {
 		try {
@@ -54,14 +55,14 @@ public final class WriteSet {
 	}
 
 	/**
-	 * Whether this is what is decoded from a payload.
+	 * Return whether this record was decoded from an equal payload.
 	 */
 	boolean isDecodedFrom(byte[] other) {
 		return Arrays.equals(this.payload, other);
 	}
 
 	/**
-	 * The name of the command.
+	 * Return the name of the command.
 	 * @return the name
 	 */
 	public String command() {
@@ -69,7 +70,7 @@ public final class WriteSet {
 	}
 
 	/**
-	 * What the client is told.
+	 * Return the reply for the client.
 	 * @return the reply
 	 */
 	public byte[] reply() {
@@ -77,9 +78,9 @@ public final class WriteSet {
 	}
 
 	/**
-	 * Make the changes.
-	 * @param maps the state that the entries before this one have led to
-	 * @throws IllegalArgumentException if the changes cannot be read, or are not of that
+	 * Apply the changes.
+	 * @param maps the state after all preceding entries
+	 * @throws IllegalArgumentException if the changes are malformed or do not match that
 	 * state
 	 */
 	public void applyTo(StateMaps maps) {
@@ -87,9 +88,9 @@ public final class WriteSet {
 	}
 
 	/**
-	 * Make the changes.
-	 * @param maps the state that the entries before this one have led to
-	 * @param observer told of them, if there is one
+	 * Apply the changes and notify an observer.
+	 * @param maps the state after all preceding entries
+	 * @param observer the observer to notify, or {@code null}
 	 */
 	void applyTo(StateMaps maps, @Nullable ChangeObserver observer) {
 		List<Change> known = this.changes;
@@ -154,7 +155,7 @@ public final class WriteSet {
 	}
 
 	/**
-	 * A key and its new value; {@code null} if it was removed.
+	 * A key and its new value, which is {@code null} if the key was removed.
 	 */
 	private record Change(String map, byte[] key, byte @Nullable [] value) {
 

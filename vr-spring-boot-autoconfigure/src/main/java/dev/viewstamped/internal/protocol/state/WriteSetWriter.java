@@ -7,9 +7,10 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the log record of a command that the primary has executed: its name, reply and
- * write set (the changed keys with their new values). {@link WriteSet} decodes it. Of a
- * large value only the part that differs from the one before is written.
+ * Encodes the log record of a command that the primary executed: its name, its reply and
+ * its write set, which consists of the changed keys and their new values. For a large
+ * value, only the part that differs from the previous value is written. {@link WriteSet}
+ * decodes the record.
  */
 public final class WriteSetWriter {
 
@@ -17,13 +18,16 @@ public final class WriteSetWriter {
 
 	static final int VALUE = 1;
 
-	/** A value that begins and ends like the one before. */
+	/** A value that shares a prefix and a suffix with the previous value. */
 	static final int MIDDLE = 2;
 
-	/** Values for which it is worth the while to look for what has changed. */
+	/** The minimum value size for which delta encoding is attempted. */
 	private static final int LARGE_VALUE_BYTES = 256;
 
-	/** Compared at once, which is quicker than one byte after the other. */
+	/**
+	 * Values are compared in blocks of this size, which is faster than comparing single
+	 * bytes.
+	 */
 	private static final int BLOCK_BYTES = 128;
 
 	private static final int INITIAL_BYTES = 256;
@@ -41,9 +45,9 @@ public final class WriteSetWriter {
 	private boolean removesEntries;
 
 	/**
-	 * Begin a record.
-	 * @param command name of the command
-	 * @param reply what its client is told
+	 * Start a new record.
+	 * @param command the name of the command
+	 * @param reply the reply for the client
 	 */
 	public WriteSetWriter(String command, byte[] reply) {
 		byte[] name = command.getBytes(StandardCharsets.UTF_8);
@@ -52,11 +56,11 @@ public final class WriteSetWriter {
 	}
 
 	/**
-	 * Set the value of a key.
-	 * @param mapName name of the map
+	 * Record a new value for a key.
+	 * @param mapName the name of the map
 	 * @param key the key
 	 * @param value the new value
-	 * @param before the value before; {@code null} if there was none
+	 * @param before the previous value, or {@code null} if there was none
 	 */
 	public void put(String mapName, byte[] key, byte[] value, byte @Nullable [] before) {
 		begin(mapName, key);
@@ -77,10 +81,10 @@ public final class WriteSetWriter {
 	}
 
 	/**
-	 * Remove a key.
-	 * @param mapName name of the map
+	 * Record the removal of a key.
+	 * @param mapName the name of the map
 	 * @param key the key
-	 * @param before the value that is removed
+	 * @param before the removed value
 	 */
 	public void remove(String mapName, byte[] key, byte[] before) {
 		begin(mapName, key);
@@ -104,30 +108,33 @@ public final class WriteSetWriter {
 	}
 
 	/**
-	 * How large the record is.
-	 * @return its bytes
+	 * Return the size of the record.
+	 * @return the size in bytes
 	 */
 	public int length() {
 		return this.out.position();
 	}
 
 	/**
-	 * How many changes are in it.
-	 * @return the number of keys
+	 * Return the number of changes in the record.
+	 * @return the number of changed keys
 	 */
 	public int changes() {
 		return this.changes;
 	}
 
 	/**
-	 * The record.
-	 * @return the payload of the log entry
+	 * Return the encoded record.
+	 * @return the payload for the log entry
 	 */
 	public byte[] toByteArray() {
 		return this.out.toByteArray();
 	}
 
-	/** A name is written where another map begins, and an empty one where none does. */
+	/**
+	 * Write the map name and key of a change. An empty name stands for the same map as in
+	 * the previous change.
+	 */
 	private void begin(String mapName, byte[] key) {
 		byte[] name = mapName.equals(this.map) ? new byte[0] : mapName.getBytes(StandardCharsets.UTF_8);
 		this.area = (name.length > 0) ? StateArea.of(mapName) : this.area;

@@ -1,6 +1,6 @@
 /**
  * The replicated state: ordered maps, their checkpoints (VR Revisited §5.1) as trees of
- * pages, and the port through which the protocol calls the service.
+ * pages, and the interface through which the protocol calls the service.
  */
 @NullMarked
 package dev.viewstamped.internal.protocol.state;

@@ -6,39 +6,39 @@ import dev.viewstamped.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query whose answer the replica holds back until there is something new to report, or
- * its wait time is over. While it waits nothing is sent again and again, and nothing is
- * left of it if its client goes. The handler is asked again when what the query is about
- * has changed, on the replica's loop, so it has to be quick.
+ * A query whose response the replica delays until there is something new to report or the
+ * wait time elapses. No messages are resent during the wait, and the poll leaves no state
+ * behind if its client disappears. The handler runs again whenever the watched data
+ * changes. It runs on the replica's loop, so it must be fast.
  *
- * @param <R> the type of the result
+ * @param <R> the result type
  */
 public interface LongPoll<R> extends Query<R> {
 
 	/**
-	 * How long the answer may take if there is nothing to tell.
-	 * @return milliseconds, 0 to have it at once
+	 * Return how long to delay the response while there is nothing new to report.
+	 * @return the time in milliseconds, or 0 to respond immediately
 	 */
 	long waitMillis();
 
 	/**
-	 * What it is about.
-	 * @return names of replicated maps
+	 * Return the maps to watch.
+	 * @return the names of replicated maps
 	 */
 	List<String> maps();
 
 	/**
-	 * What it is about in these maps.
-	 * @return the key, {@code null} for all
+	 * Return the key to watch in those maps.
+	 * @return the key, or {@code null} to watch all keys
 	 */
 	default @Nullable Object key() {
 		return null;
 	}
 
 	/**
-	 * Whether an answer tells something.
-	 * @param answer what the handler has returned
-	 * @return {@code false} if it can wait
+	 * Return whether a result is worth reporting immediately.
+	 * @param answer the handler's result
+	 * @return {@code false} to keep waiting
 	 */
 	boolean isNews(R answer);
 

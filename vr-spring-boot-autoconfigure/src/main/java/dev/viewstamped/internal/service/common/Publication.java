@@ -6,22 +6,22 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events published by one command, stored in the replicated state until the next
+ * The events that one command published, stored in the replicated state until the next
  * publishing command overwrites them.
  *
- * @param opNumber position of the command in the log
- * @param command identifier of the command's call
- * @param events the events, in their order
+ * @param opNumber the log position of the command
+ * @param command the ID of the command's call
+ * @param events the events, in publication order
  */
 public record Publication(long opNumber, UUID command, List<Event> events) {
 
 	/**
-	 * An event as it was written.
+	 * A serialized event.
 	 *
-	 * @param type the explicit or simple name of its class
-	 * @param json the event
-	 * @param className the qualified name of its class; absent in events of older
-	 * versions
+	 * @param type the explicit or simple name of the event's class
+	 * @param json the event as JSON
+	 * @param className the qualified name of the event's class, or {@code null} if an
+	 * older version wrote the event
 	 */
 	public record Event(String type, String json, @Nullable String className) {
 

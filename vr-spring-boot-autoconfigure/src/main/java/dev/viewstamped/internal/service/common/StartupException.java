@@ -3,8 +3,8 @@ package dev.viewstamped.internal.service.common;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown to abort startup because of a mistake in the application or its configuration,
- * with a description and an action for the failure analysis.
+ * Thrown to abort startup because of an error in the application or its configuration.
+ * Carries a description and an action for the failure analysis.
  */
 @SuppressWarnings("serial")
 public class StartupException extends IllegalArgumentException {
@@ -14,19 +14,19 @@ public class StartupException extends IllegalArgumentException {
 	private final String action;
 
 	/**
-	 * Create an exception.
-	 * @param description what is wrong, a sentence without a full stop
-	 * @param action what to do about it, with a full stop
+	 * Create a new exception.
+	 * @param description the problem, as a sentence without a full stop
+	 * @param action the fix, ending with a full stop
 	 */
 	public StartupException(String description, String action) {
 		this(description, action, null);
 	}
 
 	/**
-	 * Create an exception.
-	 * @param description what is wrong, a sentence without a full stop
-	 * @param action what to do about it, with a full stop
-	 * @param cause the cause, if there is one
+	 * Create a new exception with a cause.
+	 * @param description the problem, as a sentence without a full stop
+	 * @param action the fix, ending with a full stop
+	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public StartupException(String description, String action, @Nullable Throwable cause) {
 		super(description + ". " + action, cause);
@@ -35,11 +35,11 @@ public class StartupException extends IllegalArgumentException {
 	}
 
 	/**
-	 * Create an exception for a property with a wrong value.
-	 * @param property name of the property
-	 * @param value its value; {@code null} if it is not set
-	 * @param reason what is wrong with it, without a full stop
-	 * @param action what to do about it, with a full stop
+	 * Create an exception for a property with an invalid value.
+	 * @param property the name of the property
+	 * @param value the value, or {@code null} if the property is not set
+	 * @param reason why the value is invalid, without a full stop
+	 * @param action the fix, ending with a full stop
 	 * @return the exception
 	 */
 	public static StartupException ofProperty(String property, @Nullable Object value, String reason, String action) {
@@ -48,7 +48,7 @@ public class StartupException extends IllegalArgumentException {
 	}
 
 	/**
-	 * What is wrong.
+	 * Return the description of the problem.
 	 * @return a sentence without a full stop
 	 */
 	public String getDescription() {
@@ -56,7 +56,7 @@ public class StartupException extends IllegalArgumentException {
 	}
 
 	/**
-	 * What to do about it.
+	 * Return the action that fixes the problem.
 	 * @return one or more sentences
 	 */
 	public String getAction() {

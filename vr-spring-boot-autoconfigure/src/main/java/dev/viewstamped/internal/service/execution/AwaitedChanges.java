@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class AwaitedChanges {
 
-	/** Stands for all keys. Whoever waits for an empty text is woken too often. */
+	/**
+	 * The wildcard key. A poll for the empty string encodes to the same key, and
+	 * therefore gets spurious wake-ups.
+	 */
 	private static final ByteBuffer ALL = ByteBuffer.allocate(0);
 
 	private final Map<String, Map<ByteBuffer, Set<Runnable>>> listeners = new HashMap<>();
 
 	/**
-	 * News of some maps.
-	 * @param key the key whose changes matter, {@code null} for all
+	 * Return a signal for changes to the given maps.
+	 * @param key the key to watch, or {@code null} to watch all keys
 	 */
 	ChangeSignal of(List<String> maps, byte @Nullable [] key) {
 		return new Subject(maps, (key != null) ? ByteBuffer.wrap(key) : ALL);
@@ -42,7 +45,7 @@ final class AwaitedChanges {
 	}
 
 	/**
-	 * Anything may have changed.
+	 * Wake all polls, because the state was restored and anything may have changed.
 	 */
 	void restored() {
 		this.listeners.values().forEach((ofMap) -> ofMap.values().forEach((some) -> some.forEach(Runnable::run)));

@@ -14,8 +14,8 @@ import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link CommandContext} for one execution of a command at the primary: gives the handler
- * its op-number, time and id, and lets it set timers and publish events.
+ * {@link CommandContext} for one execution of a command on the primary. Gives the handler
+ * its op-number, time and ID, and lets it schedule timers and publish events.
  */
 final class CallContext implements InternalCommandContext {
 
@@ -27,7 +27,7 @@ final class CallContext implements InternalCommandContext {
 
 	private static final long MASK_62 = (1L << 62) - 1;
 
-	/** Odd, so that different numbers stay different. */
+	/** Odd, so that multiplying by it maps distinct numbers to distinct numbers. */
 	private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
 	private final Invocation invocation;
@@ -51,9 +51,10 @@ final class CallContext implements InternalCommandContext {
 	private @Nullable Publication published;
 
 	/**
-	 * Create a context.
-	 * @param timer the timer that has called; {@code null} if a client has
-	 * @param work the changes of the command
+	 * Create a new context.
+	 * @param timer the timer that triggered the command, or {@code null} if a client sent
+	 * it
+	 * @param work the unit of work that collects the command's changes
 	 * @param quota the quota, with the size of the state before the command
 	 */
 	CallContext(Invocation invocation, TimerQueue timers, EventPublisher publisher, @Nullable DueTimer timer,
@@ -105,8 +106,8 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Check the changes of this command against the quota.
-	 * @return {@code null} if they fit
+	 * Check this command's changes against the quota.
+	 * @return the refusal, or {@code null} if the changes fit
 	 */
 	@Nullable QuotaRefusal checkQuota(StateGrowth growth) {
 		StateQuota.Excess excess = this.exempt ? null : this.quota.check(growth, this.mayUseReserve);
@@ -114,8 +115,8 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * {@inheritDoc} The upper half is that of the client's random id. In the lower half,
-	 * the session and the number of the request lead to another number for each call.
+	 * {@inheritDoc} The upper half comes from the client's random ID. The lower half
+	 * mixes in the session and the request number, so that it differs for each call.
 	 */
 	@Override
 	public UUID id() {
@@ -128,7 +129,8 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Make an id of all but the bits that say what kind it is.
+	 * Create a version 8 UUID from the given bits, overwriting the version and variant
+	 * bits.
 	 */
 	static UUID uuid(long upper, long lower) {
 		return new UUID((upper & ~VERSION_MASK) | VERSION_8, IETF_VARIANT | (lower & MASK_62));
@@ -145,7 +147,7 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * The call begins: its timer is no more.
+	 * Remove the timer that triggered this call, as part of the call's unit of work.
 	 */
 	void takeTimer() {
 		if (this.timer != null) {
@@ -154,7 +156,7 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * The call has failed: its timer is no more all the same.
+	 * Remove the timer that triggered this call, even though the call failed.
 	 */
 	void removeTimer(WriteSetWriter record) {
 		if (this.timer != null) {
@@ -163,12 +165,12 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * The id of something that belongs to a call.
-	 * @param id the id of the call
-	 * @param index which one of several
+	 * Derive the ID of an item that belongs to a call, such as an event.
+	 * @param id the ID of the call
+	 * @param index the index of the item within the call
 	 */
 	static UUID next(UUID id, int index) {
-		// Another step than that between timers, requests or sessions
+		// Use a different stride than for timers, requests and sessions
 		long lower = id.getLeastSignificantBits() + index * SPREAD * SPREAD * SPREAD;
 		return new UUID(id.getMostSignificantBits(), IETF_VARIANT | (lower & MASK_62));
 	}

@@ -15,8 +15,8 @@ import dev.viewstamped.internal.service.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Change feed of the replica in this process: tells listeners what committed commands
- * have changed. What nobody listens to costs nothing.
+ * Change feed of the local replica, which notifies listeners of the changes that
+ * committed commands make. Maps without listeners incur no overhead.
  */
 public final class ChangeFeed implements ChangeObserver {
 
@@ -26,7 +26,7 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private final AwaitedChanges awaited = new AwaitedChanges();
 
-	/** What the entry has changed that is being applied. */
+	/** The pending notifications for the entry that is being applied. */
 	private final List<Runnable> due = new ArrayList<>();
 
 	private volatile long opNumber;
@@ -38,8 +38,8 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Position in the log up to which all is applied that changes anything, and listeners
-	 * are told. May be asked on any thread.
+	 * Return the log position up to which all changes have been applied and reported to
+	 * listeners. May be called from any thread.
 	 * @return the op-number
 	 */
 	public long appliedNumber() {
@@ -47,13 +47,13 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Listen to a map, from now on. Whoever begins before the replica starts misses
-	 * nothing.
+	 * Subscribe to the changes of a map. A listener that subscribes before the replica
+	 * starts misses no changes.
 	 * @param map a map of this application
-	 * @param listener called on the replica's loop
-	 * @param <K> the type of keys
-	 * @param <V> the type of values
-	 * @return the op-number of the last command of which the listener may not be told
+	 * @param listener the listener, which is called on the replica's loop
+	 * @param <K> the key type
+	 * @param <V> the value type
+	 * @return the op-number of the last command that the listener may have missed
 	 */
 	public <K, V> long listen(ReplicatedMap<K, V> map, ChangeListener<K, V> listener) {
 		TypedMap<K, V> typed = typed(map);
@@ -63,10 +63,10 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * The keys that a small map has now. For listeners, while they are called.
+	 * Return the current keys of a small map. May be called only from within a listener.
 	 * @param map a map of this application
-	 * @param <K> the type of keys
-	 * @return the keys, in their order
+	 * @param <K> the key type
+	 * @return the keys, in order
 	 */
 	public <K> List<K> keys(ReplicatedMap<K, ?> map) {
 		List<K> keys = new ArrayList<>();
@@ -84,21 +84,21 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Those who wait for a change. Belongs to the replica's loop.
+	 * Return the pending long polls. May be used only on the replica's loop.
 	 */
 	AwaitedChanges awaited() {
 		return this.awaited;
 	}
 
 	/**
-	 * An entry is about to be applied.
+	 * Called before an entry is applied.
 	 */
 	void applying(long opNumber) {
 		this.opNumber = opNumber;
 	}
 
 	/**
-	 * The entry is applied, and queries see what it has changed.
+	 * Called after an entry has been applied and its changes are visible to queries.
 	 */
 	void applied() {
 		if (!this.due.isEmpty()) {
@@ -109,7 +109,8 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * The applied state was replaced by that of a position in the log.
+	 * Called after the applied state has been replaced by the state at the given log
+	 * position.
 	 */
 	void restored(long newOpNumber) {
 		this.opNumber = newOpNumber;
@@ -133,7 +134,7 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * A listener, and the map that it listens to.
+	 * A listener and the map that it listens to.
 	 */
 	private record Subscription<K, V>(TypedMap<K, V> map, ChangeListener<K, V> listener) {
 

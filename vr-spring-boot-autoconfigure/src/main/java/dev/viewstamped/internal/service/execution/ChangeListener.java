@@ -8,32 +8,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Listener that the local replica notifies of the committed changes to one replicated
- * map, in log order. Called on the replica's loop: it must return at once, and what it
- * throws stops the replica.
+ * map, in log order. It is called on the replica's loop, so it must not block. Any
+ * exception that it throws stops the replica.
  *
- * @param <K> the type of keys
- * @param <V> the type of values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public interface ChangeListener<K, V> {
 
 	/**
-	 * A command has changed the map.
-	 * @param change what it did
+	 * Called when a command has changed the map.
+	 * @param change the change
 	 */
 	void changed(Change<K, V> change);
 
 	/**
-	 * The replica has taken a whole state, at its start or because it was too far behind:
-	 * anything may have changed.
+	 * Called when the replica has loaded a complete state, at startup or after falling
+	 * too far behind. Any entry may have changed.
 	 */
 	void restored();
 
 	/**
-	 * A change of a map. Keys and values are read when they are asked for, once, on any
-	 * thread.
+	 * A change to a map. The key and values are decoded on first access, which may happen
+	 * on any thread.
 	 *
-	 * @param <K> the type of keys
-	 * @param <V> the type of values
+	 * @param <K> the key type
+	 * @param <V> the value type
 	 */
 	final class Change<K, V> implements MapChange<K, V> {
 
@@ -62,11 +62,11 @@ public interface ChangeListener<K, V> {
 		}
 
 		/**
-		 * A change that has come from elsewhere.
-		 * @param map the map as it is declared here
-		 * @param encoded the change
-		 * @param <K> the type of keys
-		 * @param <V> the type of values
+		 * Create a change from one that was received from another process.
+		 * @param map the local declaration of the map
+		 * @param encoded the serialized change
+		 * @param <K> the key type
+		 * @param <V> the value type
 		 * @return the change
 		 */
 		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, EncodedChange encoded) {
@@ -75,8 +75,8 @@ public interface ChangeListener<K, V> {
 		}
 
 		/**
-		 * The change as it can be sent elsewhere.
-		 * @return its bytes
+		 * Return this change in a form that can be sent to another process.
+		 * @return the serialized change
 		 */
 		public EncodedChange encoded() {
 			return new EncodedChange(map(), this.opNumber, this.encodedKey, this.encodedBefore, this.encodedAfter);
@@ -123,16 +123,16 @@ public interface ChangeListener<K, V> {
 		}
 
 		/**
-		 * Whether the key was removed. Reads no value.
-		 * @return {@code true} if there is no value after the command
+		 * Return whether the key was removed, without decoding a value.
+		 * @return {@code true} if the key has no value after the command
 		 */
 		public boolean isRemoval() {
 			return this.encodedAfter == null;
 		}
 
 		/**
-		 * Size of the change, for whoever keeps many.
-		 * @return the bytes of key and values
+		 * Return the size of this change, for callers that buffer changes.
+		 * @return the total size of the key and values in bytes
 		 */
 		public int bytes() {
 			return this.encodedKey.length + ((this.encodedBefore != null) ? this.encodedBefore.length : 0)

@@ -16,9 +16,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One execution of a command at the primary: calls its handler in a unit of work, and
- * serializes the changes and the result for the log entry. If anything is thrown, the
- * record has no changes but that a timer is gone, and the failure as the reply.
+ * One execution of a command on the primary. Calls the handler in a unit of work, and
+ * serializes the changes and the result for the log entry. If the handler throws, the
+ * record carries the failure as its reply, and its only change is the removal of the
+ * timer that triggered the command, if any.
  */
 final class CommandExecution {
 
@@ -61,8 +62,8 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Run the handler on this thread.
-	 * @return the payload of the log entry, of no use after {@link #giveUp}
+	 * Run the handler on the calling thread.
+	 * @return the payload for the log entry, which must be ignored after {@link #giveUp}
 	 */
 	byte[] run(LongSupplier nanoTime) {
 		if (!begin()) {
@@ -86,7 +87,7 @@ final class CommandExecution {
 			return (refused != null) ? refuse(refused) : record.toByteArray();
 		}
 		catch (Throwable ex) {
-			// There may be no memory but that of the work
+			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
 			return unchanged(this.failures.of(HandlerKind.COMMAND, this.handler, ex));
 		}
@@ -103,7 +104,8 @@ final class CommandExecution {
 
 	private synchronized void end() {
 		this.thread = null;
-		// Whoever has this thread next has nothing to do with what the handler has left
+		// Clear any leftover interrupt, so that it does not affect this thread's next
+		// task
 		Thread.interrupted();
 	}
 
@@ -118,7 +120,7 @@ final class CommandExecution {
 
 	/**
 	 * Return why the quota refused the command.
-	 * @return {@code null} if it did not
+	 * @return the refusal, or {@code null} if the command was not refused
 	 */
 	@Nullable QuotaRefusal refusal() {
 		return this.refusal;
@@ -131,9 +133,9 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Give the command up, as it takes too long: cut it off from the state, and interrupt
-	 * its thread. Called on another thread.
-	 * @return the payload of the log entry in the place of its own
+	 * Abort the command because it timed out. Revokes its access to the state and
+	 * interrupts its thread. Called from another thread.
+	 * @return the payload to log instead of the command's own
 	 */
 	byte[] giveUp() {
 		this.work.giveUp();
@@ -149,7 +151,7 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Interrupt the handler, and say in the log where it is. Called on another thread.
+	 * Interrupt the handler and log its stack trace. Called from another thread.
 	 */
 	synchronized void interrupt() {
 		Thread running = this.thread;

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Publishes events of commands through the replicated state, so that they are part of the
- * command's log entry, and kept or dropped with all else that it does. The state has only
- * those of the last command: the {@link ChangeFeed} tells each copy of them.
+ * Publishes the events of commands through the replicated state. The events are thus part
+ * of the command's log entry, and are committed or discarded together with its other
+ * changes. The state holds only the events of the last publishing command, and the
+ * {@link ChangeFeed} reports them on every replica.
  */
 public final class EventPublisher {
 
@@ -47,8 +48,10 @@ public final class EventPublisher {
 	}
 
 	/**
-	 * Say who is told of each event by the command that publishes it, as a part of it.
-	 * @param newObserver called inside the command, at the primary
+	 * Register the observer that is notified of each event from within the publishing
+	 * command.
+	 * @param newObserver the observer, which is called on the primary as part of the
+	 * command
 	 */
 	public void observe(Observer newObserver) {
 		this.observer = newObserver;
@@ -56,16 +59,16 @@ public final class EventPublisher {
 
 	/**
 	 * Publish an event.
-	 * @param publication what the command has published before; {@code null} if nothing
-	 * @return the same with the event
+	 * @param publication the events that the command has published so far, or
+	 * {@code null} if there are none
+	 * @return the publication, including the new event
 	 */
 	Publication publish(CommandContext command, @Nullable Publication publication, Object object) {
 		Event event = write(object);
 		Publication all = (publication != null) ? publication
 				: new Publication(command.opNumber(), command.id(), new ArrayList<>(1));
-		// What is put is written when the command ends. Each time, so that threads that
-		// are
-		// not the handler's are refused
+		// The value is serialized when the command ends. Put it for every event anyway,
+		// so that calls from other threads are rejected
 		this.map.put("", all);
 		all.events().add(event);
 		this.observer.published(all, all.events().size() - 1);
@@ -73,10 +76,10 @@ public final class EventPublisher {
 	}
 
 	/**
-	 * The context of an event.
+	 * Return the context of an event.
 	 * @param publication the events of a command
-	 * @param index which one
-	 * @return the context, which is the same wherever it is asked for
+	 * @param index the index of the event
+	 * @return the context, which is the same on every instance
 	 */
 	public static EventContext context(Publication publication, int index) {
 		return new EventContext(publication.opNumber(), CallContext.next(publication.command(), index));
@@ -108,7 +111,8 @@ public final class EventPublisher {
 	 * Deserialize an event for a listener.
 	 * @param type the parameter type of the listener
 	 * @param event the event
-	 * @return a new object of the event's own class, if that is a known subtype
+	 * @return a new instance of the event's own class if that is a known subtype, or else
+	 * of the parameter type
 	 * @throws IllegalArgumentException if this release cannot read the event
 	 */
 	public Object read(Class<?> type, Event event) {
@@ -123,8 +127,8 @@ public final class EventPublisher {
 	/**
 	 * Register the parameter type of a listener.
 	 * @param type the type
-	 * @throws IllegalArgumentException if its events cannot be read, or if another class
-	 * has the same name
+	 * @throws IllegalArgumentException if events of this type cannot be deserialized, or
+	 * if another class has the same name
 	 */
 	public void register(Class<?> type) {
 		this.types.register(type).forEach(this::codec);
@@ -135,15 +139,15 @@ public final class EventPublisher {
 	}
 
 	/**
-	 * Told of events by the command that publishes them.
+	 * Callback that is notified of events from within the command that publishes them.
 	 */
 	@FunctionalInterface
 	public interface Observer {
 
 		/**
-		 * A command publishes an event.
-		 * @param published all that it has published so far
-		 * @param index which of these events is the new one
+		 * Called when a command publishes an event.
+		 * @param published all events that the command has published so far
+		 * @param index the index of the new event
 		 */
 		void published(Publication published, int index);
 

@@ -11,10 +11,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs and counts timers whose command failed. A timer has no caller that could receive
- * the failure. It is reported when the entry is applied, and thus by every replica: an
- * execution that a failover discards is not a failure, and the primary may crash before
- * it could report one.
+ * Logs and counts timers whose command failed, because a timer has no caller that could
+ * receive the failure. Every replica reports the failure when it applies the entry.
+ * Reporting at execution time would be wrong, because a failover may discard that
+ * execution, and the primary may crash before it reports.
  */
 final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
 
@@ -31,14 +31,14 @@ final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
 	}
 
 	/**
-	 * Set the call whose changes are reported next.
+	 * Set the write set whose changes are reported next.
 	 */
 	void applying(WriteSet applied) {
 		this.call = applied;
 	}
 
 	/**
-	 * The only change that a failed command can have is the removal of its own timer.
+	 * The only change that a failed command can make is the removal of its own timer.
 	 */
 	@Override
 	public void changed(Change<UUID, ScheduledCommand> change) {

@@ -3,37 +3,39 @@ package dev.viewstamped.internal.service.execution;
 import dev.viewstamped.CommandContext;
 
 /**
- * The {@link CommandContext} as the library's own handlers see it. Not for applications.
+ * Extension of {@link CommandContext} for the library's own handlers. Not intended for
+ * applications.
  */
 public interface InternalCommandContext extends CommandContext {
 
 	/**
 	 * Return the protocol version that the group has agreed on.
-	 * @return the version; no release that lacks it can become the primary again
+	 * @return the version; a release that does not support it can no longer become the
+	 * primary
 	 */
 	int protocol();
 
 	/**
-	 * Commit this command whatever the state quota says. Only for commands whose growth
+	 * Exempt this command from the state quota. Use this only for commands whose growth
 	 * is bounded by entries that the quota has already admitted.
 	 */
 	void exemptFromQuota();
 
 	/**
-	 * Let this command use the reserve of the state quota.
+	 * Allow this command to use the reserve of the state quota.
 	 */
 	void useQuotaReserve();
 
 	/**
-	 * Return how much this command still has to remove so that its changes fit into the
-	 * state quota. Encodes all changes made so far.
-	 * @return bytes; 0 if the changes fit
+	 * Return how much this command still has to remove for its changes to fit into the
+	 * state quota. This encodes all changes made so far.
+	 * @return the excess in bytes, or 0 if the changes fit
 	 */
 	long quotaExcessBytes();
 
 	/**
 	 * Return the internal view of a handler's context.
-	 * @param context the context that the handler was called with
+	 * @param context the context that was passed to the handler
 	 * @return the same object
 	 */
 	static InternalCommandContext of(CommandContext context) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param quota the quota, with the size of the state before the command
  * @param growth the effect that the command would have had
- * @param excess the limit that it would have exceeded
- * @param timer the timer that ran the command; {@code null} if a client sent it
+ * @param excess the limit that the command would have exceeded
+ * @param timer the timer that triggered the command, or {@code null} if a client sent it
  */
 public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess, @Nullable DueTimer timer) {
 

@@ -1,9 +1,9 @@
 package dev.viewstamped.internal.service.execution;
 
 /**
- * A command that is to be executed later, as the replicated state keeps it.
+ * A scheduled command, as stored in the replicated state.
  *
- * @param command the command, as clients send it
+ * @param command the command, encoded as a client would send it
  */
 record ScheduledCommand(byte[] command) {
 

@@ -58,9 +58,9 @@ final class ServiceReader {
 	}
 
 	/**
-	 * Answer a long poll.
-	 * @param news gives what to wait for if there is nothing to tell
-	 * @return the answer
+	 * Run a long poll.
+	 * @param news supplies the signal to wait for if there is nothing to report yet
+	 * @return the result
 	 */
 	HandlerResult answer(Handler handler, LongPoll<Object> poll, Supplier<ChangeSignal> news) {
 		try {

@@ -28,19 +28,22 @@ import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link StateMachine} that calls the application's handlers. A command's handler runs
- * once, at the primary, before the replicas agree (VR Revisited §4.4); what it changed
- * and returned is what its log entry carries, and what every replica applies. So handlers
- * need not be deterministic.
+ * {@link StateMachine} that calls the application's handlers. A command's handler
+ * executes once, on the primary, before the command is replicated (VR Revisited §4.4).
+ * The log entry carries the handler's changes and result, and every replica applies
+ * those. Handlers therefore need not be deterministic.
  */
 public final class ServiceStateMachine implements StateMachine {
 
 	/**
-	 * How often {@link #watch()} is to be called within the time limit of a command.
+	 * The number of times that {@link #watch()} must be called per command time limit.
 	 */
 	public static final int CHECKS_PER_TIME_LIMIT = 20;
 
-	/** Each has a thread, and what it has read. */
+	/**
+	 * The maximum number of aborted commands that may still be running. Each one holds a
+	 * thread and the data that it has read.
+	 */
 	private static final int MOST_LOST = 4;
 
 	private final HandlerRegistry registry;
@@ -71,7 +74,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final FailedTimers failedTimers;
 
-	/** The command that runs on another thread. */
+	/** The command that is running on another thread. */
 	private @Nullable CommandExecution running;
 
 	/** The command whose entry is appended next. */
@@ -79,19 +82,22 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final AtomicLong refusals = new AtomicLong();
 
-	/** Commands that were given up and have not ended since. */
+	/** Commands that were aborted but are still running. */
 	private final List<CommandExecution> lost = new ArrayList<>();
 
-	/** The command that runs on the loop. */
+	/** The command that is running on the loop. */
 	private volatile @Nullable CommandExecution onLoop;
 
-	/** The command that {@link #watch()} found on the loop last time. */
+	/** The command that the previous call to {@link #watch()} found on the loop. */
 	private @Nullable CommandExecution watched;
 
-	/** How many further checks have found the same command. */
+	/** The number of subsequent checks that found the same command. */
 	private int checks;
 
-	/** The applied state; {@code null} if nobody has asked since it was changed. */
+	/**
+	 * Cached snapshot of the applied state, or {@code null} if none has been requested
+	 * since the last change.
+	 */
 	private @Nullable Snapshot view;
 
 	/**
@@ -146,8 +152,8 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return how many timers were removed because their command failed, among the entries
-	 * that this replica has applied. May be called on any thread.
+	 * Return the number of timers that were removed because their command failed, among
+	 * the entries that this replica has applied. May be called from any thread.
 	 * @return the number of failed timers
 	 */
 	public long failedTimers() {
@@ -155,8 +161,8 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return how many commands the state quota refused while this replica was the
-	 * primary. May be called on any thread.
+	 * Return the number of commands that the state quota refused while this replica was
+	 * the primary. May be called from any thread.
 	 * @return the number of refusals
 	 */
 	public long quotaRefusals() {
@@ -169,18 +175,18 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * What committed commands change in the state of this replica.
-	 * @return the feed
+	 * Return the feed of committed changes to this replica's state.
+	 * @return the change feed
 	 */
 	public ChangeFeed changes() {
 		return this.changes;
 	}
 
 	/**
-	 * Be told when there is something to do for {@link TimerQueue#runCommand()}. To be
-	 * called before the replica starts.
-	 * @param listener called on the replica's loop when the timers have changed, with the
-	 * time at which the next one is due, in nanoseconds of the Unix epoch;
+	 * Register a listener that learns when to send {@link TimerQueue#runCommand()}. Must
+	 * be called before the replica starts.
+	 * @param listener called on the replica's loop whenever the timers change. It
+	 * receives the due time of the next timer in nanoseconds since the Unix epoch, or
 	 * {@link Long#MAX_VALUE} if there is none
 	 */
 	public void whenTimersChange(LongConsumer listener) {
@@ -188,8 +194,8 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * What commands publish.
-	 * @return the publisher of their events
+	 * Return the publisher for the events of commands.
+	 * @return the event publisher
 	 */
 	public EventPublisher events() {
 		return this.events;
@@ -241,10 +247,11 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * {@inheritDoc} Commands of a kind that is known to be quick run here, others on
-	 * another thread; so do those that were sent again, or scheduled for before the view,
-	 * since they may be why an earlier primary is gone. In the place of
-	 * {@link TimerQueue#runCommand()} comes the command of the next timer.
+	 * {@inheritDoc} Command types that are known to be fast run on the calling thread,
+	 * and all others on another thread. Retransmitted commands, and timers that were due
+	 * before this view started, always run on another thread, because they may have
+	 * caused an earlier primary to fail. {@link TimerQueue#runCommand()} is replaced by
+	 * the command of the next due timer.
 	 */
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
@@ -348,8 +355,9 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * {@inheritDoc} A query is answered elsewhere, unless those of its kind are quicker
-	 * than handing them over, or it waits for news, of which it must miss none.
+	 * {@inheritDoc} A query runs on another thread, unless its type is faster to run than
+	 * to dispatch. A long poll also runs on the calling thread, so that it cannot miss a
+	 * change.
 	 */
 	@Override
 	public HandlerResult answer(byte[] query) {
@@ -368,8 +376,10 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * @return {@code null} if it does not want to wait, or cannot be read, which those
-	 * who answer it as any other say
+	 * Decode a long poll.
+	 *
+	 * @return the poll, or {@code null} if it does not wait or cannot be decoded; the
+	 * normal query path then handles it and reports any error
 	 */
 	@SuppressWarnings("unchecked")
 	private @Nullable LongPoll<Object> longPoll(Handler handler, byte[] query) {

@@ -30,19 +30,23 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Priority queue of timers in the replicated state. The id of a timer begins with its
- * time, so the map is ordered by that. Whoever sends {@link #runCommand()} has the
- * primary execute the command of the first timer, if it is due, in the same unit of work
- * that removes it: exactly once and in order, however often and by whomever it is sent.
+ * Priority queue of timers in the replicated state. A timer's ID starts with its due
+ * time, so the map is ordered by time. When the primary receives {@link #runCommand()}
+ * and the first timer is due, it executes that timer's command and removes the timer in
+ * the same unit of work. Timers therefore fire exactly once and in order, no matter who
+ * sends the trigger or how often.
  * <p>
- * A timer whose command the state quota refuses stays in the queue. Later timers pass it,
- * because they may be the ones that free space.
+ * A timer stays in the queue if the state quota refuses its command. Later timers
+ * overtake it, because they may free the space that it needs.
  */
 public final class TimerQueue {
 
 	static final String RUN = "vr.timer.run";
 
-	/** What one command can schedule, and what is left of 62 bits for its op-number. */
+	/**
+	 * The ID bits that number the timers of one command. The rest of the 62 bits hold the
+	 * command's op-number.
+	 */
 	private static final int NUMBER_BITS = 14;
 
 	private static final Instant END_OF_TIME = Instant.ofEpochSecond(0, Long.MAX_VALUE);
@@ -53,10 +57,12 @@ public final class TimerQueue {
 
 	private static final long AGAIN_NANOS = NANOS_PER_SECOND;
 
-	/** Refused timers are retried this often even if they seem not to fit. */
+	/**
+	 * Refused timers are retried at this interval even if they still appear not to fit.
+	 */
 	private static final long REFUSED_RETRY_NANOS = 30 * NANOS_PER_SECOND;
 
-	/** The loop has other work too. */
+	/** The maximum number of timers to skip per call, so that the loop is not held up. */
 	private static final int MOST_PASSED = 100;
 
 	private static final Log logger = LogFactory.getLog(TimerQueue.class);
@@ -70,18 +76,24 @@ public final class TimerQueue {
 	private final int maxCommandBytes;
 
 	/**
-	 * The key to go on from: those before have no handler in this process that can read
-	 * them. A new timer is never before it, since it is not due when it is made, and
-	 * these were.
+	 * The key at which the scan resumes. The timers before it were skipped because this
+	 * process cannot execute them now. A new timer never sorts before this key, because
+	 * the skipped timers were already due when it was created.
 	 */
 	private byte @Nullable [] start;
 
 	private final Set<@Nullable String> unknown = new HashSet<>();
 
-	/** When to look again at those that are left to a newer release: it may be gone. */
+	/**
+	 * When to rescan the skipped timers. For example, the newer release that they were
+	 * left for may be gone.
+	 */
 	private long againNanos = Long.MAX_VALUE;
 
-	/** What was due by then may be why an earlier primary is gone. */
+	/**
+	 * The time of the first scan in this view. Timers that were due by then may have
+	 * caused an earlier primary to fail.
+	 */
 	private long beganNanos = Long.MAX_VALUE;
 
 	/** The pending timers that the quota has refused in this view. */
@@ -90,13 +102,13 @@ public final class TimerQueue {
 	/** When {@link #start} was last reset. */
 	private long rewoundNanos;
 
-	/** The time of the latest call of {@link #next}. */
+	/** The time of the latest call to {@link #next}. */
 	private long lastNanos;
 
 	private Runnable whenNextChanged = () -> {
 	};
 
-	/** When the next timer is due, as the listener knows it. */
+	/** The due time of the next timer, as last reported to the listener. */
 	private long nextNanos = Long.MAX_VALUE;
 
 	TimerQueue(ReplicatedMaps maps, HandlerRegistry registry, PayloadMapper mapper, int maxCommandBytes) {
@@ -107,8 +119,8 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * The command that executes the next timer.
-	 * @return the command, as clients send it
+	 * Return the trigger command that executes the next timer.
+	 * @return the command, encoded as a client would send it
 	 */
 	public static byte[] runCommand() {
 		return PayloadMapper.header(RUN);
@@ -119,9 +131,9 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Add a timer to what the command on this thread changes.
-	 * @param opNumber op-number of that command
-	 * @param number how many it has added before
+	 * Add a timer to the changes of the command that is running on this thread.
+	 * @param opNumber the op-number of that command
+	 * @param number the number of timers that the command has already added
 	 */
 	UUID schedule(Instant when, long opNumber, int number, Command<?> command) {
 		Assert.isTrue(when.isBefore(END_OF_TIME),
@@ -148,7 +160,7 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Remove a timer in the command on this thread.
+	 * Remove a timer as part of the command that is running on this thread.
 	 */
 	boolean cancel(UUID timer) {
 		boolean present = this.timers.containsKey(timer);
@@ -159,16 +171,16 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Remove a timer in a command that changes nothing else.
+	 * Add the removal of a timer to a record that has no other changes.
 	 */
 	void remove(DueTimer timer, WriteSetWriter record) {
 		record.remove(this.timers.name(), this.timers.keys().encode(timer.id()), timer.stored());
 	}
 
 	/**
-	 * The first timer that is due and that this process can execute.
-	 * @param head the state that the command will find
-	 * @param invocation the command that asks for it
+	 * Return the first due timer that this process can execute.
+	 * @param head the speculative state that the command will see
+	 * @param invocation the invocation of the trigger command
 	 * @param quota the quota, with the size of that state
 	 */
 	@Nullable DueTimer next(StateMaps head, Invocation invocation, StateQuota quota) {
@@ -195,7 +207,8 @@ public final class TimerQueue {
 				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
 					return new DueTimer(id, command, handler, dueNanos(id) <= this.beganNanos, cursor.value());
 				}
-				// Not before all are passed: others may be behind them
+				// Postpone the rescan until all such timers are skipped, because
+				// executable ones may follow them
 				this.againNanos = nowNanos + AGAIN_NANOS;
 			}
 			pass(cursor.key(), this.mapper.nameIn(command));
@@ -204,8 +217,8 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Whether all timers that were due at the last rewind have been looked at. Rewinding
-	 * earlier could starve them.
+	 * Return whether all timers that were due at the last rewind have been examined.
+	 * Rewinding earlier could starve them.
 	 */
 	private boolean isPassComplete(PageTree queue) {
 		Cursor cursor = queue.cursor(this.start, null);
@@ -213,8 +226,8 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Whether the quota would refuse a timer again. Its handler may decide differently by
-	 * now, so a refusal is trusted for a limited time only.
+	 * Return whether the quota would refuse a timer again. The handler may behave
+	 * differently by now, so a refusal is trusted only for a limited time.
 	 */
 	private boolean isStillRefused(UUID timer, StateQuota quota) {
 		Refusal refusal = this.refusals.get(timer);
@@ -223,7 +236,8 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Pass the timer of a command that the quota refused, if a timer ran it.
+	 * Skip the timer whose command the quota refused. Does nothing if a client sent the
+	 * command.
 	 */
 	void refused(QuotaRefusal refusal) {
 		DueTimer timer = refusal.timer();
@@ -255,7 +269,7 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Look at all timers again, since a view begins.
+	 * Reset the scan at the start of a view, so that all timers are examined again.
 	 */
 	void beginAnew() {
 		this.refusals.clear();
@@ -271,7 +285,8 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * Tell a listener when the next timer is due, whenever that may have changed.
+	 * Register a listener that receives the due time of the next timer whenever it may
+	 * have changed.
 	 */
 	void listen(ChangeFeed changes, StateMaps applied, LongConsumer listener) {
 		this.whenNextChanged = () -> {
@@ -301,7 +316,8 @@ public final class TimerQueue {
 	}
 
 	/**
-	 * The effect that a timer's command would have had, and when the quota refused it.
+	 * The effect that a timer's command would have had, and the time at which the quota
+	 * refused it.
 	 */
 	private record Refusal(StateGrowth growth, long atNanos) {
 

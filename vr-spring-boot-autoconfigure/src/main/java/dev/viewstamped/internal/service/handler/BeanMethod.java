@@ -41,7 +41,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 
 	private static final Log logger = LogFactory.getLog(BeanMethod.class);
 
-	/** The annotations for which Spring runs a method on another thread. */
+	/** The annotations that make Spring run a method on another thread. */
 	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
 
@@ -68,24 +68,24 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 					(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, annotation));
 		}
 		catch (LinkageError | IllegalStateException ex) {
-			// Its signatures name optional classes that are absent
+			// Its method signatures refer to optional classes that are absent
 			logger.debug("Cannot search the methods of " + beanType.getName() + " for " + annotation, ex);
 			return Set.of();
 		}
 	}
 
 	/**
-	 * The bean of the method.
-	 * @return the bean, perhaps with a proxy around it
+	 * Return the bean that declares the method.
+	 * @return the bean, which may be a proxy
 	 */
 	Object bean() {
 		return this.owner.instance().get();
 	}
 
 	/**
-	 * The method as it can be called on its bean, through whatever proxy that has.
+	 * Bind the method to its bean, so that calls go through any proxy.
 	 * @return a handle that takes the method's parameters
-	 * @throws StartupException if it cannot be called
+	 * @throws StartupException if the method cannot be invoked
 	 */
 	public MethodHandle bind() {
 		if (!this.owner.singleton().getAsBoolean()) {
@@ -108,8 +108,8 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	}
 
 	/**
-	 * Check that the method has finished its work when a call returns.
-	 * @throws StartupException if it is asynchronous
+	 * Check that the method completes its work before it returns.
+	 * @throws StartupException if the method is asynchronous
 	 */
 	public void checkSynchronous() {
 		for (String annotation : ASYNC_ANNOTATIONS) {
@@ -139,9 +139,9 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	}
 
 	/**
-	 * Why the method cannot be what its annotation says.
-	 * @param reason what is wrong, without a full stop
-	 * @param action what to do about it, without a full stop
+	 * Create an exception that explains why the method is not valid for its role.
+	 * @param reason the problem, without a full stop
+	 * @param action the fix, without a full stop
 	 * @return the exception to throw
 	 */
 	public StartupException invalid(String reason, String action) {

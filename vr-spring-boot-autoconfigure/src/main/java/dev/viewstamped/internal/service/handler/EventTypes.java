@@ -17,9 +17,9 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Maps between event classes and their names. The known classes are those that listeners
- * take, including the permitted subclasses of sealed types. Other subtypes are loaded by
- * the class name that the primary recorded.
+ * Maps between event classes and their names. The known classes are the parameter types
+ * of listeners, including the permitted subclasses of sealed types. Other subtypes are
+ * loaded by the class name that the primary recorded.
  */
 public final class EventTypes {
 
@@ -36,8 +36,8 @@ public final class EventTypes {
 
 	/**
 	 * Register the parameter type of a listener.
-	 * @return the concrete classes that the type is known to stand for
-	 * @throws IllegalArgumentException if another class has the name of one of them
+	 * @return the known concrete classes of that type
+	 * @throws IllegalArgumentException if one of them has the same name as another class
 	 */
 	public List<Class<?>> register(Class<?> type) {
 		List<Class<?>> concrete = new ArrayList<>();
@@ -117,8 +117,9 @@ public final class EventTypes {
 	}
 
 	/**
-	 * A class in another package may have been moved, or be a client's copy. One with the
-	 * same simple name in another enclosing class is another event.
+	 * A class in a different package may have been moved, or may be a client's duplicate.
+	 * A class with the same simple name in a different enclosing class is a different
+	 * event.
 	 */
 	private static boolean isNestedElsewhere(@Nullable String published, Class<?> candidate) {
 		return published != null && published.contains("$") && candidate.isMemberClass()

@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The error code and sanitized message that a client gets for a handler's exception. The
- * message is free of the class names that the JVM puts there.
+ * The error code and sanitized message that a client receives for a handler's exception.
+ * Class names that the JVM adds to messages are removed.
  *
- * @param code the kind of the exception in kebab case
- * @param message its message, shortened; empty for none
+ * @param code the exception type in kebab case
+ * @param message the truncated message, or an empty string if there is none
  */
 record FailureCode(String code, String message) {
 
@@ -19,31 +19,33 @@ record FailureCode(String code, String message) {
 	private static final int MAX_MESSAGE_LENGTH = 1000;
 
 	/**
-	 * How the JVM explains a {@link NullPointerException} or {@link ClassCastException}.
+	 * Matches the JVM's generated messages for a {@link NullPointerException} or
+	 * {@link ClassCastException}.
 	 */
 	private static final Pattern TEXT_OF_JVM = Pattern.compile("Cannot invoke \"|"
 			+ "Cannot (?:read|load|store|assign|throw|enter|exit) .*? because (?:the return value of )?\"|"
 			+ "class \\S+ cannot be cast to class |Cannot cast \\S+ to ");
 
 	/**
-	 * Exceptions of the JDK whose message is about classes.
+	 * JDK exceptions whose messages name classes.
 	 */
 	private static final List<Class<?>> ABOUT_CLASSES = List.of(ReflectiveOperationException.class,
 			ObjectStreamException.class, TypeNotPresentException.class, ArrayStoreException.class, LinkageError.class);
 
 	/**
-	 * What {@link Throwable#toString()} puts before the message of an exception.
+	 * Matches the class name prefix that {@link Throwable#toString()} adds to a message.
 	 */
 	private static final Pattern EXCEPTION_NAMES = Pattern
 		.compile("^(?:(?:[\\w$]+\\.)+[\\w$]*(?:Exception|Error|Throwable)(?::\\s*|$))+");
 
 	/**
-	 * What {@link Enum#valueOf} puts before the name of the constant.
+	 * Matches the class name that {@link Enum#valueOf} puts before the constant's name.
 	 */
 	private static final Pattern ENUM_NAME = Pattern.compile("^(No enum constant )[\\w$.]+\\.");
 
 	/**
-	 * Before an upper-case letter that follows or precedes a lower-case one.
+	 * Matches the position before an upper-case letter that follows or precedes a
+	 * lower-case one.
 	 */
 	private static final Pattern WORD_BEGINS = Pattern.compile("(?<=\\P{Lu})(?=[A-Z])|(?<=.)(?=[A-Z]\\p{Ll})");
 
@@ -52,8 +54,8 @@ record FailureCode(String code, String message) {
 	}
 
 	/**
-	 * The message, free of class names that nobody wrote there. An exception that has
-	 * nothing but a cause has the text of the cause as its message, which begins with a
+	 * Return the message without any generated class names. An exception that was created
+	 * with only a cause uses the cause's string form as its message, which starts with a
 	 * class name.
 	 */
 	private static String messageOf(Throwable failure) {

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.service.json.SingletonDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method of a bean that handles one kind of command or query.
+ * A bean method that handles one type of command or query.
  */
 public final class Handler {
 
@@ -55,22 +55,22 @@ public final class Handler {
 	}
 
 	/**
-	 * Call the method.
-	 * @param context the context of a command, {@code null} for a query
+	 * Invoke the method.
+	 * @param context the command context, or {@code null} for a query
 	 */
 	public @Nullable Object invoke(Object message, @Nullable CommandContext context) throws Throwable {
 		return (Object) this.invocation.invokeExact(message, context);
 	}
 
 	/**
-	 * Call the method with what was written, and write what it returns.
+	 * Deserialize the payload, invoke the method, and serialize its result.
 	 */
 	public byte[] invoke(PayloadMapper mapper, byte[] payload, @Nullable CommandContext context) throws Throwable {
 		return mapper.encodeResult(this.type, invoke(mapper.decode(payload, this.type), context));
 	}
 
 	/**
-	 * Whether its queries are {@link LongPoll}s.
+	 * Return whether the query type is a {@link LongPoll}.
 	 */
 	public boolean isLongPoll() {
 		return this.longPoll;

@@ -1,24 +1,24 @@
 package dev.viewstamped.internal.service.handler;
 
 /**
- * Moving estimate of a handler's execution time, which decides whether it runs inline or
- * is handed off to another thread. What is not known yet is taken for slow. A lone slow
- * call is overlooked, since most likely others had the processor meanwhile; the next one
- * counts at once, and quick ones only after a while. Used by several threads, of which
- * one may overwrite what another one has found.
+ * Moving estimate of a handler's execution time, which determines whether the handler
+ * runs inline or on another thread. A handler is treated as slow until it has been
+ * measured. A single slow call is ignored, because the thread was probably descheduled. A
+ * second slow call raises the estimate immediately, whereas fast calls lower it only
+ * gradually. Concurrent updates may overwrite each other.
  */
 public final class HandlerCost {
 
 	/**
-	 * Handing a query over and back was measured, on two busy cores, to take 4 to 11
-	 * microseconds each with 64 of them under way, and 45 to 180 for a lone one. A query
-	 * that is quicker than this gains nothing by it.
+	 * A query that is faster than this gains nothing from running on another thread. On
+	 * two busy cores, the round trip to that thread was measured at 4 to 11 microseconds
+	 * per query with 64 queries in flight, and at 45 to 180 microseconds for a single
+	 * query.
 	 */
 	static final long SMALL_QUERY_NANOS = 20_000;
 
 	/**
-	 * Commands wait for each other anyhow; all else that the loop does can wait this
-	 * long.
+	 * Commands run sequentially anyway, and the loop's other work can wait this long.
 	 */
 	static final long SMALL_COMMAND_NANOS = 1_000_000;
 
@@ -26,7 +26,7 @@ public final class HandlerCost {
 
 	private static final int WEIGHT = 8;
 
-	/** How many calls have to be quick before a slow one is overlooked again. */
+	/** The number of fast calls required before another slow call is ignored. */
 	private static final int QUICK_ONES = 32;
 
 	private final long smallNanos;
@@ -45,7 +45,7 @@ public final class HandlerCost {
 	}
 
 	/**
-	 * A call took so long that it was given up: none is taken for quick any more.
+	 * Mark the handler as permanently slow, because a call timed out.
 	 */
 	public void isNeverSmall() {
 		this.estimateNanos = Long.MAX_VALUE;

@@ -6,8 +6,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Converts exceptions of handlers to error results for the caller, and logs them with
- * their stack traces.
+ * Converts handler exceptions to failure results for the caller, and logs them with their
+ * stack traces.
  */
 public final class HandlerFailures {
 
@@ -15,7 +15,7 @@ public final class HandlerFailures {
 
 	private final PayloadMapper mapper;
 
-	/** Made while there is memory. */
+	/** Preallocated, so that it is available when memory runs out. */
 	private final byte[] unknown;
 
 	private final Runnable onFatalError;
@@ -27,7 +27,7 @@ public final class HandlerFailures {
 	}
 
 	/**
-	 * The process should be restarted: say so to whoever can do that.
+	 * Report that the process needs a restart.
 	 */
 	public void wornOut() {
 		try {
@@ -39,7 +39,7 @@ public final class HandlerFailures {
 	}
 
 	/**
-	 * The result of a call that failed. Throws nothing, whatever the failure is like.
+	 * Return the result for a failed call. Never throws, whatever the failure.
 	 */
 	public byte[] of(HandlerKind kind, Handler handler, Throwable failure) {
 		if (failure instanceof OutOfMemoryError) {
@@ -51,7 +51,7 @@ public final class HandlerFailures {
 			return result;
 		}
 		catch (RuntimeException | Error ex) {
-			// An exception of the application may throw when it is asked for its message
+			// An application exception may itself throw from getMessage()
 			return logged(kind, handler, failure.getClass(), ex);
 		}
 	}
@@ -62,7 +62,7 @@ public final class HandlerFailures {
 					handler.name(), handler, failure.getName(), ex.getClass().getName()));
 		}
 		catch (RuntimeException | Error ignored) {
-			// There is no memory for that either, which the process is known to need
+			// There is not even enough memory to log, so the process needs a restart
 			wornOut();
 		}
 		return this.unknown;
@@ -91,7 +91,7 @@ public final class HandlerFailures {
 	}
 
 	/**
-	 * The result of a command that has changed too much at once.
+	 * Return the result for a command whose changes are too large for one log entry.
 	 */
 	public byte[] tooLarge(Handler handler, int changes, int bytes) {
 		logger.warn(("The command '%s' was not applied because it is too large: it changed %s entries, which take %s "
@@ -105,7 +105,7 @@ public final class HandlerFailures {
 	}
 
 	/**
-	 * The result of a command whose own result is too large to be kept.
+	 * Return the result for a command whose return value exceeds the size limit.
 	 */
 	public byte[] resultTooLarge(Handler handler, int bytes, int mostBytes) {
 		return this.mapper.encodeFailure("result-too-large",
@@ -116,14 +116,14 @@ public final class HandlerFailures {
 	}
 
 	/**
-	 * Whether a result says that its command was given up.
+	 * Return whether a result reports that its command timed out.
 	 */
 	public boolean isTookTooLong(byte[] result) {
 		return this.mapper.isFailure(result, PayloadMapper.TIMEOUT);
 	}
 
 	/**
-	 * The result of a command that was given up.
+	 * Return the result for a command that timed out.
 	 */
 	public byte[] tookTooLong(Handler handler) {
 		return failed(PayloadMapper.TIMEOUT, "The %s '%s' was aborted because it exceeded its time limit",
@@ -131,7 +131,7 @@ public final class HandlerFailures {
 	}
 
 	/**
-	 * A command takes so long that it is interrupted.
+	 * Log that a command is being interrupted, with the handler's current stack trace.
 	 */
 	public void interrupted(Handler handler, StackTraceElement[] stack) {
 		RuntimeException where = new RuntimeException("Stack trace of the handler");

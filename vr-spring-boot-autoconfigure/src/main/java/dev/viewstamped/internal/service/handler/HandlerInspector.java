@@ -17,14 +17,14 @@ import org.springframework.util.ClassUtils;
  * Validates the signature of a command or query handler method at startup, and derives
  * its message type and wire name.
  *
- * @param mapper knows how commands and queries are written
- * @param bean the method, of its bean
- * @param kind what the annotation says that it handles
+ * @param mapper the serializer for commands and queries
+ * @param bean the handler method and its bean
+ * @param kind the kind of handler, according to its annotation
  */
 record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind) {
 
 	/**
-	 * What the method handles.
+	 * Validate the method and return the message type that it handles.
 	 */
 	MessageType messageType() {
 		this.bean.checkSynchronous();
@@ -46,7 +46,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	}
 
 	/**
-	 * Name of what the method handles on the wire.
+	 * Return the wire name of the command or query that the method handles.
 	 */
 	String wireName(MessageType type) {
 		String declared = this.kind.nameOn(method());
@@ -106,7 +106,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		}
 	}
 
-	/** Then a method that returns nothing has said everything. */
+	/** If the result type has only one value, the method may return void. */
 	private static boolean hasOneValue(Class<?> result) {
 		return result == Void.class || SingletonDeserializer.of(result) != null;
 	}

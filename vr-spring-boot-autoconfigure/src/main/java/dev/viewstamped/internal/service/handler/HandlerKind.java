@@ -14,7 +14,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
- * Kind of handler: for commands or for queries.
+ * The kind of a handler: command or query.
  */
 public enum HandlerKind {
 
@@ -35,7 +35,7 @@ public enum HandlerKind {
 	}
 
 	/**
-	 * {@code Command} or {@code Query}.
+	 * Return the {@code Command} or {@code Query} interface.
 	 */
 	Class<?> messageInterface() {
 		return this.messageInterface;
@@ -46,8 +46,9 @@ public enum HandlerKind {
 	}
 
 	/**
-	 * The name in the annotation on the method.
-	 * @return the name, empty for the default; {@code null} without an annotation
+	 * Return the name that the method's annotation declares.
+	 * @return the name, an empty string for the default, or {@code null} if the method is
+	 * not annotated
 	 */
 	@Nullable String nameOn(Method method) {
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandlerRegistry {
 
-	/** Names of this library's commands and queries begin with it. */
+	/** The name prefix of this library's own commands and queries. */
 	static final String OWN_PREFIX = "vr.";
 
 	private final PayloadMapper mapper;
@@ -49,8 +49,8 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Look for state of the beans that handle commands that would not be replicated.
-	 * @throws StartupException if there is some
+	 * Check the command handler beans for state that would not be replicated.
+	 * @throws StartupException if a bean has such state
 	 */
 	public void checkState() {
 		for (CandidateBean bean : this.commands.beans()) {
@@ -59,8 +59,8 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Whether the application has no handler of its own.
-	 * @return {@code true} if all commands and queries that have one are this library's
+	 * Return whether the application defines no handlers of its own.
+	 * @return {@code true} if all handlers belong to this library
 	 */
 	public boolean isEmpty() {
 		return Stream.concat(commandNames().stream(), queryNames().stream())
@@ -68,26 +68,26 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Names of the commands that have a handler, in alphabetical order.
-	 * @return the names on the wire
+	 * Return the names of the commands that have a handler, in alphabetical order.
+	 * @return the wire names
 	 */
 	public Set<String> commandNames() {
 		return this.commands.names();
 	}
 
 	/**
-	 * Names of the queries that have a handler, in alphabetical order.
-	 * @return the names on the wire
+	 * Return the names of the queries that have a handler, in alphabetical order.
+	 * @return the wire names
 	 */
 	public Set<String> queryNames() {
 		return this.queries.names();
 	}
 
 	/**
-	 * Name of a command or query on the wire.
-	 * @return the name of its handler; without one the explicit or simple name, to which
-	 * handlers elsewhere answer
-	 * @throws IllegalArgumentException if the class can have no name
+	 * Return the wire name of a command or query class.
+	 * @return the name of its handler or, without a local handler, its explicit or simple
+	 * name, which remote handlers also accept
+	 * @throws IllegalArgumentException if the class has no valid name
 	 */
 	public String nameOf(Class<?> messageType) {
 		Handler handler = this.commands.handlerOf(messageType);
@@ -96,8 +96,8 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Refuse a command or query that could reach the handler of another class.
-	 * @throws CommandRejectedException if the class cannot be identified by its name
+	 * Reject a command or query that could reach the handler of another class.
+	 * @throws CommandRejectedException if the name does not identify the class
 	 */
 	public void checkName(HandlerKind kind, Class<?> messageType, String name) {
 		HandlerTable table = (kind == HandlerKind.COMMAND) ? this.commands : this.queries;

@@ -54,7 +54,7 @@ final class HandlerTable {
 	private void addSimpleNames(List<Handler> handlers) {
 		Map<String, @Nullable Handler> simpleNames = new TreeMap<>();
 		for (Handler handler : handlers) {
-			// Applications without handlers have those of this library
+			// Skip the library's own handlers, because every application has those
 			if (!handler.name().startsWith(HandlerRegistry.OWN_PREFIX)) {
 				String simpleName = handler.type().message().simpleName();
 				simpleNames.put(simpleName, simpleNames.containsKey(simpleName) ? null : handler);

@@ -12,12 +12,13 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * The HTTP status and reason of an exception that a handler has thrown. They go to the
- * caller with the failure, so that a controller that lets it through answers as if it had
- * called the handler itself.
+ * The HTTP status and reason for an exception that a handler threw. They are sent to the
+ * caller with the failure, so that a controller that propagates it responds as if it had
+ * called the handler directly.
  *
- * @param status the HTTP status; 0 for an exception that stands for none
- * @param reason what is said besides, if it is not the exception's message; may be empty
+ * @param status the HTTP status, or 0 if the exception has none
+ * @param reason the reason, if it differs from the exception's message, or else an empty
+ * string
  */
 record HttpError(int status, String reason) {
 
@@ -26,7 +27,7 @@ record HttpError(int status, String reason) {
 	private static final boolean WEB_PRESENT = ClassUtils
 		.isPresent("org.springframework.web.server.ResponseStatusException", HttpError.class.getClassLoader());
 
-	/** Causes may go in circles. */
+	/** Guards against cycles in the cause chain. */
 	private static final int MAX_CAUSES = 20;
 
 	static HttpError of(Throwable failure) {
@@ -42,17 +43,18 @@ record HttpError(int status, String reason) {
 	}
 
 	/**
-	 * An exception that Spring MVC answers with a status, also if it is the cause of
-	 * another one.
-	 * @param status the status; 0 for none
-	 * @return the exception; {@code null} if there is no status, or no Spring MVC
+	 * Create an exception that Spring MVC maps to the given status, even when it is only
+	 * the cause of another exception.
+	 * @param status the HTTP status, or 0 for none
+	 * @return the exception, or {@code null} if there is no status or Spring MVC is
+	 * absent
 	 */
 	static @Nullable Throwable exception(int status, String reason) {
 		return (WEB_PRESENT && status > 0) ? Web.exception(status, reason) : null;
 	}
 
 	/**
-	 * Loaded only where Spring's web support is present.
+	 * Loaded only if Spring's web support is present.
 	 */
 	private static final class Web {
 

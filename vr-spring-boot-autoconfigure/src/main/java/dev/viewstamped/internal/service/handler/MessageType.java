@@ -10,15 +10,15 @@ import org.springframework.core.ResolvableType;
 /**
  * The JSON codecs for one command or query class and for its result.
  *
- * @param kind what it is
- * @param message the command or query
- * @param result the result
+ * @param kind whether the class is a command or a query
+ * @param message the codec for the command or query
+ * @param result the codec for the result
  */
 public record MessageType(HandlerKind kind, JsonType message, JsonType result) {
 
 	/**
-	 * The type of a class.
-	 * @throws IllegalArgumentException if the class does not say what its result is
+	 * Create the message type for a class.
+	 * @throws IllegalArgumentException if the class does not declare its result type
 	 */
 	static MessageType of(JsonMapper mapper, HandlerKind kind, Class<?> messageClass) {
 		Class<?> messageInterface = kind.messageInterface();
@@ -38,10 +38,10 @@ public record MessageType(HandlerKind kind, JsonType message, JsonType result) {
 	}
 
 	/**
-	 * Write a command or query, which must arrive as it is.
-	 * @param before what comes before the JSON
-	 * @return both
-	 * @throws IllegalArgumentException if it cannot be written
+	 * Serialize a command or query losslessly.
+	 * @param before the bytes that precede the JSON
+	 * @return those bytes, followed by the JSON
+	 * @throws IllegalArgumentException if the value cannot be serialized
 	 */
 	byte[] write(byte[] before, Object value) {
 		return this.message.writeExactly(before, value,

@@ -18,10 +18,10 @@ import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Serializes commands, queries and their results. A command or query is its name (two
- * bytes of length, then UTF-8) followed by JSON; a result is a status byte followed by
- * JSON (nothing for {@code null}), or by a code and a message. The JSON is that of
- * {@link ExactJson}.
+ * Serializes commands, queries and their results. A command or query is encoded as its
+ * name (a two-byte length, then UTF-8), followed by JSON. A result is encoded as a status
+ * byte, followed either by JSON (omitted for {@code null}) or by a failure code and
+ * message. The JSON format is that of {@link ExactJson}.
  */
 public final class PayloadMapper {
 
@@ -48,8 +48,8 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * How commands or queries of a class are written and read.
-	 * @throws IllegalArgumentException if the class does not say what its result is
+	 * Return the codecs for a command or query class.
+	 * @throws IllegalArgumentException if the class does not declare its result type
 	 */
 	public MessageType typeOf(HandlerKind kind, Class<?> messageClass) {
 		ConcurrentMap<Class<?>, MessageType> types = (kind == HandlerKind.COMMAND) ? this.commandTypes
@@ -58,9 +58,10 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Write a command or query.
-	 * @throws IllegalArgumentException if it cannot be written as JSON, or if it is a
-	 * command that would arrive as something else; names the place and the cure
+	 * Serialize a command or query.
+	 * @throws IllegalArgumentException if it cannot be serialized as JSON, or if it is a
+	 * command that would not survive the round trip unchanged; the message gives the JSON
+	 * path and a fix
 	 */
 	public byte[] encode(String name, MessageType type, Object message) {
 		try {
@@ -72,8 +73,8 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Refuse a command or query that is too large.
-	 * @throws CommandRejectedException if it has more than the greatest number of bytes
+	 * Reject a command or query that is too large.
+	 * @throws CommandRejectedException if the payload exceeds the maximum size
 	 */
 	public static void checkSize(HandlerKind kind, String name, byte[] payload, int maxBytes) {
 		if (payload.length > maxBytes) {
@@ -83,7 +84,7 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * What comes before the JSON of a command or query.
+	 * Return the header that precedes the JSON of a command or query.
 	 */
 	public static byte[] header(String name) {
 		byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
@@ -95,8 +96,8 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Name of the command or query in a payload.
-	 * @return the name, or {@code null} if the payload is too short to hold one
+	 * Return the name of the command or query in a payload.
+	 * @return the name, or {@code null} if the payload is too short to contain one
 	 */
 	public @Nullable String nameIn(byte[] payload) {
 		int start = startOfJson(payload);
@@ -104,8 +105,8 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Read the command or query in a payload that has a name.
-	 * @throws UnreadableJsonException if the JSON does not make a value of the type
+	 * Deserialize the command or query in a payload, which must contain a name.
+	 * @throws UnreadableJsonException if the JSON does not match the type
 	 */
 	public Object decode(byte[] payload, MessageType type) {
 		Object message = read(payload, startOfJson(payload), type.message());
@@ -116,7 +117,7 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Whether a command or query can be read.
+	 * Return whether a command or query can be deserialized.
 	 */
 	public boolean reads(byte[] payload, MessageType type) {
 		try {
@@ -129,7 +130,7 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Whether a type has all members and constants that are in a payload.
+	 * Return whether the type knows all properties and enum constants in a payload.
 	 */
 	public boolean readsAll(byte[] payload, MessageType type) {
 		try {
@@ -150,8 +151,8 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Write what a handler returned.
-	 * @throws UnwritableResultException if it cannot be written as JSON
+	 * Serialize a handler's return value.
+	 * @throws UnwritableResultException if the value cannot be serialized as JSON
 	 */
 	public byte[] encodeResult(MessageType type, @Nullable Object value) {
 		if (value == null) {
@@ -169,14 +170,14 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Write the result of a command that has none.
+	 * Encode a successful result without a value.
 	 */
 	public byte[] encodeNothing() {
 		return SUCCESS.clone();
 	}
 
 	/**
-	 * Write why a command or query failed.
+	 * Encode the failure of a command or query.
 	 */
 	public byte[] encodeFailure(String code, String message) {
 		byte[] codeBytes = code.getBytes(StandardCharsets.UTF_8);
@@ -190,10 +191,10 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Write why a command or query failed, with the HTTP status that stands for it. The
-	 * status follows the code, which has no blanks: copies of an earlier release take it
-	 * for a part of the code.
-	 * @param status the status; 0 for none
+	 * Encode the failure of a command or query with its HTTP status. The status is
+	 * appended to the code after a space, which codes never contain. Earlier releases
+	 * treat the status as part of the code.
+	 * @param status the HTTP status, or 0 for none
 	 */
 	byte[] encodeFailure(String code, int status, String message) {
 		return encodeFailure((status > 0) ? code + " " + status : code, message);
@@ -208,7 +209,7 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Whether a result is a failure with a code.
+	 * Return whether a result is a failure with the given code.
 	 */
 	boolean isFailure(byte[] result, String code) {
 		return result.length > 2 && result[0] == FAILED && result[1] == code.length()
@@ -216,7 +217,7 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Read a result.
+	 * Deserialize a result.
 	 * @throws UnreadableJsonException if the result does not have the expected type
 	 */
 	public @Nullable Object decodeResult(byte[] result, MessageType type) {
@@ -260,7 +261,7 @@ public final class PayloadMapper {
 	}
 
 	private static String place(JacksonException ex) {
-		// Jackson's own message names classes
+		// Report only the path, because Jackson's own message contains class names
 		String path = (ex instanceof DatabindException) ? ExactJson.pathOf(ex) : "";
 		return path.isEmpty() ? "" : " at " + path;
 	}

@@ -21,25 +21,25 @@ import org.springframework.util.StringUtils;
 
 /**
  * Startup check that rejects a command handler bean with mutable state in its fields,
- * which would not be replicated. It finds fields that can be assigned and hold plain
- * values, and those with collections or counters that wait to be filled. What was
- * injected, or can be, is a collaborator or a setting; what refers to any other object
- * may be one, so it passes.
+ * because that state would not be replicated. It detects assignable fields that hold
+ * plain values, and fields that hold empty collections or counters. A field that is
+ * injected, or could be, is treated as a collaborator or setting. A field that refers to
+ * any other object is accepted, because it may be a collaborator too.
  */
 public final class StateInspector {
 
 	/**
-	 * Classes that bring fields of their own, for the framework's use.
+	 * Package prefixes of framework classes, whose own fields are not inspected.
 	 */
 	private static final List<String> FRAMEWORKS = List.of("java.", "javax.", "jakarta.", "org.springframework.");
 
 	/**
-	 * Annotations that say nothing about where a value comes from.
+	 * Annotations that do not indicate injection.
 	 */
 	private static final Set<String> NEUTRAL = Set.of("Nullable", "NonNull", "Nonnull", "Deprecated");
 
 	/**
-	 * Parts of the names of collections of the JDK that nobody can add to.
+	 * Name fragments that identify unmodifiable JDK collections.
 	 */
 	private static final List<String> UNMODIFIABLE = List.of("Immutable", "Unmodifiable", "$Empty", "Arrays$");
 
@@ -115,7 +115,7 @@ public final class StateInspector {
 	}
 
 	/**
-	 * Whether objects of a type are plain values that nobody can change.
+	 * Return whether the type is an immutable plain value.
 	 */
 	private static boolean isValue(Class<?> type) {
 		return ClassUtils.isPrimitiveOrWrapper(type) || type == String.class || type.isEnum()
@@ -123,7 +123,7 @@ public final class StateInspector {
 	}
 
 	/**
-	 * What a field holds; {@code null} also if it cannot be looked at.
+	 * Return the value of a field, or {@code null} if the field is inaccessible.
 	 */
 	private static @Nullable Object value(Field field, @Nullable Object target) {
 		return field.trySetAccessible() ? ReflectionUtils.getField(field, target) : null;

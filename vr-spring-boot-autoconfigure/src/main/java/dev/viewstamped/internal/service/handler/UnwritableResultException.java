@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.service.handler;
 
 /**
- * Thrown when a handler's result cannot be written as JSON.
+ * Thrown when a handler's result cannot be serialized as JSON.
  */
 @SuppressWarnings("serial")
 class UnwritableResultException extends RuntimeException {

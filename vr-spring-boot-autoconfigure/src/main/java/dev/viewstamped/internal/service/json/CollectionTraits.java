@@ -31,12 +31,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The behaviour of a collection or map that is not in its elements, and so not in its
- * JSON.
+ * The behaviour of a collection or map that its elements, and therefore its JSON, do not
+ * capture.
  *
- * @param behaviour a description that is equal for collections that behave alike; empty
- * for one that JSON describes completely
- * @param comparator the comparator, unless the order is natural or there is none
+ * @param behaviour a description that is equal for collections that behave alike, or an
+ * empty string if the JSON describes the collection completely
+ * @param comparator the comparator, or {@code null} if the order is natural or the
+ * collection is unsorted
  * @param ordered whether the iteration order is specified
  */
 record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, boolean ordered) {
@@ -116,7 +117,7 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	}
 
 	/**
-	 * Return whether the class of a collection may have state besides its elements.
+	 * Return whether the collection's class may have state in addition to its elements.
 	 */
 	static boolean isCustom(Object container) {
 		return CUSTOM.get(container.getClass());
@@ -147,7 +148,10 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 		return (container instanceof LinkedHashMap<?, ?> map && isInAccessOrder(map)) ? "is in access order" : "";
 	}
 
-	/** The JDK has no getter for this, but a clone retains it. */
+	/**
+	 * The JDK has no getter for access order, so probe a clone, which retains the
+	 * setting.
+	 */
 	@SuppressWarnings("unchecked")
 	private static boolean isInAccessOrder(LinkedHashMap<?, ?> map) {
 		Map<Object, Object> probe = (Map<Object, Object>) map.clone();
@@ -159,8 +163,8 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	}
 
 	/**
-	 * Return a JDK object and the first objects that it refers to. Its fields are closed
-	 * to reflection, but serialization visits them.
+	 * Return a JDK object and the first objects that it refers to. Its fields are not
+	 * accessible through reflection, but serialization visits them.
 	 */
 	static List<Object> partsOf(Object object, int limit) {
 		List<Object> parts = new ArrayList<>();
@@ -193,8 +197,8 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	}
 
 	/**
-	 * Return whether a collection with other traits can replace one with these, provided
-	 * that it has the same elements in the same order.
+	 * Return whether a collection with the given traits can replace one with these
+	 * traits, provided that it has the same elements in the same order.
 	 * @param modifiable whether elements may be added later
 	 */
 	boolean isReplaceableBy(CollectionTraits other, boolean modifiable) {

@@ -20,11 +20,11 @@ import tools.jackson.databind.deser.std.StdValueInstantiator;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Passes the declared default for a constructor parameter that is absent from the JSON:
- * Kotlin's default argument, Lombok's {@code @Builder.Default}, or the value that a
- * shorter constructor, usually the no-args one, gives to the field. Kotlin's defaults do
- * not need Jackson's Kotlin module, so the stored format does not depend on the class
- * path.
+ * Supplies the declared default for a constructor parameter that is absent from the JSON.
+ * The default is a Kotlin default argument, a Lombok {@code @Builder.Default}, or the
+ * value that a shorter constructor, usually the no-args one, assigns to the field. Kotlin
+ * defaults work without Jackson's Kotlin module, so the stored format does not depend on
+ * the class path.
  */
 final class DeclaredDefaults extends StdValueInstantiator {
 
@@ -32,10 +32,13 @@ final class DeclaredDefaults extends StdValueInstantiator {
 
 	private final List<Parameter> parameters;
 
-	/** The shortest other constructor that takes only some of the parameters. */
+	/** The shortest other constructor whose parameters are a subset of this one's. */
 	private final @Nullable Constructor<?> shorter;
 
-	/** Takes the arguments, bit masks of the absent ones, and a marker. */
+	/**
+	 * Kotlin's synthetic constructor, which takes the arguments, bit masks for the absent
+	 * ones, and a marker.
+	 */
 	private final @Nullable Constructor<?> kotlinDefaults;
 
 	DeclaredDefaults(StdValueInstantiator original) {

@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * A mismatch between an object and its copy after a JSON round trip, with its path and a
- * suggested fix. {@link RoundTripCheck} finds it.
+ * A mismatch that {@link RoundTripCheck} found between an object and the result of its
+ * JSON round trip, with the path and a suggested fix.
  *
- * @param path the steps that lead there
- * @param problem what is different
- * @param cure what helps
+ * @param path the path to the mismatch
+ * @param problem a description of the mismatch
+ * @param cure the suggested fix
  */
 record Difference(String path, String problem, String cure) {
 
@@ -38,7 +38,7 @@ record Difference(String path, String problem, String cure) {
 	}
 
 	static Difference ofValue(@Nullable Object written, @Nullable Object read) {
-		// What is hidden from Jackson is often a secret
+		// Omit the value, because a field that is hidden from Jackson is often a secret
 		String problem = (read == null) ? "would be read back as null"
 				: "is %s but would be read back as %s".formatted(text(written), text(read));
 		return new Difference("", problem, "Make sure that Jackson can write the field and can set it through a "

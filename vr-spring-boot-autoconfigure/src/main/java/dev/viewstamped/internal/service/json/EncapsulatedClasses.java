@@ -19,15 +19,18 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import org.springframework.beans.BeanUtils;
 
 /**
- * Restores classes that hide their state: final fields are set directly instead of
- * through their getters, collections are {@link InitializedCollection initialized} as the
- * class does it, and constructors receive {@link DeclaredDefaults}.
+ * Deserializes classes that encapsulate their state. Final fields are set directly rather
+ * than through their getters, collections are {@link InitializedCollection initialized}
+ * the way the class initializes them, and constructors receive {@link DeclaredDefaults}.
  */
 final class EncapsulatedClasses extends ValueDeserializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
-	/** Final fields that hold no data, such as locks and clocks, keep their values. */
+	/**
+	 * Exclude final fields that hold no data, such as locks and clocks, so that they keep
+	 * their initial values.
+	 */
 	@Override
 	public List<BeanPropertyDefinition> updateProperties(DeserializationConfig config,
 			BeanDescription.Supplier description, List<BeanPropertyDefinition> properties) {

@@ -20,8 +20,9 @@ import tools.jackson.databind.module.SimpleDeserializers;
 import tools.jackson.databind.type.MapType;
 
 /**
- * Retains the order of a {@code Map} with enum keys. Jackson always reads one as an
- * {@link EnumMap}, which is right only if the keys are in their natural order.
+ * Preserves the order of a {@code Map} with enum keys. Jackson always deserializes such a
+ * map as an {@link EnumMap}, which is correct only if the keys are in their natural
+ * order.
  */
 final class EnumKeyedMaps extends SimpleDeserializers {
 

@@ -24,33 +24,34 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Jackson annotation introspector that makes JSON round trips lossless, for
- * {@link ExactJson}. Makes classes without annotations work where there is only one thing
- * that they can mean, and does without those that are there to make JSON short.
+ * {@link ExactJson}. It supports classes without annotations wherever their mapping is
+ * unambiguous, and ignores annotations that only serve to shorten the JSON.
  */
 final class ExactAnnotations extends JacksonAnnotationIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
-	/** The member that tells the class of an object, if no annotation names another. */
+	/** The default name of the property that identifies an object's class. */
 	static final String TYPE = "@type";
 
 	private static final JsonTypeInfo.Value SIMPLE_NAME = JsonTypeInfo.Value.construct(Id.SIMPLE_NAME, As.PROPERTY,
 			TYPE, null, false, null);
 
 	/**
-	 * A sealed type tells its permitted classes apart by their simple names.
+	 * Distinguish the permitted subclasses of a sealed type by their simple names.
 	 */
 	@Override
 	public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated annotated) {
 		JsonTypeInfo.Value declared = super.findPolymorphicTypeInfo(config, annotated);
 		Class<?> type = annotated.getRawType();
-		// An enum with a constant that has a body is sealed, too
+		// An enum is also sealed if one of its constants has a body
 		boolean sealed = annotated instanceof AnnotatedClass && type.isSealed() && !type.isEnum();
 		return (declared == null && sealed) ? SIMPLE_NAME : declared;
 	}
 
 	/**
-	 * Whoever compares a singleton with what was read expects the same object.
+	 * Deserialize a singleton to its existing instance, because callers compare it by
+	 * identity.
 	 */
 	@Override
 	public @Nullable Object findDeserializer(MapperConfig<?> config, Annotated annotated) {
@@ -60,7 +61,8 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * Everything is written: an empty list that is left out comes back as {@code null}.
+	 * Always include every property, because an omitted empty list would be deserialized
+	 * as {@code null}.
 	 */
 	@Override
 	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
@@ -68,7 +70,8 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * A password that web clients may only send is a part of the object like any other.
+	 * Ignore access restrictions. A write-only property such as a password is still part
+	 * of the object's state.
 	 */
 	@Override
 	public JsonProperty.@Nullable Access findPropertyAccess(MapperConfig<?> config, Annotated annotated) {
@@ -76,8 +79,9 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * The same goes for members that are ignored in one direction. Unknown members are
-	 * ignored anyway, but heard of: {@link UnknownProperties} keeps them.
+	 * Include properties that are ignored in only one direction. Unknown properties never
+	 * cause a failure, but must still be reported so that {@link UnknownProperties} can
+	 * preserve them.
 	 */
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
@@ -86,9 +90,10 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * The only constructor of a class takes members by the names of its parameters, also
-	 * if it is one parameter or the constructor is not public. Of several, the longest
-	 * one whose parameters are all named after fields does.
+	 * Use a class's only constructor as its creator and match properties by parameter
+	 * name, even if the constructor has a single parameter or is not public. If there are
+	 * several constructors, use the longest one whose parameters are all named after
+	 * fields.
 	 */
 	@Override
 	public @Nullable PotentialCreator findPreferredCreator(MapperConfig<?> config, AnnotatedClass type,

@@ -30,24 +30,25 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Factory of the library's own Jackson mapper, configured for lossless round trips of
- * replicated values, commands, queries and results. It is not the application's, which is
- * made for its web clients and may change. Whatever is written can be read back as it
- * was: without limits of length, constants by their names, numbers and times with all
- * digits, and all fields of an object, whether or not it has getters.
+ * Factory for the library's own Jackson mapper, which is configured for lossless round
+ * trips of replicated values, commands, queries and results. The application's mapper is
+ * not used, because it is tailored to web clients and may change. This mapper imposes no
+ * length limits, writes enum constants by name, writes numbers and times with full
+ * precision, and writes all fields of an object, whether or not they have getters.
  */
 public final class ExactJson {
 
 	/**
-	 * How deep objects may be nested: as deep as any thread with a usual stack can read
-	 * them, so that what one copy has written is not too deep for another. Never to be
-	 * lowered.
+	 * The maximum nesting depth. Any thread with a normal stack size can read this depth,
+	 * so one replica cannot write a value that is too deep for another. This limit must
+	 * never be lowered.
 	 */
 	public static final int MAX_DEPTH = 500;
 
 	static {
-		// All exceptions of Jackson need this class. If the first of them is that of a
-		// stack without room for it, there will be no other until the process ends
+		// Every Jackson exception needs this class, so initialize it now. If that first
+		// happened near a stack overflow and failed, the class would stay unusable for
+		// the rest of the process
 		Objects.requireNonNull(TokenStreamLocation.NA);
 	}
 
@@ -67,9 +68,9 @@ public final class ExactJson {
 				.maxStringLength(Integer.MAX_VALUE)
 				.build())
 			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-			// Limits the names that maps may have as keys
+			// This feature would restrict the keys that a map can have
 			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-			// A buffer for each thread is cheaper than a pool of them for all
+			// Thread-local buffers are cheaper than a shared pool
 			.recyclerPool(JsonRecyclerPools.threadLocalPool())
 			.build();
 		return JsonMapper.builder(factory)
@@ -91,7 +92,7 @@ public final class ExactJson {
 	}
 
 	/**
-	 * Where a value could not be written or read.
+	 * Return the path at which serialization or deserialization failed.
 	 * @return the path, such as {@code items[3].price}
 	 */
 	public static String pathOf(JacksonException ex) {
@@ -108,7 +109,7 @@ public final class ExactJson {
 	}
 
 	/**
-	 * What could not be written or read, and where.
+	 * Describe a serialization or deserialization failure, including its path.
 	 */
 	static String describe(JacksonException ex) {
 		String path = pathOf(ex);
@@ -116,7 +117,7 @@ public final class ExactJson {
 	}
 
 	/**
-	 * Why something cannot be written, and the cure.
+	 * Explain why a value cannot be serialized, and how to fix it.
 	 */
 	static String explain(Throwable failure) {
 		if (failure instanceof JacksonException ex && !(failure instanceof StreamConstraintsException)) {
@@ -129,8 +130,8 @@ public final class ExactJson {
 	}
 
 	/**
-	 * Lets records be written by their fields: an accessor may return something that the
-	 * constructor does not take.
+	 * Makes Jackson serialize records from their fields, because an accessor may return a
+	 * value that the constructor does not accept.
 	 */
 	private static final class NoRecordGetters extends DefaultAccessorNamingStrategy.Provider {
 

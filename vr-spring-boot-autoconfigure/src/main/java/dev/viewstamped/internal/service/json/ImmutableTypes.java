@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.springframework.util.ClassUtils;
 
 /**
- * Recognizes immutable classes: texts, numbers, times, enums, and records of these. What
- * was read of them may be given out again.
+ * Recognizes immutable classes: strings, numbers, times, enums, and records of these.
+ * Deserialized instances of such classes can be shared.
  */
 final class ImmutableTypes {
 

@@ -20,9 +20,10 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Restores a collection or map into one like that of the field's initializer, which
- * retains what JSON does not have: a comparator, a capacity, or views of it. An initial
- * collection that has elements may be a shared constant, so it is cloned if possible.
+ * Deserializes a collection or map into the same kind of container that the field's
+ * initializer creates. This preserves what the JSON does not capture, such as a
+ * comparator, a capacity, or views of the collection. A non-empty initial collection may
+ * be a shared constant, so it is cloned if possible.
  */
 final class InitializedCollection extends SettableBeanProperty.Delegating {
 
@@ -81,7 +82,7 @@ final class InitializedCollection extends SettableBeanProperty.Delegating {
 			return;
 		}
 		Object read = getValueDeserializer().deserialize(parser, context, target);
-		// Another field may refer to the initial collection, so it stays if it can
+		// Keep the initial collection if possible, because another field may refer to it
 		if (RoundTripCheck.compare(initial, read, RoundTripCheck.Purpose.DIRTY_CHECK) != null) {
 			ReflectionUtils.setField(this.field, instance, read);
 		}
@@ -97,7 +98,9 @@ final class InitializedCollection extends SettableBeanProperty.Delegating {
 			.anyMatch((other) -> ReflectionUtils.getField(other, instance) == wrapped);
 	}
 
-	/** Return the empty collection to fill, or {@code null} to have a new one created. */
+	/**
+	 * Return the empty collection to fill, or {@code null} if a new one must be created.
+	 */
 	private static @Nullable Object targetFor(Object initial) {
 		if (elementsOf(initial).isEmpty()) {
 			return initial;
@@ -111,8 +114,8 @@ final class InitializedCollection extends SettableBeanProperty.Delegating {
 	}
 
 	/**
-	 * A field that is not final may have been assigned another kind of collection. It is
-	 * converted only if that retains the stored elements and their order.
+	 * A non-final field may have been assigned a different kind of collection. It is
+	 * converted only if the conversion preserves the stored elements and their order.
 	 */
 	@SuppressWarnings("unchecked")
 	private void restoreBehaviour(Object initial, Object instance) {

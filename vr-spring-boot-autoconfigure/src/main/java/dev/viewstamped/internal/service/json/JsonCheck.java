@@ -24,16 +24,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
- * Validates that Jackson can write and read a type, as far as that can be seen without a
- * value: the type itself, its type arguments, its properties and its permitted
- * subclasses.
+ * Validates that Jackson can serialize and deserialize a type, as far as that is possible
+ * without a value. Checks the type itself, its type arguments, its properties and its
+ * permitted subclasses.
  */
 public final class JsonCheck {
 
-	/** What helps with a type that Jackson cannot write or read. */
+	/** The suggested fix for a type that Jackson cannot serialize or deserialize. */
 	public static final String CURE = "Make it a record, or add Jackson annotations that describe how to write and read it";
 
-	/** Generic types can expand without end. */
+	/** Generic types can expand indefinitely. */
 	private static final int MAX_TYPES = 1000;
 
 	private final JsonMapper mapper;
@@ -55,8 +55,8 @@ public final class JsonCheck {
 	}
 
 	/**
-	 * What is wrong with a type.
-	 * @return the reason, or {@code null} if nothing is
+	 * Check a type.
+	 * @return a description of the problem, or {@code null} if there is none
 	 */
 	public @Nullable String problemWith(JavaType type) {
 		Problem problem = find(type);
@@ -158,7 +158,7 @@ public final class JsonCheck {
 		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
 	}
 
-	/** A constructor that takes a scalar does not help with a JSON object. */
+	/** A constructor that takes a scalar cannot create the type from a JSON object. */
 	private boolean canInstantiate(JavaType type, ValueInstantiator instantiator) {
 		boolean fromObject = instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
 				|| instantiator.canCreateUsingDelegate();
@@ -167,8 +167,8 @@ public final class JsonCheck {
 	}
 
 	/**
-	 * What to add to a problem with a class if nobody can know the names of the members
-	 * that its constructors take.
+	 * Return a hint to append to a problem if the class's constructor parameter names are
+	 * unavailable.
 	 */
 	static String missingNames(Class<?> type) {
 		boolean missing = Arrays.stream(type.getDeclaredConstructors())

@@ -21,12 +21,12 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * JSON codec for one Java type, which takes a fast path for simple values and falls back
+ * JSON codec for one Java type, which uses a fast path for simple values and falls back
  * to Jackson.
  */
 public final class JsonType {
 
-	/** Room for a value that is a little longer than the one before. */
+	/** Extra capacity for a value that is slightly larger than the previous one. */
 	private static final int SPARE_BYTES = 32;
 
 	private static final int MOST_EXPECTED_BYTES = 512;
@@ -43,7 +43,7 @@ public final class JsonType {
 
 	private final Supplier<Boolean> untyped;
 
-	/** Only a guess, so threads may race for it. */
+	/** Only a sizing hint, so data races are harmless. */
 	private int expectedBytes;
 
 	public JsonType(JsonMapper mapper, JavaType type) {
@@ -64,9 +64,9 @@ public final class JsonType {
 	}
 
 	/**
-	 * Write a value.
-	 * @param before what comes before the JSON
-	 * @return both
+	 * Serialize a value.
+	 * @param before the bytes that precede the JSON
+	 * @return those bytes, followed by the JSON
 	 */
 	byte[] write(byte[] before, Object value) {
 		byte[] plainJson = writePlain(before, value);
@@ -84,11 +84,11 @@ public final class JsonType {
 	}
 
 	/**
-	 * Write a value that must be read back as it is.
-	 * @param before what comes before the JSON
-	 * @return both
-	 * @throws IllegalArgumentException if it would not be; names the place, what is wrong
-	 * there, and the cure
+	 * Serialize a value that must survive the round trip unchanged.
+	 * @param before the bytes that precede the JSON
+	 * @return those bytes, followed by the JSON
+	 * @throws IllegalArgumentException if the value would change; the message gives the
+	 * JSON path, the problem and a fix
 	 */
 	public byte[] writeExactly(byte[] before, Object value, Purpose purpose) {
 		byte[] plainJson = writePlain(before, value);
@@ -100,8 +100,9 @@ public final class JsonType {
 	}
 
 	/**
-	 * Check what {@link #write} returned for a value, unless it is certain to be exact.
-	 * @throws IllegalArgumentException if it would be read as something else
+	 * Verify the output of {@link #write}, unless the value is known to be lossless.
+	 * @throws IllegalArgumentException if the output would deserialize to a different
+	 * value
 	 */
 	void checkWritten(Object value, byte[] bytes, int start, Purpose purpose) {
 		if (!this.lossless.get().test(value)) {
@@ -111,8 +112,8 @@ public final class JsonType {
 	}
 
 	/**
-	 * Check that JSON is read as a value.
-	 * @throws IllegalArgumentException if it is read as something else
+	 * Verify that the JSON deserializes to the given value.
+	 * @throws IllegalArgumentException if it deserializes to a different value
 	 */
 	void check(Object value, byte[] bytes, int start, Purpose purpose) {
 		Difference difference = RoundTripCheck.compare(value, read(bytes, start), purpose);
@@ -122,8 +123,9 @@ public final class JsonType {
 	}
 
 	/**
-	 * Write something, and explain what keeps Jackson from it.
-	 * @throws IllegalArgumentException if it cannot be written, or read to check it
+	 * Run a serialization step, and translate any Jackson failure into an explanation.
+	 * @throws IllegalArgumentException if the value cannot be serialized, or cannot be
+	 * deserialized for verification
 	 */
 	byte[] orRefuse(Supplier<byte[]> writing) {
 		try {
@@ -135,9 +137,10 @@ public final class JsonType {
 	}
 
 	/**
-	 * Write a value without Jackson, which is certain to be read back as it is.
-	 * @param before what comes before the JSON
-	 * @return both; {@code null} if only Jackson can write it
+	 * Serialize a value on the fast path, which is always lossless.
+	 * @param before the bytes that precede the JSON
+	 * @return those bytes followed by the JSON, or {@code null} if the value requires
+	 * Jackson
 	 */
 	byte @Nullable [] writePlain(byte[] before, Object value) {
 		PlainType plainType = plainTypeOf(value);
@@ -165,9 +168,9 @@ public final class JsonType {
 	}
 
 	/**
-	 * Read a value without Jackson.
-	 * @return the value; {@code null} if the JSON is not what this class writes without
-	 * Jackson, because it has more members for example
+	 * Deserialize a value on the fast path.
+	 * @return the value, or {@code null} if the JSON differs from what the fast path
+	 * writes, for example because it has additional properties
 	 */
 	@Nullable Object readPlain(byte[] bytes, int start) {
 		if (this.plain == null) {
@@ -179,7 +182,7 @@ public final class JsonType {
 	}
 
 	/**
-	 * The names of members that a class did not know.
+	 * Return the names of the JSON properties that the target classes do not know.
 	 */
 	public Set<String> unknownMembers(byte[] bytes, int start) {
 		Set<String> names = new HashSet<>();

@@ -9,8 +9,9 @@ import tools.jackson.databind.deser.ValueInstantiator;
 import org.springframework.objenesis.SpringObjenesis;
 
 /**
- * Instantiates Kotlin's value classes and tuples, whose constructors are hidden or have
- * no parameter names. They have no state besides the fields that are then set.
+ * Instantiates Kotlin value classes and tuples, whose constructors are hidden or have no
+ * parameter names. These classes have no state other than the fields that Jackson then
+ * sets.
  */
 final class KotlinHolders extends ValueInstantiator.Base {
 

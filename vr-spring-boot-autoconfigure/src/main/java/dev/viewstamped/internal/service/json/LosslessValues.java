@@ -21,8 +21,9 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Recognizes values that need no {@link RoundTripCheck}: scalars, and lists, sets, maps
- * and records of these without Jackson annotations. A type is analyzed once. What remains
- * for each value is only what its type cannot show, such as the class of a collection.
+ * and records of these that have no Jackson annotations. Each type is analyzed once. The
+ * per-value check covers only what the type cannot show, such as the class of a
+ * collection.
  */
 public final class LosslessValues {
 
@@ -32,7 +33,10 @@ public final class LosslessValues {
 
 	private final PlainTypes plainTypes;
 
-	/** The records that are being analyzed. A recursive one may be nested too deeply. */
+	/**
+	 * The records that are currently being analyzed. A recursive record is not known to
+	 * be lossless, because it may be nested too deeply.
+	 */
 	private final Set<Class<?>> enclosing = new HashSet<>();
 
 	public LosslessValues(JsonMapper mapper) {
@@ -41,7 +45,8 @@ public final class LosslessValues {
 	}
 
 	/**
-	 * Return a test that only values pass that are certain to survive a round trip.
+	 * Return a predicate that accepts only values that are certain to survive a round
+	 * trip.
 	 */
 	public Predicate<Object> of(JavaType type) {
 		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
@@ -89,7 +94,7 @@ public final class LosslessValues {
 			return (value) -> value.getClass() == raw && isLossless(value, access, components);
 		}
 		catch (ReflectiveOperationException | RuntimeException ex) {
-			// The read-back reports what prevents Jackson from handling the type
+			// The round-trip check reports why Jackson cannot handle the type
 			return UNKNOWN;
 		}
 		finally {

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.service.json;
 
 /**
  * Thrown when a value that a command stores in a replicated map would not survive a JSON
- * round trip. Nothing that the command has changed is kept.
+ * round trip. All of the command's changes are discarded.
  */
 @SuppressWarnings("serial")
 public final class LossyValueException extends RuntimeException {

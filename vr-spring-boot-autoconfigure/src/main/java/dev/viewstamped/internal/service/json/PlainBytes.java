@@ -5,7 +5,7 @@ import java.util.Base64;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
- * Fast JSON reader and writer of byte arrays, as Base64 strings like Jackson's.
+ * Fast JSON codec for byte arrays, which uses Base64 strings as Jackson does.
  */
 final class PlainBytes implements PlainType {
 
@@ -18,7 +18,7 @@ final class PlainBytes implements PlainType {
 	}
 
 	/**
-	 * {@inheritDoc} An array can be changed, so it is never given out as it is.
+	 * {@inheritDoc} An array is mutable, so it is never shared without serialization.
 	 */
 
 	@Override
@@ -28,7 +28,7 @@ final class PlainBytes implements PlainType {
 			return (text != null) ? Base64.getDecoder().decode(text) : OTHER;
 		}
 		catch (IllegalArgumentException ex) {
-			// Jackson says what is wrong with it, or reads it all the same
+			// Fall back to Jackson, which either accepts the input or reports the error
 			return OTHER;
 		}
 	}

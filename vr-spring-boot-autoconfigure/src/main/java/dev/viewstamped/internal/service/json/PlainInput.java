@@ -6,7 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Minimal tokenizer of JSON without white space, for the fast path that bypasses Jackson.
+ * Minimal tokenizer for JSON without whitespace, used by the fast path that bypasses
+ * Jackson.
  */
 final class PlainInput {
 
@@ -15,8 +16,8 @@ final class PlainInput {
 	private int at;
 
 	/**
-	 * Create an input.
-	 * @param bytes the bytes; the JSON goes to their end
+	 * Create a new tokenizer.
+	 * @param bytes the input, in which the JSON extends to the end of the array
 	 */
 	PlainInput(byte[] bytes, int start) {
 		this.bytes = bytes;
@@ -28,7 +29,7 @@ final class PlainInput {
 	}
 
 	/**
-	 * Take some bytes if they come next.
+	 * Consume the given bytes if they come next.
 	 */
 	boolean take(byte[] expected) {
 		int end = this.at + expected.length;
@@ -45,8 +46,8 @@ final class PlainInput {
 	}
 
 	/**
-	 * Take a text without characters that are written in another way.
-	 * @return the text; {@code null} if something else comes next
+	 * Consume a string that contains no escape sequences.
+	 * @return the string, or {@code null} if the next token is anything else
 	 */
 	@Nullable String takeText() {
 		if (!take('"')) {
@@ -55,12 +56,13 @@ final class PlainInput {
 		int start = this.at;
 		this.at = PlainString.plainUntil(this.bytes, start, this.bytes.length);
 		String text = new String(this.bytes, start, this.at - start, StandardCharsets.UTF_8);
-		// What is not well-formed has become a replacement character
+		// Malformed UTF-8 has been decoded to the replacement character
 		return (take('"') && text.indexOf('\uFFFD') == -1) ? text : null;
 	}
 
 	/**
-	 * Take what may be a number or a boolean, up to the end of a member.
+	 * Consume an unquoted token, such as a number or boolean, up to the end of the
+	 * property.
 	 */
 	String takeWord() {
 		int start = this.at;
@@ -71,8 +73,9 @@ final class PlainInput {
 	}
 
 	/**
-	 * Take the digits of a whole number. After a leading zero, JSON has no more.
-	 * @return the number; negative if there is none, or if it is too large
+	 * Consume the digits of an integer. JSON allows no further digits after a leading
+	 * zero.
+	 * @return the number, or a negative value if there is none or it is too large
 	 */
 	long takeDigits() {
 		if (take('0')) {

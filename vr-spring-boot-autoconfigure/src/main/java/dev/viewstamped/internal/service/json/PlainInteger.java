@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
- * Fast JSON reader and writer of {@code int} and {@code long}, which most records have.
+ * Fast JSON codec for {@code int} and {@code long}, which occur in most records.
  */
 enum PlainInteger implements PlainType {
 

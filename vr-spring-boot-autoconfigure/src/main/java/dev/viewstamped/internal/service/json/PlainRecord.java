@@ -7,11 +7,11 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fast JSON reader and writer of records that have only simple components, and no
- * annotations for Jackson.
+ * Fast JSON codec for records that have only simple components and no Jackson
+ * annotations.
  *
- * @param access reads and makes records
- * @param properties the components in the order in which they are written
+ * @param access reads and creates the records
+ * @param properties the components, in serialization order
  */
 record PlainRecord(RecordAccess access, List<Property> properties) implements PlainType {
 
@@ -67,18 +67,18 @@ record PlainRecord(RecordAccess access, List<Property> properties) implements Pl
 			return this.access.create(components);
 		}
 		catch (Exception ex) {
-			// Jackson tries again, and says what is wrong
+			// Fall back to Jackson, which reports the error
 			return OTHER;
 		}
 	}
 
 	/**
-	 * A component.
+	 * A record component.
 	 *
-	 * @param name what is written before it
-	 * @param type its type
-	 * @param nullable whether it may be {@code null}
-	 * @param index its place among the arguments of the constructor
+	 * @param name the encoded property name that precedes the value
+	 * @param type the codec for the component
+	 * @param nullable whether the component may be {@code null}
+	 * @param index the component's index among the constructor arguments
 	 */
 	record Property(byte[] name, PlainType type, boolean nullable, int index) {
 

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * Fast JSON reader and writer of scalars: strings, numbers, booleans, UUIDs, dates and
- * enums. Enums go by the names of their constants.
+ * Fast JSON codec for scalars: strings, numbers, booleans, UUIDs, dates and enums. Enum
+ * constants are written by name.
  *
- * @param quoted whether the text is in quotes
- * @param parser makes a value of the text, or throws
+ * @param quoted whether the value is written as a JSON string
+ * @param parser parses a value from its string form, or throws an exception
  */
 record PlainScalar(boolean quoted, Function<String, Object> parser) implements PlainType {
 
@@ -33,14 +33,14 @@ record PlainScalar(boolean quoted, Function<String, Object> parser) implements P
 			LocalDate.class, new PlainScalar(true, LocalDate::parse));
 
 	/**
-	 * The type of a class; {@code null} if there is none.
+	 * Return the codec for a class, or {@code null} if there is none.
 	 */
 	static @Nullable PlainType of(Class<?> type) {
 		return KNOWN.get(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 
 	/**
-	 * The type of an enum that does not tell Jackson anything.
+	 * Return the codec for an enum without Jackson annotations.
 	 */
 	@SuppressWarnings({ "rawtypes", "unchecked" })
 	static PlainScalar ofEnum(Class<?> type) {
@@ -69,11 +69,11 @@ record PlainScalar(boolean quoted, Function<String, Object> parser) implements P
 		String text = this.quoted ? in.takeText() : in.takeWord();
 		try {
 			Object value = (text != null) ? this.parser.apply(text) : OTHER;
-			// Parsers take numbers that are none in JSON
+			// Java's parsers accept number formats that JSON does not
 			return (this.quoted || value.toString().equals(text)) ? value : OTHER;
 		}
 		catch (RuntimeException ex) {
-			// Jackson says what is wrong with it
+			// Fall back to Jackson, which reports the error
 			return OTHER;
 		}
 	}

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans strings for characters that JSON must escape (quotes, backslashes, control
- * characters), to tell whether they can bypass Jackson. Looks at eight bytes of UTF-8 at
- * a time.
+ * Scans strings for characters that JSON must escape (quotes, backslashes and control
+ * characters), to determine whether they can bypass Jackson. Processes eight UTF-8 bytes
+ * at a time.
  */
 final class PlainString {
 
@@ -32,31 +32,34 @@ final class PlainString {
 	}
 
 	/**
-	 * The bytes of a text, if all of its characters are plain.
-	 * @return the bytes; {@code null} if a character is not plain, or is half of one
+	 * Return the UTF-8 bytes of a string that needs no escaping.
+	 * @return the bytes, or {@code null} if the string needs escaping or has an unpaired
+	 * surrogate
 	 */
 	static byte @Nullable [] bytesOf(String text) {
 		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 		int at = until(QUESTION_MARKS, bytes, 0, bytes.length);
-		// Half a character has become a question mark
+		// An unpaired surrogate is encoded as a question mark
 		boolean plain = at == bytes.length || (plainUntil(bytes, at, bytes.length) == bytes.length
 				&& text.equals(new String(bytes, StandardCharsets.UTF_8)));
 		return plain ? bytes : null;
 	}
 
 	/**
-	 * Where plain text ends.
-	 * @return the index of the first byte that is no plain character, or the end
+	 * Find the end of a run of characters that need no escaping.
+	 * @return the index of the first byte that needs escaping, or {@code end} if there is
+	 * none
 	 */
 	static int plainUntil(byte[] bytes, int from, int end) {
 		return until(QUOTES, bytes, from, end);
 	}
 
 	/**
-	 * The index of the first byte that is no plain character or is another one that is
-	 * looked for. What is below a limit, or the same as a character, borrows from the
-	 * high bit when the limit, or one, is taken away. So may the bytes after it, which
-	 * does not matter.
+	 * Return the index of the first byte that needs escaping or equals the additional
+	 * search byte. Subtracting a limit from a smaller byte sets its high bit through the
+	 * borrow. The same happens when one is subtracted from a byte that the XOR has
+	 * zeroed. The borrow may also flag later bytes, which is harmless because only the
+	 * first match counts.
 	 */
 	private static int until(long others, byte[] bytes, int from, int end) {
 		int at = from;

@@ -3,19 +3,19 @@ package dev.viewstamped.internal.service.json;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
- * Fast-path JSON codec for a simple type, which bypasses Jackson and gives the same
- * result at a fraction of the cost. It knows the common cases only, and says so where it
- * meets another one, which is left to Jackson.
+ * Fast-path JSON codec for a simple type, which bypasses Jackson and produces the same
+ * result at a fraction of the cost. It handles only the common cases, and signals all
+ * others so that the caller can fall back to Jackson.
  */
 interface PlainType {
 
-	/** Stands for a value that only Jackson can read. */
+	/** Sentinel for a value that only Jackson can deserialize. */
 	Object OTHER = new Object();
 
 	/**
-	 * Write a value.
-	 * @return {@code false} if only Jackson can write it; then something of it may be
-	 * written
+	 * Serialize a value.
+	 * @return {@code false} if the value requires Jackson, in which case partial output
+	 * may have been written
 	 */
 	boolean write(Object value, ByteWriter out);
 

@@ -21,7 +21,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.Assert;
 
 /**
- * Factory of the fast-path {@link PlainType JSON codecs} for scalars and for simple
+ * Factory for the fast-path {@link PlainType JSON codecs} of scalars and of simple
  * records without Jackson annotations.
  */
 final class PlainTypes {
@@ -36,8 +36,8 @@ final class PlainTypes {
 	}
 
 	/**
-	 * How values of a class are written and read.
-	 * @return the type; {@code null} for one that is left to Jackson
+	 * Return the fast-path codec for a class.
+	 * @return the codec, or {@code null} if the class requires Jackson
 	 */
 	@Nullable PlainType of(Class<?> type) {
 		return of(type, List.of());
@@ -68,15 +68,15 @@ final class PlainTypes {
 			return (properties.size() == fields.size()) ? new PlainRecord(new RecordAccess(type), properties) : null;
 		}
 		catch (ReflectiveOperationException | RuntimeException ex) {
-			// Jackson says what keeps it from writing or reading the type, if anything
-			// does
+			// Fall back to Jackson, which reports any problem with the type
 			return null;
 		}
 	}
 
 	/**
-	 * What Jackson writes, in its order.
-	 * @throws IllegalArgumentException if it does not write the type as an object
+	 * Return the properties that Jackson serializes, in its order.
+	 * @throws IllegalArgumentException if Jackson does not serialize the type as an
+	 * object
 	 */
 	List<PropertyWriter> writtenProperties(JavaType type) {
 		ValueSerializer<?> serializer = this.mapper._serializationContext().findPrimaryPropertySerializer(type, null);
@@ -87,7 +87,8 @@ final class PlainTypes {
 	}
 
 	/**
-	 * Whether the class, or anything in it or above it, tells Jackson something.
+	 * Return whether the class, its members or its supertypes have annotations that
+	 * affect Jackson.
 	 */
 	static boolean isAnnotated(Class<?> type) {
 		Stream<AnnotatedElement> constructors = Arrays.stream(type.getDeclaredConstructors())

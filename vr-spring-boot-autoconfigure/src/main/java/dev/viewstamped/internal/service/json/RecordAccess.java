@@ -12,15 +12,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and constructs records of one class, by method handles, at a fraction of the cost
- * of reflection.
+ * Reads and constructs records of one class through method handles, at a fraction of the
+ * cost of reflection.
  */
 public final class RecordAccess {
 
-	/** From an array of all components to a record. */
+	/** Takes an array of all components and returns a record. */
 	private final MethodHandle constructor;
 
-	/** From a record to a component. */
+	/** Each getter takes a record and returns one component. */
 	private final MethodHandle[] getters;
 
 	public RecordAccess(Class<?> type) throws ReflectiveOperationException {
@@ -44,8 +44,8 @@ public final class RecordAccess {
 	}
 
 	/**
-	 * The field of a component. What the accessor returns may be something else, which
-	 * the constructor does not take.
+	 * Return the field of a component. The accessor is not used, because it may return a
+	 * value that the constructor does not accept.
 	 */
 	static Field field(RecordComponent component) {
 		try {
@@ -69,8 +69,8 @@ public final class RecordAccess {
 	}
 
 	/**
-	 * Return whether the constructor, which may validate and change its arguments,
-	 * retains these components.
+	 * Return whether the constructor, which may validate or normalize its arguments,
+	 * leaves these components unchanged.
 	 */
 	boolean retains(@Nullable Object[] components) {
 		Object created;
@@ -78,7 +78,7 @@ public final class RecordAccess {
 			created = create(components);
 		}
 		catch (Exception ex) {
-			// Jackson tries again, and reports the failure with its path
+			// Fall back to Jackson, which reports the failure with its path
 			return false;
 		}
 		for (int i = 0; i < components.length; i++) {

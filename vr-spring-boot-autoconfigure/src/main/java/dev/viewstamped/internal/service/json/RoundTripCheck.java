@@ -31,22 +31,22 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Checks that an object survives a JSON round trip, by deep comparison with its
- * deserialized copy. Goes by fields, because many classes have no {@code equals}, or one
- * that looks at the id only. Fields that are {@code transient} do not count: they are no
- * part of what is kept.
+ * deserialized copy. The comparison is field by field, because many classes have no
+ * {@code equals} method or compare only their ID. {@code transient} fields are ignored,
+ * because they are not part of the stored value.
  */
 public final class RoundTripCheck {
 
 	/**
-	 * What may come back as another class, but not as another kind. The first one that an
-	 * object belongs to counts.
+	 * The interfaces within which the implementation class may change in a round trip.
+	 * The first one that an object implements applies.
 	 */
 	private static final List<Class<?>> KINDS = List.of(SortedMap.class, Map.class, SortedSet.class, Set.class,
 			List.class, Queue.class, Collection.class, Map.Entry.class, JsonNode.class);
 
 	/**
-	 * The fields of classes of the application; nothing for classes that only their own
-	 * {@code equals} can compare.
+	 * The fields of each application class, or empty for a class that can be compared
+	 * only with its own {@code equals}.
 	 */
 	private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
 
@@ -61,7 +61,7 @@ public final class RoundTripCheck {
 
 	private static final int MAX_COMPARATOR_PARTS = 256;
 
-	/** Ends the comparison of objects that refer to each other. */
+	/** Tracks the objects already compared, so that reference cycles terminate. */
 	private final Map<Object, Object> compared = new IdentityHashMap<>();
 
 	private final Purpose purpose;
@@ -79,9 +79,9 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * Compare an object with what was read back. Something empty may stand for
-	 * {@code null}, which getters and constructors like to replace.
-	 * @return the first difference; {@code null} if the object came back as it was
+	 * Compare an object with its deserialized copy. An empty value is accepted in place
+	 * of {@code null}, because getters and constructors often make that substitution.
+	 * @return the first difference, or {@code null} if the object survived the round trip
 	 */
 	public static @Nullable Difference compare(Object written, @Nullable Object read) {
 		return compare(written, read, Purpose.STORE);
@@ -133,7 +133,10 @@ public final class RoundTripCheck {
 				: ofFields(fields.get(), written, read);
 	}
 
-	/** A reader sees only the declared interface, unless that is {@code Object}. */
+	/**
+	 * A read-only consumer sees only the declared interface, unless the declared type is
+	 * {@code Object}.
+	 */
 	private boolean servesReaders(Object written, Object read) {
 		if (this.purpose == Purpose.READ && written instanceof Collection && read instanceof List) {
 			return true;
@@ -155,7 +158,7 @@ public final class RoundTripCheck {
 		if (written instanceof Pattern pattern && pattern.flags() != ((Pattern) read).flags()) {
 			return false;
 		}
-		// The equals of URL asks the network, that of the others is the one of Object
+		// URL.equals does a DNS lookup, and the other types inherit equals from Object
 		boolean byText = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
 				|| written instanceof JsonNode
 				|| written.getClass().getPackageName().equals("java.util.concurrent.atomic");
@@ -196,7 +199,7 @@ public final class RoundTripCheck {
 		boolean same = !traits.isPlain() && traits.behaviour().equals(others.behaviour())
 				&& areAlike(traits.comparator(), others.comparator());
 		boolean modifiable = !this.purpose.isReadOnly() && !written.getClass().getName().contains("$Unmodifiable");
-		// All lists are read alike
+		// All lists behave the same when they are only read
 		if (!same && !traits.isReplaceableBy(others, modifiable) && (modifiable || !(written instanceof List))) {
 			return Difference.ofBehaviour(traits.isPlain() ? "is in insertion order" : traits.behaviour());
 		}
@@ -262,7 +265,8 @@ public final class RoundTripCheck {
 			List<Object> candidates = unmatched.getOrDefault(fingerprint(element, FINGERPRINT_DEPTH), List.of());
 			Difference last = null;
 			int match = candidates.size() - 1;
-			// Each attempt starts afresh: a failed one must not count as a comparison
+			// Use a fresh scope for each attempt, so that a failed one is not recorded as
+			// compared
 			while (match >= 0 && (last = new RoundTripCheck(this).ofElement(element, candidates.get(match), entries,
 					index)) != null) {
 				match--;
@@ -276,7 +280,7 @@ public final class RoundTripCheck {
 		return null;
 	}
 
-	/** A hash of the contents, which does not depend on identity hash codes. */
+	/** Return a hash of the contents that does not depend on identity hash codes. */
 	private static int fingerprint(@Nullable Object object, int depth) {
 		if (object instanceof String || object instanceof Enum || object instanceof UUID
 				|| object instanceof Temporal) {
@@ -331,7 +335,7 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * What a comparison is for.
+	 * The intended use of the deserialized copy.
 	 */
 	public enum Purpose {
 
@@ -341,10 +345,13 @@ public final class RoundTripCheck {
 		/** The copy is a query, a result or an event, which is only read. */
 		READ,
 
-		/** The same, but a part is declared as {@code Object} and will be cast. */
+		/**
+		 * As {@link #READ}, but part of the value is declared as {@code Object} and will
+		 * be cast.
+		 */
 		READ_UNTYPED,
 
-		/** The copy is a second reading of the stored value. */
+		/** The copy is the stored value, deserialized again for dirty checking. */
 		DIRTY_CHECK;
 
 		boolean isReadOnly() {

@@ -15,8 +15,8 @@ import tools.jackson.databind.ValueDeserializer;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Deserializer for a class that has only one object, such as an {@code object} of Kotlin,
- * among them {@code kotlin.Unit}. Jackson's own would make another one.
+ * Deserializer for a singleton class, such as a Kotlin {@code object} or
+ * {@code kotlin.Unit}. Jackson's default deserializer would create a second instance.
  */
 public final class SingletonDeserializer extends ValueDeserializer<Object> {
 
@@ -29,8 +29,8 @@ public final class SingletonDeserializer extends ValueDeserializer<Object> {
 	}
 
 	/**
-	 * Find the only object of a class.
-	 * @return what reads it; {@code null} if there may be others
+	 * Create a deserializer for the class if it is a singleton.
+	 * @return the deserializer, or {@code null} if the class may have other instances
 	 */
 	public static @Nullable SingletonDeserializer of(Class<?> type) {
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
@@ -64,12 +64,12 @@ public final class SingletonDeserializer extends ValueDeserializer<Object> {
 	}
 
 	/**
-	 * Whatever is written of it says nothing.
+	 * Skip the JSON content, which carries no information.
 	 */
 	@Override
 	public Object deserialize(JsonParser parser, DeserializationContext context) {
 		if (parser.currentToken() == JsonToken.PROPERTY_NAME) {
-			// Behind the name of its class
+			// The parser is inside the object, just after the type ID
 			while (parser.currentToken() == JsonToken.PROPERTY_NAME) {
 				parser.nextToken();
 				parser.skipChildren();

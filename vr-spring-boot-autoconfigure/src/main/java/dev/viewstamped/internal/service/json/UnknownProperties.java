@@ -16,25 +16,25 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Three-way merge that preserves unknown JSON properties, written by a newer release,
- * when this release updates a stored value. The properties (members) that its classes
- * know are as they say, also where one is gone.
+ * when this release updates a stored value. Properties that this release knows always
+ * take their new state, even if they were removed.
  * <p>
- * An object goes on the object at the same place: the same member of an object, or the
- * same key of a map. In a list, an element goes on the one that it is equal to; those
- * that are equal to none go on those that stood between the same neighbours, if there are
- * as many of them.
+ * An object is merged with the old object at the same path, that is, under the same
+ * property name or map key. A list element is merged with the old element that equals it.
+ * Elements without an equal counterpart are matched by position with the old elements
+ * between the same neighbours, provided that their number is the same.
  *
- * @param names the names of all members that some class did not know
+ * @param names the names of all properties that some class did not know
  * @param omitAbsent whether to omit properties that were absent and are unchanged
  */
 record UnknownProperties(Set<String> names, boolean omitAbsent) {
 
 	/**
-	 * Add the unknown members.
-	 * @param stored what was stored
-	 * @param known what this release has read of it
-	 * @param changed what takes its place
-	 * @return the latter with all unknown members of {@code stored}
+	 * Merge the unknown properties into the new value.
+	 * @param stored the stored JSON
+	 * @param known the part of the stored JSON that this release understood
+	 * @param changed the new JSON
+	 * @return the new JSON with all unknown properties of {@code stored}
 	 */
 	JsonNode keep(JsonNode stored, JsonNode known, JsonNode changed) {
 		if (stored instanceof ObjectNode object && changed instanceof ObjectNode other) {
@@ -46,18 +46,18 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 
 	private JsonNode keepInObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
 		if (!stored.path(ExactAnnotations.TYPE).equals(changed.path(ExactAnnotations.TYPE))) {
-			// An object of another class
+			// The object now has a different class
 			return changed;
 		}
 		ObjectNode merged = JsonNodeFactory.instance.objectNode();
-		// They come first: one may be the new name of a member that this release knows by
-		// the old one, and what is read last counts
+		// Write unknown properties first. One of them may be the new name of a property
+		// that this release knows by its old name, and the last one read wins
 		stored.forEachEntry((name, value) -> {
 			if (this.names.contains(name) && !known.has(name) && !changed.has(name)) {
 				merged.set(name, value);
 			}
 		});
-		// An alias is dropped, so the property that it stands for has to be written
+		// An alias is dropped, so the property that it refers to must be written
 		boolean hasAlias = stored.propertyNames()
 			.stream()
 			.anyMatch((name) -> !known.has(name) && !this.names.contains(name));
@@ -71,9 +71,9 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 	}
 
 	/**
-	 * Arrange the stored elements as this release wrote them after reading: a set may
-	 * iterate in another order. Elements are matched by the scalar properties that all of
-	 * them have; if that fails, the order is taken to be the same.
+	 * Reorder the stored elements to match this release's serialization, because a set
+	 * may iterate in a different order. Elements are matched by the scalar properties
+	 * that all of them share. If that fails, the order is assumed to be the same.
 	 */
 	private static JsonNode inOrderOf(JsonNode known, JsonNode stored) {
 		Set<String> shared = new LinkedHashSet<>(known.path(0).propertyNames());
@@ -110,7 +110,7 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 	}
 
 	/**
-	 * The index that each element had before; -1 for new ones.
+	 * Return the previous index of each element, or -1 for a new element.
 	 */
 	private static int[] origins(JsonNode known, JsonNode changed) {
 		Map<JsonNode, Deque<Integer>> indexes = new HashMap<>();

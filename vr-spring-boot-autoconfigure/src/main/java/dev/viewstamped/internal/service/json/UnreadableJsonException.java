@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.service.json;
 
 /**
- * Thrown when bytes are not the JSON of the expected type. The message is for callers: it
- * tells the place, and no more of classes than their simple names.
+ * Thrown when bytes are not valid JSON for the expected type. The message is sent to
+ * callers, so it contains only the JSON path and simple class names.
  */
 @SuppressWarnings("serial")
 public class UnreadableJsonException extends RuntimeException {

@@ -13,10 +13,10 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.util.Assert;
 
 /**
- * Encodes the values of a replicated map as JSON that any copy, and other releases of the
- * application, can decode to equal values. Whatever would not come back as it is fails to
- * be encoded, with a message that names the place and the cure: what a command has put
- * must not be found unreadable weeks later, by the copy that takes over.
+ * Encodes the values of a replicated map as JSON that every replica, including those that
+ * run other releases, can decode to equal values. Encoding fails for a value that would
+ * not survive the round trip, with a message that gives the JSON path and a fix.
+ * Otherwise the value might turn out to be unreadable only weeks later, after a failover.
  */
 public final class ValueCodec<V> {
 
@@ -32,10 +32,10 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * The codec of a type of values.
-	 * @param type the type, with its arguments if it has some
-	 * @throws IllegalArgumentException if no value of the type can be kept; names the
-	 * cure
+	 * Create the codec for a value type.
+	 * @param type the type, including any type arguments
+	 * @throws IllegalArgumentException if values of the type cannot be stored; the
+	 * message suggests a fix
 	 */
 	public static <V> ValueCodec<V> of(Type type, JsonMapper mapper) {
 		JavaType javaType = mapper.constructType(type);
@@ -50,9 +50,9 @@ public final class ValueCodec<V> {
 
 	/**
 	 * Encode a value.
-	 * @return JSON that will be decoded to an equal value of the same classes
-	 * @throws IllegalArgumentException if there is none; names the place, what is wrong
-	 * there, and the cure
+	 * @return JSON that decodes to an equal value with the same classes
+	 * @throws IllegalArgumentException if the value would not survive the round trip; the
+	 * message gives the JSON path, the problem and a fix
 	 */
 	public byte[] encode(V value) {
 		return encode(value, Purpose.STORE);
@@ -63,9 +63,9 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * Decode a value. Members that its class does not know are ignored.
-	 * @throws IllegalArgumentException if this release of its class cannot be made of the
-	 * JSON
+	 * Decode a value, ignoring any properties that its class does not know.
+	 * @throws IllegalArgumentException if the JSON cannot be deserialized into this
+	 * release's class
 	 */
 	@SuppressWarnings("unchecked")
 	public V decode(byte[] bytes) {
@@ -84,8 +84,9 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * Decode a value of which nothing is unknown to its class.
-	 * @return a new value; {@code null} if that takes {@link #decode} to find out
+	 * Decode a value on the fast path, which succeeds only if there are no unknown
+	 * properties.
+	 * @return a new value, or {@code null} if {@link #decode} is required
 	 */
 	@SuppressWarnings("unchecked")
 	public @Nullable V decodeWhole(byte[] bytes) {
@@ -98,21 +99,22 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * Whether a value can never change, so that it may be given out again and is what it
-	 * was when it was decoded.
-	 * @return {@code false} if it can, or may
+	 * Return whether a value is immutable, in which case it can be shared and needs no
+	 * dirty check.
+	 * @return {@code false} if the value is or may be mutable
 	 */
 	public boolean isImmutable(V value) {
 		return ImmutableTypes.contain(value.getClass());
 	}
 
 	/**
-	 * Encode a value that takes the place of another.
-	 * @param value that value after a command has had it, or another one
-	 * @return {@code before} itself if it would still be decoded to the value; otherwise
-	 * the value with all members of the value before that this release does not know, as
-	 * {@link UnknownProperties} finds them
-	 * @throws IllegalArgumentException as {@link #encode}
+	 * Encode a value that replaces a stored one.
+	 * @param value the new value, which may be the old one after a command has modified
+	 * it
+	 * @return {@code before} itself if it still decodes to the value; otherwise the new
+	 * encoding, with the old value's unknown properties merged in by
+	 * {@link UnknownProperties}
+	 * @throws IllegalArgumentException in the same cases as {@link #encode}
 	 */
 	public byte[] update(byte[] before, V value) {
 		if (decodeWhole(before) != null) {
@@ -130,15 +132,15 @@ public final class ValueCodec<V> {
 				return before;
 			}
 			this.type.checkWritten(value, json, 0, Purpose.STORE);
-			// The members of another class mean something else
+			// The properties of a different class have a different meaning
 			boolean sameClass = untouched.getClass() == value.getClass();
 			return sameClass ? withUnknownMembers(before, known, value, json) : json;
 		});
 	}
 
 	/**
-	 * Whether a value has a change that is not in its JSON. What a class adds to all that
-	 * is read, such as the time, is none.
+	 * Return whether a value has a modification that its JSON does not reflect. Data that
+	 * the class generates on each deserialization, such as a timestamp, does not count.
 	 */
 	private boolean isForgotten(byte[] before, V untouched, V value) {
 		return RoundTripCheck.compare(value, untouched) != null
@@ -146,7 +148,7 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * The same for a value before that {@link #decodeWhole} has decoded.
+	 * Variant of {@link #update} for an old value that {@link #decodeWhole} could decode.
 	 */
 	public byte[] updateWhole(byte[] before, V value) {
 		byte[] json = encode(value);
@@ -163,7 +165,8 @@ public final class ValueCodec<V> {
 		}
 		byte[] merged = merge(new UnknownProperties(unknown, true), before, known, json);
 		if (RoundTripCheck.compare(value, decode(merged)) != null) {
-			// An omitted property would not come back, for example a default that varies
+			// An omitted property would not be restored, for example because its default
+			// varies
 			merged = merge(new UnknownProperties(unknown, false), before, known, json);
 			this.type.check(value, merged, 0, Purpose.STORE);
 		}

@@ -1,5 +1,5 @@
 /**
- * Converts values, commands and results to and from JSON without loss.
+ * Lossless conversion of values, commands and results to and from JSON.
  */
 @NullMarked
 package dev.viewstamped.internal.service.json;

@@ -8,12 +8,12 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * An order-preserving binary encoding of a map's keys: comparing the bytes, unsigned,
- * compares the keys. Replicas can so order, find and compare keys without a class of the
- * application. Texts are ordered by code point, numbers and times by size, enums by the
- * name of the constant, a {@link java.util.UUID} by its digits, and records by one
- * component after the other, {@code null} first. All integral types share one format, so
- * that a later release may turn an {@code int} into a {@code long}.
+ * Order-preserving binary encoding of a map's keys, in which the unsigned byte order
+ * equals the key order. Replicas can therefore sort, find and compare keys without any
+ * application class. Strings are ordered by code point, numbers and times by value, enums
+ * by constant name, a {@link java.util.UUID} by its digits, and records component by
+ * component, with {@code null} first. All integral types share one format, so that a
+ * later release can widen an {@code int} to a {@code long}.
  */
 public final class KeyCodec<K> {
 
@@ -22,9 +22,9 @@ public final class KeyCodec<K> {
 	private final KeyFormat<K> format;
 
 	/**
-	 * Create a codec.
-	 * @throws IllegalArgumentException if there is no order for keys of the type; names
-	 * the component and the cure
+	 * Create a new codec.
+	 * @throws IllegalArgumentException if keys of the type have no defined order; the
+	 * message names the component and suggests a fix
 	 */
 	@SuppressWarnings("unchecked")
 	public KeyCodec(Class<K> type) {
@@ -33,10 +33,10 @@ public final class KeyCodec<K> {
 	}
 
 	/**
-	 * Encode a key. Only equal keys give equal bytes.
-	 * @return the bytes; those of a text are its UTF-8
-	 * @throws IllegalArgumentException if a text in it cannot be written as UTF-8, or if
-	 * a cast has let a key of another type through
+	 * Encode a key. Only equal keys have equal encodings.
+	 * @return the encoded key, which for a string is its UTF-8 form
+	 * @throws IllegalArgumentException if a string in the key cannot be encoded as UTF-8,
+	 * or if the key has the wrong type because of an unchecked cast
 	 */
 	public byte[] encode(K key) {
 		if (!this.type.isInstance(key)) {
@@ -54,8 +54,8 @@ public final class KeyCodec<K> {
 	/**
 	 * Decode a key.
 	 * @return a key equal to the one that was encoded
-	 * @throws IllegalArgumentException if this release cannot read the key, because it
-	 * has lost a constant for example
+	 * @throws IllegalArgumentException if this release cannot read the key, for example
+	 * because an enum constant was removed
 	 */
 	public K decode(byte[] bytes) {
 		if (this.type == String.class) {

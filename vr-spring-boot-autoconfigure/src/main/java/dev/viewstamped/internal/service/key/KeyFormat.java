@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 import org.springframework.util.ClassUtils;
 
 /**
- * Order-preserving encoding of one type of key, a building block of {@link KeyCodec}.
- * Bytes sort as the values do, and tell where they end.
+ * Order-preserving encoding of one key type, used as a building block of
+ * {@link KeyCodec}. The encoding is self-delimiting, and its bytes sort in the same order
+ * as the values.
  */
 interface KeyFormat<T> {
 
@@ -17,9 +18,10 @@ interface KeyFormat<T> {
 	T read(KeyInput in);
 
 	/**
-	 * The format of a type.
-	 * @param path the components that lead to it from the type of the keys
-	 * @throws IllegalArgumentException if there is none; names the component and the cure
+	 * Return the format for a type.
+	 * @param path the record components that lead from the key type to this type
+	 * @throws IllegalArgumentException if the type is not supported; the message names
+	 * the component and suggests a fix
 	 */
 	static KeyFormat<?> of(Class<?> type, List<RecordComponent> path) {
 		KeyScalar<?> scalar = KeyScalar.of(ClassUtils.resolvePrimitiveIfNecessary(type));

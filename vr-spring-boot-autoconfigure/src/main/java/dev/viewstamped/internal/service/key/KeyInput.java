@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 /**
  * Reads the components of a replicated map's key from the order-preserving binary
  * encoding that {@link KeyOutput} writes. Throws
- * {@link java.nio.BufferUnderflowException} where bytes are missing.
+ * {@link java.nio.BufferUnderflowException} if the input ends prematurely.
  */
 final class KeyInput {
 
@@ -42,8 +42,8 @@ final class KeyInput {
 	}
 
 	/**
-	 * Read a number.
-	 * @throws ArithmeticException if it is none of 64 bits
+	 * Read a {@code long}.
+	 * @throws ArithmeticException if the number does not fit into 64 bits
 	 */
 	long readLong() {
 		int first = readByte();

@@ -9,17 +9,23 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
 /**
  * Writes the components of a replicated map's key in a self-delimiting binary encoding
- * whose unsigned bytes sort as the values do. {@link KeyInput} reads them.
+ * whose unsigned bytes sort in the same order as the values. {@link KeyInput} reads them.
  */
 final class KeyOutput {
 
-	/** First byte of the number 0; each byte that follows moves it away from here. */
+	/**
+	 * The first byte of the number 0. For other numbers, the length in bytes is added to
+	 * this value, or subtracted from it if the number is negative.
+	 */
 	static final int ZERO = 0x80;
 
-	/** Stands for this many bytes and more, which a number of its own then tells. */
+	/**
+	 * Marks a number of at least this many bytes, whose exact length follows as a
+	 * separate number.
+	 */
 	static final int LONG_NUMBER = 0x7f;
 
-	/** Ends the digits of a positive number: less than any digit. */
+	/** Terminates the digits of a positive number, and sorts before every digit. */
 	static final byte END_OF_DIGITS = '0' - 1;
 
 	private static final int EXPECTED_BYTES = 48;
@@ -27,9 +33,9 @@ final class KeyOutput {
 	private final ByteWriter out = new ByteWriter(EXPECTED_BYTES);
 
 	/**
-	 * The bytes of a text. UTF-8 sorts by code point.
-	 * @throws IllegalArgumentException if the text has half of a surrogate pair, which
-	 * UTF-8 replaces by a question mark
+	 * Encode a string as UTF-8, which sorts by code point.
+	 * @throws IllegalArgumentException if the string has an unpaired surrogate, which
+	 * would be encoded as a question mark
 	 */
 	static byte[] utf8(String text) {
 		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -61,7 +67,8 @@ final class KeyOutput {
 	}
 
 	/**
-	 * Write a text that something may follow: 0 is free for its end.
+	 * Write a string that other components may follow. Each byte is incremented, so that
+	 * 0 can serve as the terminator.
 	 */
 	void writeText(String text) {
 		byte[] bytes = utf8(text);
@@ -73,7 +80,7 @@ final class KeyOutput {
 	}
 
 	/**
-	 * Write a number: how many bytes it needs, then these.
+	 * Write a number as its length in bytes, followed by those bytes.
 	 */
 	void writeNumber(long value) {
 		int size = (Long.SIZE - Long.numberOfLeadingZeros((value < 0) ? ~value : value) + 7) / Byte.SIZE;
@@ -95,13 +102,13 @@ final class KeyOutput {
 
 	void writeNumber(double value) {
 		long bits = Double.doubleToLongBits(value);
-		// Below zero, greater bits are lesser numbers
+		// For negative numbers, a larger bit pattern means a smaller value
 		writeNumber((bits < 0) ? bits ^ Long.MAX_VALUE : bits);
 	}
 
 	/**
-	 * Write a number as 0.digits times a power of ten, and then how many of its digits
-	 * are behind the point, which tells 1.0 from 1.00.
+	 * Write a number as 0.digits times a power of ten, followed by its scale, which
+	 * distinguishes 1.0 from 1.00.
 	 */
 	void writeNumber(BigDecimal value) {
 		int sign = value.signum();

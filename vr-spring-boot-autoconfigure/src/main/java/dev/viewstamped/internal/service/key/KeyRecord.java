@@ -9,18 +9,18 @@ import dev.viewstamped.internal.service.json.RecordAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Order-preserving encoding of composite map keys that are Java records. It writes one
- * component after the other, each behind a byte that tells whether it is there, so that
- * {@code null} comes first.
+ * Order-preserving encoding of composite map keys that are Java records. The components
+ * are written in order, each preceded by a presence byte so that {@code null} sorts
+ * first.
  *
- * @param access reads and makes the records
+ * @param access reads and creates the records
  * @param components the formats of the components
  */
 record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implements KeyFormat<Object> {
 
 	/**
-	 * The format of a record.
-	 * @param path the components that lead to it from the type of the keys
+	 * Return the format for a record type.
+	 * @param path the record components that lead from the key type to this type
 	 */
 	@SuppressWarnings("unchecked")
 	static KeyRecord of(Class<?> type, List<RecordComponent> path) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Order-preserving encoding of scalar map keys, such as strings, numbers, times and
  * enums.
  *
- * @param writer writes a value
- * @param reader reads it
- * @param <T> the type
+ * @param writer encodes a value
+ * @param reader decodes a value
+ * @param <T> the scalar type
  */
 record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reader) implements KeyFormat<T> {
 
@@ -49,8 +49,8 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 	}
 
 	/**
-	 * The format of a type.
-	 * @return the format; {@code null} if the type is no scalar
+	 * Return the format for a type.
+	 * @return the format, or {@code null} if the type is not a scalar
 	 */
 	@SuppressWarnings({ "rawtypes", "unchecked" })
 	static @Nullable KeyScalar<?> of(Class<?> type) {
@@ -58,7 +58,7 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 	}
 
 	/**
-	 * Constants go by their names: a later release may add some, and order them anew.
+	 * Constants are encoded by name, so that a later release can add or reorder them.
 	 */
 	private static <E extends Enum<E>> KeyScalar<E> ofEnum(Class<E> type) {
 		return new KeyScalar<>((value, out) -> out.writeText(value.name()), (in) -> Enum.valueOf(type, in.readText()));

@@ -3,16 +3,16 @@ package dev.viewstamped.internal.service.map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread-local holder of the view of the replicated state that the running command or
- * query handler works on. Threads without a handler are refused: what they would read or
- * change belongs to nobody.
+ * Thread-local holder for the view of the replicated state that the running command or
+ * query handler uses. Access from a thread without a handler is rejected, because it
+ * would not belong to any command or query.
  */
 public final class CurrentHandler {
 
 	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
 
 	/**
-	 * Run a handler on this thread.
+	 * Run a handler on the calling thread.
 	 */
 	public <T extends @Nullable Object> T run(StateView view, Call<T> handler) throws Throwable {
 		if (isRunning()) {
@@ -25,7 +25,7 @@ public final class CurrentHandler {
 			return handler.call();
 		}
 		finally {
-			// To remove it would take longer than a quick query
+			// ThreadLocal.remove() would take longer than a fast query
 			this.current.set(null);
 		}
 	}
@@ -35,8 +35,8 @@ public final class CurrentHandler {
 	}
 
 	/**
-	 * What the handler on this thread reads.
-	 * @throws IllegalStateException if there is none
+	 * Return the view from which this thread's handler reads.
+	 * @throws IllegalStateException if no handler is running on this thread
 	 */
 	StateView reading(String map) {
 		StateView view = this.current.get();
@@ -50,8 +50,8 @@ public final class CurrentHandler {
 	}
 
 	/**
-	 * What the command on this thread changes.
-	 * @throws IllegalStateException if there is none
+	 * Return the unit of work of this thread's command.
+	 * @throws IllegalStateException if no command is running on this thread
 	 */
 	UnitOfWork changing(String map) {
 		StateView view = this.current.get();
@@ -70,7 +70,7 @@ public final class CurrentHandler {
 	}
 
 	/**
-	 * Make sure that entries are read by the handler that has asked for them.
+	 * Check that a stream of entries is consumed by the handler that created it.
 	 */
 	void requireSame(StateView view, String map) {
 		if (this.current.get() != view) {
@@ -81,7 +81,7 @@ public final class CurrentHandler {
 	}
 
 	/**
-	 * Calls a handler.
+	 * Callback that invokes a handler.
 	 */
 	@FunctionalInterface
 	public interface Call<T extends @Nullable Object> {

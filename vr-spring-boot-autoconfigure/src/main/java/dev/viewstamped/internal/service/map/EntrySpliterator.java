@@ -11,8 +11,8 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over a replicated map inside a command: merges the entries of the map with the
- * changes of the command, in the order of keys. Each entry is read when it is its turn.
+ * Iterates over a replicated map in key order, merging the stored entries with the
+ * current command's changes. Entries are decoded lazily.
  */
 final class EntrySpliterator<K, V> extends Spliterators.AbstractSpliterator<Map.Entry<K, V>> {
 
@@ -24,7 +24,7 @@ final class EntrySpliterator<K, V> extends Spliterators.AbstractSpliterator<Map.
 
 	private final Iterator<Map.Entry<byte[], @Nullable V>> managed;
 
-	/** Whether the cursor is at an entry that is still to come. */
+	/** Whether the cursor is positioned at an entry that has not been returned yet. */
 	private boolean hasStored;
 
 	private Map.@Nullable Entry<byte[], @Nullable V> nextManaged;
@@ -34,9 +34,9 @@ final class EntrySpliterator<K, V> extends Spliterators.AbstractSpliterator<Map.
 	}
 
 	/**
-	 * Create a spliterator.
-	 * @param managed the objects that the command has in the place of some of them;
-	 * {@code null} for what it has removed. Nobody changes this map any more
+	 * Create a new spliterator.
+	 * @param managed the command's own values, which override the stored ones, with
+	 * {@code null} for removed entries. The map must not be modified afterwards
 	 */
 	EntrySpliterator(StateView view, TypedMap<K, V> map, Cursor cursor, TreeMap<byte[], @Nullable V> managed) {
 		super(Long.MAX_VALUE, ORDERED | DISTINCT | NONNULL);
@@ -62,8 +62,8 @@ final class EntrySpliterator<K, V> extends Spliterators.AbstractSpliterator<Map.
 	}
 
 	/**
-	 * Go one entry on.
-	 * @return the entry; {@code null} if the command has removed it
+	 * Advance by one entry.
+	 * @return the entry, or {@code null} if the command has removed it
 	 */
 	private Map.@Nullable Entry<K, V> next() {
 		Map.@Nullable Entry<byte[], @Nullable V> present = this.nextManaged;

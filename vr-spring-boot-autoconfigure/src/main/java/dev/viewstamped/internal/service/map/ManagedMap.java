@@ -10,12 +10,12 @@ import dev.viewstamped.internal.service.json.LossyValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The read and write set of a command in one map: the entries that it has touched, on top
- * of those that are stored.
+ * A command's read and write set for one map: the entries that it has accessed, layered
+ * over the stored entries.
  */
 final class ManagedMap<V> {
 
-	/** Before all other keys. */
+	/** Sorts before all other keys. */
 	static final byte[] LEAST_KEY = {};
 
 	private final TypedMap<?, V> map;
@@ -26,10 +26,12 @@ final class ManagedMap<V> {
 
 	private long size;
 
-	/** The first key of a range in which the command has removed all entries. */
+	/**
+	 * The inclusive start of a key range in which the command has removed all entries.
+	 */
 	private byte[] emptyFrom = LEAST_KEY;
 
-	/** The key after that range. */
+	/** The exclusive end of that range. */
 	private byte[] emptyTo = LEAST_KEY;
 
 	ManagedMap(TypedMap<?, V> map, PageTree stored) {
@@ -55,7 +57,7 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * The command has read a value for the first time.
+	 * Track a value that the command has read for the first time.
 	 */
 	void read(byte[] key, ManagedValue<V> value) {
 		this.values.put(key, value);
@@ -63,7 +65,8 @@ final class ManagedMap<V> {
 
 	/**
 	 * Set a value.
-	 * @param origin what it was made from, if the command has read it elsewhere
+	 * @param origin the bytes from which the value was decoded, if the command read it
+	 * from another entry
 	 */
 	void put(byte[] key, V value, byte @Nullable [] origin) {
 		takeOut(key).set(value, origin);
@@ -77,7 +80,10 @@ final class ManagedMap<V> {
 		takeOut(key).remove();
 	}
 
-	/** The value that is about to be replaced or removed, which counts no more. */
+	/**
+	 * Return the entry that is about to be replaced or removed, and subtract it from the
+	 * size.
+	 */
 	private ManagedValue<V> takeOut(byte[] key) {
 		ManagedValue<V> value = this.values.computeIfAbsent(key,
 				(absent) -> ManagedValue.unread(this.stored.get(absent)));
@@ -88,9 +94,9 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Skip the removed entries with which a range begins. They are remembered, so that a
-	 * command that empties a queue from its head does not pass them again and again.
-	 * @return a key from which on there are the same entries
+	 * Skip the removed entries at the start of a range. The skipped range is cached, so
+	 * that a command that drains a queue from its head does not rescan them each time.
+	 * @return a start key that yields the same entries
 	 */
 	byte[] skipRemoved(byte[] from, byte @Nullable [] to) {
 		byte[] begin = isInEmptyRange(from) ? this.emptyTo : from;
@@ -110,9 +116,9 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * What the command has touched in a range, as it is now.
-	 * @param to the key at which to stop; {@code null} to go on to the end
-	 * @return a copy, with {@code null} for what is removed
+	 * Return a snapshot of the entries in a range that the command has accessed.
+	 * @param to the exclusive upper bound, or {@code null} for none
+	 * @return a copy, with {@code null} values for removed entries
 	 */
 	TreeMap<byte[], @Nullable V> touched(byte[] from, byte @Nullable [] to) {
 		TreeMap<byte[], @Nullable V> now = new TreeMap<>(Arrays::compareUnsigned);
@@ -128,8 +134,8 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Record what has changed.
-	 * @throws LossyValueException if a value could not be read back
+	 * Add this map's changes to the write set.
+	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 */
 	void addTo(WriteSetWriter record) {
 		this.values.forEach((key, value) -> {

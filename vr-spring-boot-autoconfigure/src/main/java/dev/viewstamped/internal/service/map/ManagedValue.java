@@ -4,18 +4,21 @@ import dev.viewstamped.internal.service.json.ValueCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map value that a command has read or written, dirty-checked when the command ends
- * like a managed JPA entity.
+ * A map value that a command has read or written. Like a managed JPA entity, it is
+ * dirty-checked when the command ends.
  */
 final class ManagedValue<V> {
 
-	/** What the state has; {@code null} if it has no value. */
+	/** The stored bytes, or {@code null} if the state has no value. */
 	private final byte @Nullable [] stored;
 
-	/** What the value was made from; {@code null} if the command has brought it. */
+	/**
+	 * The bytes from which the value was decoded, or {@code null} if the command created
+	 * the value.
+	 */
 	private byte @Nullable [] readFrom;
 
-	/** Whether the class of the value knows all that it was made from. */
+	/** Whether those bytes are known to have no unknown properties. */
 	private boolean whole;
 
 	private @Nullable V value;
@@ -27,10 +30,10 @@ final class ManagedValue<V> {
 	}
 
 	/**
-	 * A value that the command has read.
-	 * @param stored what the state has; {@code null} if it has none, and the value is an
-	 * initial one
-	 * @throws IllegalArgumentException if it cannot be made
+	 * Create a managed value by decoding it.
+	 * @param stored the stored bytes, or {@code null} if the state has no value and the
+	 * initial value is used
+	 * @throws IllegalArgumentException if the value cannot be decoded
 	 */
 	static <V> ManagedValue<V> read(byte @Nullable [] stored, byte[] readFrom, ValueCodec<V> codec) {
 		ManagedValue<V> managed = new ManagedValue<>(stored);
@@ -42,8 +45,9 @@ final class ManagedValue<V> {
 	}
 
 	/**
-	 * A value that the command is about to set or remove without having read it.
-	 * @param stored what the state has; {@code null} if it has none
+	 * Create a managed value that the command is about to set or remove without having
+	 * read it.
+	 * @param stored the stored bytes, or {@code null} if the state has no value
 	 */
 	static <V> ManagedValue<V> unread(byte @Nullable [] stored) {
 		return new ManagedValue<>(stored);
@@ -54,14 +58,15 @@ final class ManagedValue<V> {
 	}
 
 	/**
-	 * What the value was made from, if its class does not know all of that.
+	 * Return the bytes from which the value was decoded, if they may contain unknown
+	 * properties.
 	 */
 	byte @Nullable [] unknownOrigin() {
 		return this.whole ? null : this.readFrom;
 	}
 
 	/**
-	 * The value now; {@code null} if there is none.
+	 * Return the current value, or {@code null} if there is none.
 	 */
 	@Nullable V value() {
 		return this.value;
@@ -73,7 +78,8 @@ final class ManagedValue<V> {
 
 	/**
 	 * Set the value.
-	 * @param origin what it was made from, if the command has read it elsewhere
+	 * @param origin the bytes from which the value was decoded, if the command read it
+	 * from another entry
 	 */
 	void set(V newValue, byte @Nullable [] origin) {
 		this.value = newValue;
@@ -91,10 +97,10 @@ final class ManagedValue<V> {
 	}
 
 	/**
-	 * The bytes to keep.
-	 * @return the bytes, the very ones of the state if nothing has changed; {@code null}
-	 * for no value
-	 * @throws IllegalArgumentException if the value could not be read back
+	 * Return the bytes to store.
+	 * @return the stored array itself if the value is unchanged, the new bytes if it
+	 * changed, or {@code null} if there is no value
+	 * @throws IllegalArgumentException if the value would not survive a JSON round trip
 	 */
 	byte @Nullable [] encode(ValueCodec<V> codec) {
 		V present = this.value;

@@ -22,9 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.core.ResolvableType;
 
 /**
- * Factory of the replicated maps and values that beans work with. They hold no entries
- * themselves: what they show is the state that the handler on the calling thread works
- * on.
+ * Factory for the replicated maps and values that beans use. These objects hold no
+ * entries themselves, but delegate to the state of the handler that is running on the
+ * calling thread.
  */
 public final class ReplicatedMaps implements ReplicatedState {
 
@@ -39,14 +39,15 @@ public final class ReplicatedMaps implements ReplicatedState {
 	private boolean sealed;
 
 	/**
-	 * Create a factory with a mapper of its own.
+	 * Create a factory with its own mapper.
 	 */
 	public ReplicatedMaps() {
 		this(new PayloadMapper());
 	}
 
 	/**
-	 * Create a factory whose values are written like commands, results and events.
+	 * Create a factory that serializes values in the same way as commands, results and
+	 * events.
 	 * @param mapper the shared mapper
 	 */
 	public ReplicatedMaps(PayloadMapper mapper) {
@@ -74,14 +75,14 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * The map whose changes a listener wants to hear of.
-	 * @param name name of the map
-	 * @param change the type of the listener's {@link MapChange}
-	 * @param declare whether to declare a map that nobody has declared: where no replica
-	 * runs, the listeners are all that knows it
+	 * Resolve the map that a listener subscribes to.
+	 * @param name the name of the map
+	 * @param change the type of the listener's {@link MapChange} parameter
+	 * @param declare whether to declare the map if no bean has done so, which is needed
+	 * in a process without a replica, where only listeners refer to it
 	 * @return the map
-	 * @throws StartupException if there is none, or if its keys or values have other
-	 * types
+	 * @throws StartupException if there is no such map, or if its key or value type does
+	 * not match
 	 */
 	public synchronized ReplicatedMap<?, ?> listenedTo(String name, ResolvableType change, boolean declare) {
 		Declared known = this.declared.get(name);
@@ -108,9 +109,9 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * Find a map by its name.
-	 * @param name the name
-	 * @return the map; {@code null} if no bean has declared it
+	 * Find a map by name.
+	 * @param name the name of the map
+	 * @return the map, or {@code null} if no bean has declared it
 	 */
 	public synchronized @Nullable ReplicatedMap<?, ?> find(String name) {
 		Declared known = this.declared.get(name);
@@ -118,7 +119,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * A key as changes of its map have it.
+	 * Encode a key as it appears in the changes of its map.
 	 */
 	@SuppressWarnings("unchecked")
 	public synchronized byte[] encodeKey(String name, Object key) {
@@ -131,7 +132,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * End the time in which maps are created. More calls have no effect.
+	 * Prevent the creation of further maps. Idempotent.
 	 */
 	public synchronized void seal() {
 		this.sealed = true;
@@ -205,7 +206,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * A map, and the type of its changes.
+	 * A declared map and the type of its changes.
 	 */
 	private record Declared(TypedMap<?, ?> map, ResolvableType change) {
 

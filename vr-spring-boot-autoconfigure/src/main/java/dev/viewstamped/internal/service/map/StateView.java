@@ -11,16 +11,16 @@ import dev.viewstamped.internal.protocol.state.PageTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only view of the replicated state, on which a query runs. Objects are made anew
- * from their bytes, so the query may do with them what it likes.
+ * Read-only view of the replicated state, on which a query runs. Values are decoded on
+ * every access, so the query may freely modify them.
  */
 public class StateView {
 
 	private final Function<String, PageTree> state;
 
 	/**
-	 * Create a view.
-	 * @param state the entries of a map, by its name
+	 * Create a new view.
+	 * @param state returns the entries of the map with a given name
 	 */
 	public StateView(Function<String, PageTree> state) {
 		this.state = state;
@@ -36,8 +36,8 @@ public class StateView {
 	}
 
 	/**
-	 * Look up a value that there always is.
-	 * @param initial the encoded value if nobody has set one
+	 * Look up a value that has a default.
+	 * @param initial the encoded value to use if none has been set
 	 */
 	<V> V get(TypedMap<?, V> map, byte[] key, byte[] initial) {
 		return Objects.requireNonNullElseGet(get(map, key), () -> decode(map, key, initial));
@@ -52,9 +52,9 @@ public class StateView {
 	}
 
 	/**
-	 * The entries of a range as they are now, in the order of their keys.
-	 * @param from the first key; {@code null} to start at the beginning
-	 * @param to the key at which to stop; {@code null} to go on to the end
+	 * Return a snapshot of the entries in a range, in key order.
+	 * @param from the inclusive lower bound, or {@code null} for none
+	 * @param to the exclusive upper bound, or {@code null} for none
 	 */
 	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
 		return stream(new EntrySpliterator<>(this, map, tree(map).cursor(from, to)));
@@ -65,7 +65,7 @@ public class StateView {
 	}
 
 	/**
-	 * The value of an entry that a stream has come to.
+	 * Return the value of an entry that a stream has reached.
 	 */
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] value) {
 		return decode(map, key, value);

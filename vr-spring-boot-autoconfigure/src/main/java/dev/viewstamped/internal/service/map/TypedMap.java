@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link ReplicatedMap} implementation: a typed facade that holds no entries and
- * delegates to the state of the command or query running on the calling thread.
+ * delegates to the state of the command or query that is running on the calling thread.
  *
- * @param name its name
- * @param keys encodes the keys
- * @param values encodes the values
- * @param handlers knows the handler on each thread
- * @param <K> the type of keys
- * @param <V> the type of values
+ * @param name the name of the map
+ * @param keys the key codec
+ * @param values the value codec
+ * @param handlers tracks the handler on each thread
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public record TypedMap<K, V>(String name, KeyCodec<K> keys, ValueCodec<V> values,
 		CurrentHandler handlers) implements ReplicatedMap<K, V> {

@@ -7,9 +7,9 @@ import dev.viewstamped.ReplicatedValue;
 /**
  * {@link ReplicatedValue} implementation, backed by a replicated map with a single entry.
  *
- * @param map the map that has it once it was set
- * @param initial the encoded value until then
- * @param <V> the type of the value
+ * @param map the map that holds the value once it has been set
+ * @param initial the encoded value to use until then
+ * @param <V> the value type
  */
 record TypedValue<V>(TypedMap<String, V> map, byte[] initial) implements ReplicatedValue<V> {
 

@@ -16,40 +16,41 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the reads and buffers the writes of one command, as a JPA persistence context
- * does for a transaction. The state stays as it is: the result is a set of changes, or
- * nothing if the command fails. So a command that was given up does no harm, however long
- * it goes on.
+ * does for a transaction. It never modifies the state itself. It produces a write set, or
+ * nothing if the command fails. An aborted command is therefore harmless, however long it
+ * keeps running.
  */
 public final class UnitOfWork extends StateView {
 
-	/** Few, so that looking through them is quick. */
+	/** A command uses few maps, so a linear search is fast. */
 	private final List<ManagedMap<?>> maps = new ArrayList<>();
 
 	/**
-	 * What objects were made from that their classes may not know all of: put elsewhere,
-	 * they take it with them.
+	 * The source bytes of values that may have unknown properties. If such a value is put
+	 * under another key, its unknown properties move with it.
 	 */
 	private final Map<Object, Origin> origins = new IdentityHashMap<>(0);
 
 	private volatile boolean givenUp;
 
 	/**
-	 * Begin a command.
-	 * @param state the entries of a map, by its name; they stay as they are until the end
+	 * Create the unit of work for a command.
+	 * @param state returns the entries of the map with a given name, which must not
+	 * change while the command runs
 	 */
 	public UnitOfWork(Function<String, PageTree> state) {
 		super(state);
 	}
 
 	/**
-	 * Cut the command off from the state. Called on another thread.
+	 * Revoke the command's access to the state. Called from another thread.
 	 */
 	public void giveUp() {
 		this.givenUp = true;
 	}
 
 	/**
-	 * Let go of all that the command has read and changed, as it has failed.
+	 * Discard everything that the command has read and changed, because it failed.
 	 */
 	public void clear() {
 		this.maps.clear();
@@ -57,8 +58,8 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * Record what the command has changed, now that it has ended.
-	 * @throws LossyValueException if a value could not be read back
+	 * Add the command's changes to the write set.
+	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 */
 	public void addTo(WriteSetWriter record) {
 		this.maps.forEach((map) -> map.addTo(record));
@@ -100,15 +101,15 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * An entry that the command had not touched when it asked for the stream. If it has
-	 * replaced the value since, the stream shows what was there.
+	 * Return the value of an entry that the command had not accessed when it created the
+	 * stream. If the command has since replaced the value, the stream shows the old one.
 	 */
 	@Override
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] stored) {
 		ManagedValue<V> known = managed(map).touched(key);
 		if (known == null) {
-			// A command may go through a whole map: it remembers only what can change,
-			// or has members that are unknown
+			// A command may scan a whole map, so track only values that are mutable or
+			// have unknown properties
 			V whole = map.values().decodeWhole(stored);
 			return (whole != null && map.values().isImmutable(whole)) ? whole : manage(map, key, stored, stored);
 		}
@@ -117,7 +118,7 @@ public final class UnitOfWork extends StateView {
 	}
 
 	<V> void put(TypedMap<?, V> map, byte[] key, V value) {
-		// To ask for an object's identity takes longer than the rest
+		// Avoid computing an identity hash code, which would dominate the cost
 		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
 		managed(map).put(key, value, (origin != null && origin.codec.hasTypeOf(map.values())) ? origin.bytes : null);
 	}
@@ -155,7 +156,7 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * What an object was made from.
+	 * The bytes and codec from which a value was decoded.
 	 */
 	private record Origin(byte[] bytes, ValueCodec<?> codec) {
 

@@ -11,10 +11,10 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client side of causal reads: sends a query with the op-number from the caller's token,
- * so that the answer is at least that recent (VR Revisited §6.3.2). Op-numbers of another
- * group mean nothing here, so a token is compared with the group first, unless this group
- * is known to be the token's.
+ * Client side of causal reads (VR Revisited §6.3.2). Sends a query with the op-number
+ * from the caller's token, so that the result is at least that recent. Op-numbers from
+ * another group are meaningless, so the group's ID is checked first, unless it is already
+ * known to match the token.
  */
 final class CausalReads {
 

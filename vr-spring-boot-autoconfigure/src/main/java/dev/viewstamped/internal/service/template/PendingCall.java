@@ -19,8 +19,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Client-side handle of an in-flight command or query: delivers its result, blocking or
- * as a future, and reports outcome and latency to an observer.
+ * Client-side handle for an in-flight command or query. Delivers the result, either by
+ * blocking or as a future, and reports the outcome and latency to an observer.
  */
 final class PendingCall<A, T> {
 
@@ -43,8 +43,8 @@ final class PendingCall<A, T> {
 	private final Function<A, T> result;
 
 	/**
-	 * Begin a call, which is to be ended by one of the two other methods.
-	 * @param start hands it to the client; what it throws ends the call
+	 * Start a call. The caller must then invoke either {@link #future} or {@link #await}.
+	 * @param start submits the call to the client; an exception from it fails the call
 	 */
 	PendingCall(HandlerKind kind, String name, CommandObserver observer, Supplier<CompletableFuture<A>> start,
 			Function<A, T> result) {
@@ -65,8 +65,8 @@ final class PendingCall<A, T> {
 	}
 
 	/**
-	 * End the call when the reply comes.
-	 * @return the result to come; to cancel it does not cancel the call
+	 * Complete the call asynchronously when the reply arrives.
+	 * @return a future for the result; cancelling it does not cancel the call
 	 */
 	CompletableFuture<T> future() {
 		CompletableFuture<T> future = new CompletableFuture<>();
@@ -95,8 +95,8 @@ final class PendingCall<A, T> {
 	}
 
 	/**
-	 * Wait for the end.
-	 * @param timeout how long to wait, and a moment more
+	 * Block until the call completes.
+	 * @param timeout how long to wait, which may be exceeded slightly
 	 */
 	T await(WaitingThreads threads, Duration timeout) {
 		try {
@@ -161,7 +161,9 @@ final class PendingCall<A, T> {
 		}
 	}
 
-	/** The client does not know by which property sizes are limited. */
+	/**
+	 * Add the name of the size limit property, which the protocol client does not know.
+	 */
 	private static Throwable withCure(Throwable failure) {
 		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE) {
 			return new CommandRejectedException("%s. Send less data at a time, or raise %s on every instance"

@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Sends commands and queries to the replica group: the default {@link VrOperations}.
+ * Default {@link VrOperations} implementation, which sends commands and queries to the
+ * replica group.
  */
 public class VrTemplate implements VrOperations {
 
 	/**
-	 * The client ends each call at its timeout; whoever waits gives it a little longer.
+	 * The client enforces each call's timeout itself, so a blocked caller waits slightly
+	 * longer.
 	 */
 	private static final Duration MARGIN = Duration.ofSeconds(1);
 
@@ -164,7 +166,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	/**
-	 * The class of the message says what type its result has.
+	 * The cast is safe because the message class declares the result type.
 	 */
 	@SuppressWarnings({ "unchecked", "NullAway" })
 	private <R extends @Nullable Object> R value(MessageType type, byte[] result) {

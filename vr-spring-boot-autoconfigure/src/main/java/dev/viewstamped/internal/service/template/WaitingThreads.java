@@ -12,28 +12,31 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Blocks calling threads on futures, and enforces their timeouts with one shared periodic
- * timer. That is enough, as the futures should end in time by themselves. If each had a
- * timer of its own, virtual threads would do a sixth less with the same processors.
+ * timer. A coarse timer is sufficient, because the futures normally time out by
+ * themselves. A timer per future would reduce the throughput with virtual threads by one
+ * sixth.
  */
 final class WaitingThreads {
 
 	private static final Executor LATER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
-	/** When the time of each is up. */
+	/** The deadline of each awaited future. */
 	private final Map<CompletableFuture<?>, Long> deadlines = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean looking = new AtomicBoolean();
 
 	WaitingThreads() {
-		// Later, this process may be able to have no more threads
+		// Start the timer thread now, because the process may be unable to create threads
+		// later
 		lookLater();
 	}
 
 	/**
-	 * Wait for a future on which nothing else depends.
-	 * @param future the future, which fails when the time is up
-	 * @param timeout how long to wait at least, unless the future ends
-	 * @throws TimeoutException if the time was up, by a fraction of a second
+	 * Wait for a future that has no other dependents.
+	 * @param future the future, which is completed exceptionally on timeout
+	 * @param timeout the minimum time to wait for completion
+	 * @throws TimeoutException if the timeout elapsed, which is detected within a
+	 * fraction of a second
 	 */
 	<T> T await(CompletableFuture<T> future, Duration timeout)
 			throws InterruptedException, ExecutionException, TimeoutException {
@@ -63,7 +66,7 @@ final class WaitingThreads {
 	}
 
 	private void look() {
-		// Whoever comes from now on sees to it that there is another look
+		// From here on, a new waiter schedules the next check itself
 		this.looking.set(false);
 		long now = System.nanoTime();
 		this.deadlines.forEach((future, deadline) -> {

@@ -16,7 +16,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
  * Records the client-side latency of commands and queries in Micrometer timers, tagged by
- * name and outcome. There are as many commands as the application has classes of them.
+ * name and outcome. The tag cardinality is bounded by the number of command and query
+ * classes.
  */
 public class CommandTimers implements CommandObserver, SmartInitializingSingleton {
 

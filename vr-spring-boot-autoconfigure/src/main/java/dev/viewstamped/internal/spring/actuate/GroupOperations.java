@@ -25,9 +25,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * Implements the Actuator endpoint's reconfiguration, hand-over and upgrade operations by
- * forwarding them to the primary. Unlike the rest of the endpoint it waits for the
- * answer.
+ * Implements the Actuator endpoint's reconfiguration, leadership transfer and upgrade
+ * operations by forwarding them to the primary. Unlike the rest of the endpoint, these
+ * operations wait for a response.
  */
 final class GroupOperations {
 
@@ -43,7 +43,7 @@ final class GroupOperations {
 
 	private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
-	/** For an answer that comes at the last moment. */
+	/** Extra time for a response that arrives just at the timeout. */
 	private static final Duration GRACE = Duration.ofSeconds(1);
 
 	private static final int MAX_ADDRESS_LENGTH = 255;
@@ -107,8 +107,8 @@ final class GroupOperations {
 	}
 
 	/**
-	 * The members of the new group. A replaced member may have had an address of it: then
-	 * the later id is the member.
+	 * Return the members of the new configuration. If a replaced member had the same
+	 * address as a new one, the higher ID is the current member.
 	 */
 	private static List<JsonObject> configured(GroupChange change, Collection<String> addresses) {
 		Map<String, Integer> latest = new HashMap<>();
@@ -125,7 +125,7 @@ final class GroupOperations {
 	}
 
 	/**
-	 * Have the primary do something for which nothing more is to be said.
+	 * Ask the primary to perform an operation that takes no arguments.
 	 */
 	WebEndpointResponse<OperationResponseBody> carryOut(OperatorCommand command) {
 		OperatorReply reply;
@@ -144,8 +144,8 @@ final class GroupOperations {
 	}
 
 	/**
-	 * How far the latest change is: the primary knows it best. Without one, what this
-	 * member knows.
+	 * Report the progress of the latest reconfiguration. The primary's report is
+	 * preferred, with this member's own view as the fallback.
 	 */
 	WebEndpointResponse<OperationResponseBody> change() {
 		ReplicaReport replica = this.node.report().replica();

@@ -29,8 +29,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAd
 /**
  * {@link RequestBodyAdvice} that converts JSON arrays in an Actuator reconfiguration
  * request to comma-separated strings, so that the member list can be bound. Spring Boot
- * reads the body of an endpoint as a map from text to text, which has no lists, but
- * converts texts with commas to lists.
+ * reads an endpoint's request body as a map of strings, which cannot hold arrays, but it
+ * does convert comma-separated strings to lists.
  */
 @ControllerAdvice
 public class JsonListAdvice extends RequestBodyAdviceAdapter {

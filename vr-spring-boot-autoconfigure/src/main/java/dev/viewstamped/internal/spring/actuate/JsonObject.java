@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Map with a fluent API for building the JSON responses of the Actuator endpoint. Its
- * properties keep their order, and what is not known is left out.
+ * Map with a fluent API for building the JSON responses of the Actuator endpoint.
+ * Properties keep their insertion order, and {@code null} values are omitted.
  */
 final class JsonObject extends LinkedHashMap<String, Object> implements OperationResponseBody {
 
@@ -17,7 +17,7 @@ final class JsonObject extends LinkedHashMap<String, Object> implements Operatio
 
 	/**
 	 * Add a property.
-	 * @param value its value; {@code null} if it is not known
+	 * @param value the value, or {@code null} to omit the property
 	 */
 	JsonObject with(String name, @Nullable Object value) {
 		if (value != null) {
@@ -27,17 +27,17 @@ final class JsonObject extends LinkedHashMap<String, Object> implements Operatio
 	}
 
 	/**
-	 * Add a property of something that there may not be.
-	 * @param source what has it; {@code null} if there is nothing
-	 * @param value finds the value, or {@code null}
+	 * Add a property that is derived from an optional source.
+	 * @param source the source, or {@code null} to omit the property
+	 * @param value extracts the value from the source, and may return {@code null}
 	 */
 	<T> JsonObject with(String name, @Nullable T source, Function<T, @Nullable Object> value) {
 		return (source != null) ? with(name, value.apply(source)) : this;
 	}
 
 	/**
-	 * Select some properties.
-	 * @param names their names, in the order that they are to have
+	 * Return a copy that contains only the given properties.
+	 * @param names the property names, in the desired order
 	 */
 	JsonObject only(String... names) {
 		JsonObject part = new JsonObject();

@@ -34,8 +34,8 @@ final class LockOperations {
 	}
 
 	/**
-	 * List locks as this member knows them, so that it also works without a quorum.
-	 * @param from the name to begin at; {@code null} for the first one
+	 * List the locks with a stale read, so that this also works without a quorum.
+	 * @param from the name at which to start, or {@code null} for the first page
 	 */
 	WebEndpointResponse<OperationResponseBody> list(@Nullable String from) {
 		List<ListedLock> locks;

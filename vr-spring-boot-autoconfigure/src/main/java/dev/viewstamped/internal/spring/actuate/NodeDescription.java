@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeDescription {
 
-	/** Digest of the checkpoint before the first command. */
+	/** The digest reported for the empty state before the first command. */
 	static final String EMPTY_DIGEST = "0".repeat(64);
 
 	private static final String UNKNOWN_PORT = ":0";
@@ -59,7 +59,7 @@ final class NodeDescription {
 
 	/**
 	 * Describe the size of the state and its limits.
-	 * @return {@code null} if there is no quota
+	 * @return the description, or {@code null} if there is no quota
 	 */
 	private static @Nullable JsonObject describe(StateQuota quota) {
 		if (!quota.isEnforced()) {
@@ -82,8 +82,8 @@ final class NodeDescription {
 	}
 
 	/**
-	 * Everything that {@code /actuator/vr} shows. An application that is only a client
-	 * knows little of it, and so does a replica without a place in the group.
+	 * Return the full response of {@code /actuator/vr}. Most properties are absent for a
+	 * client-only application, and for a replica that has no member ID yet.
 	 */
 	JsonObject describe(List<ControllerReport> controllers) {
 		ReplicaReport replica = this.report.replica();
@@ -119,8 +119,9 @@ final class NodeDescription {
 	}
 
 	/**
-	 * What {@code /actuator/vr/epoch} shows.
-	 * @return the answer, without the members of the epoch before if there was none
+	 * Return the response of {@code /actuator/vr/epoch}.
+	 * @return the response, which includes the previous configuration only if there was
+	 * one
 	 */
 	JsonObject describeEpoch() {
 		ReplicaReport replica = this.report.replica();
@@ -147,8 +148,8 @@ final class NodeDescription {
 	}
 
 	/**
-	 * Whether a replica has an id in its group. A new one has none before it is a
-	 * standby, and its report knows nothing of the group.
+	 * Return whether a replica has a member ID. A joining replica has none until it
+	 * becomes a standby, and its report has no information about the group until then.
 	 */
 	static boolean hasPlace(ReplicaReport replica) {
 		return replica.memberId() >= 0;
@@ -160,7 +161,7 @@ final class NodeDescription {
 		return described;
 	}
 
-	/** Most applications have no level, and nobody there has to know of it. */
+	/** Omit the level if it is 0, because most applications do not use levels. */
 	private static JsonObject versions(Versions versions) {
 		return new JsonObject().with("protocol", versions.protocol())
 			.with("level", (versions.level() > 0) ? versions.level() : null);
@@ -217,7 +218,7 @@ final class NodeDescription {
 	}
 
 	/**
-	 * What a client talks to. Its addresses need not be all the members, nor in their
+	 * Describe a client's connections. They need not cover all members, and may be in any
 	 * order.
 	 */
 	private List<JsonObject> targets() {

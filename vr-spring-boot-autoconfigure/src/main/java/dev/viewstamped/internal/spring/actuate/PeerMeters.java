@@ -18,9 +18,9 @@ import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Micrometer gauges for each peer's connectivity, replication lag and clock skew. Nothing
- * tells when members and standbys come and go: reading how many there are makes the
- * meters of newcomers and removes those of the gone.
+ * Micrometer gauges for each peer's connectivity, replication lag and clock skew. There
+ * is no notification when members or standbys are added or removed. Instead, reading the
+ * peer count gauge registers the meters for new peers and removes those of departed ones.
  */
 final class PeerMeters {
 

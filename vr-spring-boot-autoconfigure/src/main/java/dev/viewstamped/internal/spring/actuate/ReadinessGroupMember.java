@@ -17,9 +17,9 @@ import org.springframework.boot.health.actuate.endpoint.HttpCodeStatusMapper;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 
 /**
- * {@link HealthEndpointGroupsPostProcessor} that makes the health component {@code vr} a
- * member of the readiness group, if there is such a group. Unlike a property that names
- * the members, it is gone when the component is, and does not end the start then.
+ * {@link HealthEndpointGroupsPostProcessor} that adds the {@code vr} health component to
+ * the readiness group, if that group exists. Unlike a property that lists the group's
+ * members, this does not fail startup when the component is absent.
  */
 public class ReadinessGroupMember implements HealthEndpointGroupsPostProcessor {
 

@@ -22,8 +22,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
  * Actuator {@link Endpoint @Endpoint} that shows the status of this node and its group,
- * and takes administrative requests such as reconfiguration. It waits for nothing but the
- * answers to these.
+ * and accepts administrative requests such as reconfiguration. It blocks only while it
+ * waits for the responses to those requests.
  */
 @Endpoint(id = "vr", defaultAccess = Access.READ_ONLY)
 public class VrEndpoint {
@@ -43,12 +43,12 @@ public class VrEndpoint {
 	private final @Nullable LockOperations locks;
 
 	/**
-	 * Create an endpoint.
-	 * @param node what runs in this application
-	 * @param addresses the members' addresses, by member id, as far as they are known;
-	 * they stand in where the node does not know the port
-	 * @param controllers what changes the group by itself
-	 * @param operations the service that has the locks; {@code null} if there is none
+	 * Create a new endpoint.
+	 * @param node the local replica or client
+	 * @param addresses the known addresses of the members, indexed by member ID; used
+	 * where the node does not know the port
+	 * @param controllers the controllers that change the group automatically
+	 * @param operations the client for the lock service, or {@code null} if there is none
 	 */
 	public VrEndpoint(VrNode node, Supplier<List<String>> addresses, GroupControllers controllers,
 			@Nullable VrOperations operations) {
@@ -60,8 +60,8 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Everything.
-	 * @return this member and what it sees of the group
+	 * Return the full status.
+	 * @return the status of this member and its view of the group
 	 */
 	@ReadOperation
 	public OperationResponseBody node() {
@@ -69,12 +69,12 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * A part of it.
+	 * Return one part of the status.
 	 * @param part {@code view}, {@code status}, {@code epoch}, {@code reconfiguration} or
 	 * {@code locks}
-	 * @param from of the locks, the name to begin at
-	 * @return the part; 404 if there is none of that name, 503 if only a primary could
-	 * tell and none does
+	 * @param from for {@code locks}, the name at which to start
+	 * @return the part; 404 if the name is unknown, or 503 if the information requires a
+	 * primary and none responds
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(@Selector String part, @Nullable String from) {
@@ -93,13 +93,13 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Take a lock away from its holder, who is told so.
-	 * @param part {@code locks}
-	 * @param name the lock's name
-	 * @param fencingToken the fencing number of the holder, so that nobody else loses the
-	 * lock
-	 * @return 200 if that was done, 409 if that holder does not have the lock, 503 if no
-	 * primary answers in time, 404 if {@code part} is anything else
+	 * Force-release a lock. The holder is notified of the loss.
+	 * @param part must be {@code locks}
+	 * @param name the name of the lock
+	 * @param fencingToken the fencing token of the expected holder, so that a later
+	 * holder is not affected
+	 * @return 200 if the lock was released, 409 if that holder does not have the lock,
+	 * 503 if no primary responds in time, or 404 if {@code part} is anything else
 	 */
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> takeAway(@Selector String part, String name, long fencingToken) {
@@ -107,15 +107,14 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Do something with this member or the group, for which nothing more is to be said.
-	 * (A web operation with further parameters insists on a body.)
-	 * @param action {@code repair}: give a replica that has stopped because its state
-	 * differs from that of the others a new life, in which it recovers from them.
-	 * {@code hand-over}: let the primary give its role to a backup that is up to date.
-	 * {@code upgrade}: have the group go on to the newest versions that all members can
-	 * do, without waiting any longer
-	 * @return 202 if that has begun, 409 if it cannot be now, 503 if no primary answers
-	 * in time, 404 if there is no action of that name
+	 * Perform an action that takes no arguments. This is a separate operation because a
+	 * web operation with more parameters requires a request body.
+	 * @param action {@code repair} restarts a replica that stopped because its state
+	 * diverged, as a new incarnation that recovers from the other members.
+	 * {@code hand-over} transfers leadership to an up-to-date backup. {@code upgrade}
+	 * immediately upgrades the group to the newest versions that all members support
+	 * @return 202 if the action has started, 409 if it is not possible now, 503 if no
+	 * primary responds in time, or 404 if the action is unknown
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> act(@Selector String action) {
@@ -123,12 +122,12 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Do something with this member or the group.
-	 * @param action as above, or {@code reconfiguration}: change the members of the
-	 * group, which waits until new ones are up to date
-	 * @param expectedEpoch the epoch that a reconfiguration is to end
-	 * @param members the addresses of all members of the new configuration
-	 * @return as above; 422 if it cannot be at all
+	 * Perform an action on this member or the group.
+	 * @param action one of the actions of {@link #act}, or {@code reconfiguration}, which
+	 * changes the group's membership once the new members have caught up
+	 * @param expectedEpoch the current epoch, which the reconfiguration ends
+	 * @param members the addresses of all members in the new configuration
+	 * @return the same statuses as {@link #act}, or 422 if the request is invalid
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> actWith(@Selector String action, @Nullable String expectedEpoch,

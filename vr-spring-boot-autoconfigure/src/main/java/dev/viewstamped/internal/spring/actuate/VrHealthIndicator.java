@@ -16,10 +16,12 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * {@link HealthIndicator} that is up while this application can serve: its replica is
- * normal, in contact with a quorum, and can send commands to the primary, or, if it is
- * only a client, a primary is known. A new group is not up before it is remembered. A
- * fault that stopped the replica is down; anything else passes, and is out of service.
+ * {@link HealthIndicator} that reports {@code UP} while this application can serve
+ * requests. A replica must be normal, in contact with a quorum, and able to send commands
+ * to the primary. A client-only application must know the primary. A new group is not up
+ * until its bootstrap has been recorded. The status is {@code DOWN} if a fault stopped
+ * the replica. Any other problem is considered transient and reported as
+ * {@code OUT_OF_SERVICE}.
  */
 public class VrHealthIndicator extends AbstractHealthIndicator {
 
@@ -28,9 +30,9 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	private final List<BootstrapGuard> guards;
 
 	/**
-	 * Create a health indicator.
-	 * @param node what runs in this application
-	 * @param guards those who have to know of a new group before it takes traffic
+	 * Create a new health indicator.
+	 * @param node the local replica or client
+	 * @param guards the guards that must record a new group before it accepts traffic
 	 */
 	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards) {
 		super("Replica health check failed");
@@ -69,8 +71,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	/**
-	 * A full state does not change the status: the replica still serves reads, and the
-	 * commands that free space.
+	 * An exhausted quota does not affect the status, because the replica still serves
+	 * reads and commands that free space.
 	 */
 	private static void describe(Health.Builder builder, StateQuota quota) {
 		if (!quota.isEnforced()) {

@@ -17,8 +17,8 @@ import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * {@link MeterBinder} for the meters of a replica or client. Meters read a published
- * report and never wait for the replica. A value that is not known is not a number.
+ * {@link MeterBinder} for the meters of a replica or client. The meters read a published
+ * report and never block on the replica. Unknown values are reported as NaN.
  */
 public class VrMeterBinder implements MeterBinder {
 
@@ -33,9 +33,9 @@ public class VrMeterBinder implements MeterBinder {
 	private final GroupControllers controllers;
 
 	/**
-	 * Create a binder.
-	 * @param node what runs in this application
-	 * @param controllers what changes the group by itself
+	 * Create a new binder.
+	 * @param node the local replica or client
+	 * @param controllers the controllers that change the group automatically
 	 */
 	public VrMeterBinder(VrNode node, GroupControllers controllers) {
 		this.node = node;

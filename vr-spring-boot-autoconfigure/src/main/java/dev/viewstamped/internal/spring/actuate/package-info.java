@@ -1,5 +1,5 @@
 /**
- * Actuator endpoint, health and metrics of the replica group.
+ * Actuator endpoint, health indicator and metrics for the replica group.
  */
 @NullMarked
 package dev.viewstamped.internal.spring.actuate;

@@ -19,9 +19,9 @@ class ConnectionAddresses implements MemberAddresses {
 	private final String path;
 
 	/**
-	 * Create addresses.
-	 * @param secure whether an address without a scheme stands for an encrypted link
-	 * @param path path of the endpoints where an address has none
+	 * Create a new instance.
+	 * @param secure whether an address without a scheme uses TLS
+	 * @param path the endpoint path for an address that has none
 	 */
 	ConnectionAddresses(VrConnectionDetails connectionDetails, boolean secure, String path) {
 		this.connectionDetails = connectionDetails;
@@ -35,8 +35,8 @@ class ConnectionAddresses implements MemberAddresses {
 	}
 
 	/**
-	 * The list that operators gave. Addresses that are found at run time may differ from
-	 * member to member, so only their number is compared.
+	 * Return the member list as configured. Addresses that are discovered at runtime may
+	 * differ between members, so only their count is compared.
 	 */
 	@Override
 	public String describe() {

@@ -8,20 +8,20 @@ import org.springframework.core.env.Environment;
 
 /**
  * Supplies the address that a new replica advertises when it joins a group:
- * {@code vr.address}, or else its host name and web server port. If all members are on
- * this machine's loopback name, nothing else could reach them, so that the new one is
- * found there too.
+ * {@code vr.address}, or else its host name and web server port. If all seed members have
+ * loopback addresses, the whole group is on this machine, so the new replica uses the
+ * loopback address too.
  *
  * @param address the configured address
- * @param seeds the members of the running group that are known
- * @param environment where the server port is read from
- * @param hostName finds the name of this machine
+ * @param seeds the known members of the running group
+ * @param environment the environment that provides the server port
+ * @param hostName supplies the host name of this machine
  */
 record JoinAddress(@Nullable String address, List<MemberEntry> seeds, Environment environment,
 		Supplier<String> hostName) implements Supplier<String> {
 
 	/**
-	 * The address. Its port may not be known before the web server has started.
+	 * Return the address. The port may be unknown until the web server has started.
 	 */
 	@Override
 	public String get() {

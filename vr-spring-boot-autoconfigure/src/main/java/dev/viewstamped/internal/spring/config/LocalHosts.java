@@ -11,7 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds this machine's host names and IP addresses, and tells whether a host is local.
+ * Finds this machine's host names and IP addresses, and determines whether a host is
+ * local.
  */
 public final class LocalHosts {
 
@@ -21,8 +22,8 @@ public final class LocalHosts {
 	}
 
 	/**
-	 * The names and addresses, in lower case. Asks no name server for the names of the
-	 * addresses.
+	 * Return this machine's names and addresses in lower case, without reverse DNS
+	 * lookups.
 	 */
 	static Set<String> find() {
 		Set<String> hosts = new TreeSet<>();
@@ -41,10 +42,10 @@ public final class LocalHosts {
 	}
 
 	/**
-	 * Whether a host is this machine. Asks a name server if this machine does not know
-	 * the name as its own.
-	 * @param host a name or an address, in lower case
-	 * @return {@code false} also if there is no such host
+	 * Return whether a host is this machine. Performs a DNS lookup unless the host is one
+	 * of this machine's known names.
+	 * @param host a host name or address, in lower case
+	 * @return {@code false} if the host is remote or unknown
 	 */
 	static boolean isLocal(String host) {
 		if (find().contains(host)) {
@@ -68,9 +69,9 @@ public final class LocalHosts {
 	}
 
 	/**
-	 * Name of this machine.
-	 * @return the name, in lower case; {@code localhost} if it has none that an address
-	 * can have
+	 * Return the host name of this machine.
+	 * @return the name in lower case, or {@code localhost} if the machine has no name
+	 * that is valid in an address
 	 */
 	public static String hostName() {
 		try {

@@ -13,9 +13,9 @@ import dev.viewstamped.internal.service.common.StartupException;
  * A member's host and port, parsed from an entry of {@code vr.members} or
  * {@code vr.join}.
  *
- * @param text the entry as it was given
- * @param host the host, in lower case, an IPv6 address without its brackets
- * @param port the port; 0 if it is not known yet
+ * @param text the original entry
+ * @param host the host in lower case, without brackets if it is an IPv6 address
+ * @param port the port, or 0 if it is not known yet
  */
 record MemberEntry(String text, String host, int port) {
 
@@ -35,21 +35,21 @@ record MemberEntry(String text, String host, int port) {
 	}
 
 	/**
-	 * The host as it is written in front of a port.
+	 * Return the host as written in a URI, with brackets around an IPv6 address.
 	 */
 	String hostText() {
 		return (this.host.indexOf(':') < 0) ? this.host : "[" + this.host + "]";
 	}
 
 	/**
-	 * Whether the host can be reached on its own machine only. Asks no name server.
+	 * Return whether the host is a loopback name or address, without a DNS lookup.
 	 */
 	boolean isLoopback() {
 		return this.host.equals("localhost") || this.host.equals("::1") || LOOPBACK.matcher(this.host).matches();
 	}
 
 	/**
-	 * Read an entry.
+	 * Parse an entry.
 	 * @param unknownPort whether the port may be 0
 	 */
 	static MemberEntry parse(String property, String text, boolean unknownPort) {
@@ -70,15 +70,16 @@ record MemberEntry(String text, String host, int port) {
 	}
 
 	/**
-	 * Whether a text is the name of a host. Container runtimes give and resolve names
-	 * with underscores, which a URI does not take for names.
+	 * Return whether a string is a valid host name. Underscores are allowed because
+	 * container runtimes assign and resolve such names, although {@link URI} rejects
+	 * them.
 	 */
 	static boolean isName(String text) {
 		return URI.create("ws://" + text.replace('_', 'x')).getHost() != null;
 	}
 
 	/**
-	 * Read a member list, in which every member has a place of its own.
+	 * Parse a member list and reject duplicate addresses.
 	 * @param unknownPorts whether ports may be 0
 	 */
 	static List<MemberEntry> parseAll(String property, List<String> texts, boolean unknownPorts) {

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Finds this application's member id by its address or its pod's ordinal.
+ * Derives this instance's member ID from its address or its pod ordinal.
  *
- * @param environment where server port and pod are read from
+ * @param environment the environment that provides the server port and pod name
  * @param localHosts the names and addresses of this machine, in lower case
  */
 record MemberIdResolver(Environment environment, Set<String> localHosts) {
 
 	/**
-	 * Find the member id, or end the start.
+	 * Resolve the member ID, or fail startup if that is not possible.
 	 */
 	int resolve(List<MemberEntry> members, @Nullable Integer memberId, @Nullable String address) {
 		MemberEntry own = (address != null) ? MemberEntry.parse("vr.address", address, true) : null;

@@ -63,18 +63,22 @@ class NodeSettings {
 	private static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
 
 	/**
-	 * What has changed since the latest checkpoint is in memory twice, with pages around
-	 * it.
+	 * Data that changed since the latest checkpoint is held in memory twice, together
+	 * with the pages that contain it.
 	 */
 	private static final long CHECKPOINT_BYTES = 8L * 1024 * 1024;
 
 	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
 
-	/** The rest is for what came since the two latest checkpoints. */
+	/**
+	 * The maximum log size as a multiple of the retained size. The excess holds the
+	 * entries since the last two checkpoints.
+	 */
 	private static final int MAX_LOG_PER_KEPT = 5;
 
 	/**
-	 * Links keep a buffer of 128 KB to read into, and make a new one for what is larger.
+	 * A page must fit into a connection's 128 KB read buffer, because a larger message
+	 * needs a new buffer.
 	 */
 	private static final int PAGE_BYTES = 120 * 1024;
 
@@ -113,8 +117,8 @@ class NodeSettings {
 	}
 
 	/**
-	 * Whether the member list is that of the properties.
-	 * @return {@code false} if the application has connection details of its own
+	 * Return whether the member list comes from the properties.
+	 * @return {@code false} if the application provides its own connection details
 	 */
 	boolean fromProperties() {
 		return this.connectionDetails instanceof PropertiesVrConnectionDetails;
@@ -140,8 +144,8 @@ class NodeSettings {
 	}
 
 	/**
-	 * Warn if this machine's entry in the member list has a port on which this
-	 * application does not listen. Something between may forward it, so it is no error.
+	 * Warn if this member's entry in the member list has a port on which the application
+	 * does not listen. This is not an error, because the port may be forwarded.
 	 */
 	void warnOfOtherPort(MemberEntry own, int memberId) {
 		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
@@ -161,21 +165,22 @@ class NodeSettings {
 	}
 
 	/**
-	 * Whether this replica asks a running group for a place.
+	 * Return whether this replica joins a running group.
 	 */
 	boolean joins() {
 		return !this.properties.join().isEmpty();
 	}
 
 	/**
-	 * The addresses of a first configuration that this replica knows nothing of.
+	 * Return an empty address list, for a replica that does not know the initial
+	 * configuration.
 	 */
 	MemberAddresses noAddresses() {
 		return addresses(List::of);
 	}
 
 	/**
-	 * How this replica asks a running group for a place.
+	 * Return the settings for joining a running group.
 	 */
 	JoinSettings join() {
 		List<MemberEntry> seeds = MemberEntry.parseAll("vr.join", this.properties.join(), false);
@@ -195,8 +200,8 @@ class NodeSettings {
 	}
 
 	/**
-	 * Settings of a replica that has no place in its group yet.
-	 * @return the settings, in which the configuration is nothing but this process
+	 * Return the options for a replica that has no member ID yet.
+	 * @return options whose configuration contains only this process
 	 */
 	ReplicaOptions newReplica(UUID boot) {
 		return replica(List.of(new Member(0, join().address().get())), 0, boot, false);
@@ -251,9 +256,10 @@ class NodeSettings {
 	}
 
 	/**
-	 * The release of the application: as set, or of the build, or of the manifest, which
-	 * Spring Boot reads. Builds of one version, such as a snapshot, differ by their time.
-	 * @return the release; empty if nothing tells
+	 * Return the application's release, taken from the property, the build information or
+	 * the manifest version that Spring Boot reads, in that order. The build time
+	 * distinguishes builds of the same version, such as snapshots.
+	 * @return the release, or an empty string if it is unknown
 	 */
 	private String release() {
 		String release = this.properties.application().release();
@@ -276,8 +282,8 @@ class NodeSettings {
 	}
 
 	/**
-	 * Where the replica keeps its promises.
-	 * @return the settings; {@code null} in memory mode
+	 * Return the settings for storing the replica's persistent state.
+	 * @return the settings, or {@code null} in memory mode
 	 */
 	@Nullable StorageSettings storage() {
 		if (this.properties.storage().mode() == StorageMode.MEMORY) {
@@ -328,8 +334,9 @@ class NodeSettings {
 	}
 
 	/**
-	 * The bundle of the links. All members have the same settings as a rule, so where the
-	 * port of this one expects TLS, so do theirs. A client's own port says nothing.
+	 * Return the SSL bundle for outbound connections. Members normally share their
+	 * settings, so if this replica's port uses TLS, the other members' ports are assumed
+	 * to use it too. This does not apply to a client's port.
 	 */
 	private @Nullable String sslBundle() {
 		String bundle = this.properties.transport().sslBundle();

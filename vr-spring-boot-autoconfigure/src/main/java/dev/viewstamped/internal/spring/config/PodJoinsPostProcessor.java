@@ -14,10 +14,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * {@link EnvironmentPostProcessor} that configures a pod added by scaling up its
- * StatefulSet to join the running group as a new replica. All pods of the set have the
- * same settings, so only the ordinal tells such a pod from the first ones: it behaves as
- * if {@code vr.join}, instead of {@code vr.members}, listed the first members.
+ * {@link EnvironmentPostProcessor} that makes a pod join the running group as a new
+ * replica if it was added by scaling up its StatefulSet. All pods in the set have the
+ * same settings, so only the ordinal distinguishes such a pod from the initial members.
+ * The pod behaves as if the initial members were listed in {@code vr.join} instead of
+ * {@code vr.members}.
  */
 class PodJoinsPostProcessor implements EnvironmentPostProcessor, Ordered {
 

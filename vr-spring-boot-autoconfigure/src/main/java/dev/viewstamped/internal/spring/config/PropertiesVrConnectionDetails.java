@@ -8,8 +8,8 @@ import dev.viewstamped.autoconfigure.VrProperties;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link VrConnectionDetails} from {@link VrProperties}; without members there, the
- * application is a group of one.
+ * {@link VrConnectionDetails} backed by {@link VrProperties}. If no members are
+ * configured, the application forms a single-member group.
  */
 public class PropertiesVrConnectionDetails implements VrConnectionDetails {
 

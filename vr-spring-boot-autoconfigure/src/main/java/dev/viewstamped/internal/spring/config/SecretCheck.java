@@ -27,7 +27,7 @@ public final class SecretCheck {
 	}
 
 	/**
-	 * Check the members that this application will have links with.
+	 * Check the members that this application will connect to.
 	 */
 	static void check(Transport transport, List<MemberEntry> others) {
 		if (!isLocalOnly(transport)) {

@@ -8,9 +8,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * How long the application lets running work finish when it shuts down. Spring waits for
- * its executors only after the replica has stopped, when no lock can be released any
- * more, so work that needs the group is awaited earlier, and for the same time.
+ * Determines how long running work may take to finish on shutdown. Spring waits for its
+ * executors only after the replica has stopped, when locks can no longer be released.
+ * Work that needs the group is therefore awaited earlier, with the same timeout.
  */
 public final class ShutdownTimeout {
 

@@ -13,19 +13,20 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * This application's StatefulSet pod, whose ordinal tells whether it is one of the
- * group's configured initial members or joins later. All pods have the same settings, so
- * the name tells what a pod is when it starts: one with a place in the list begins as
- * that member, and any later one joins the group through them.
+ * The StatefulSet pod that runs this application. All pods share the same settings, so
+ * the ordinal in the pod's name determines how it starts. A pod whose ordinal is an index
+ * into the member list starts as that initial member. Any later pod joins the group
+ * through the initial members.
  *
- * @param name name of the pod
- * @param firstMembers addresses as host:port
+ * @param name the name of the pod
+ * @param firstMembers the addresses of the initial members, as host:port
  */
 public record StatefulSetPod(PodName name, List<String> firstMembers) {
 
 	/**
-	 * Find the pod.
-	 * @return the pod; {@code null} if this is none, or no members are set
+	 * Detect the pod from the environment.
+	 * @return the pod, or {@code null} if the application is not running in a StatefulSet
+	 * pod or no members are configured
 	 */
 	public static @Nullable StatefulSetPod find(Environment environment) {
 		if (!CloudPlatform.KUBERNETES.isActive(environment)) {
@@ -49,9 +50,9 @@ public record StatefulSetPod(PodName name, List<String> firstMembers) {
 	}
 
 	/**
-	 * Addresses of the pods of the set.
-	 * @return the addresses; {@code null} if the first members are not the first pods of
-	 * the set
+	 * Return the addresses of the StatefulSet's pods.
+	 * @return the addresses, or {@code null} if the initial members are not the first
+	 * pods of this StatefulSet
 	 */
 	public @Nullable PodAddresses addresses() {
 		PodAddresses addresses = PodAddresses.of(this.firstMembers);
@@ -59,7 +60,7 @@ public record StatefulSetPod(PodName name, List<String> firstMembers) {
 	}
 
 	/**
-	 * Whether the pod has no place among the first members.
+	 * Return whether this pod joins the group rather than being an initial member.
 	 */
 	boolean joins() {
 		return this.name.ordinal() >= this.firstMembers.size();

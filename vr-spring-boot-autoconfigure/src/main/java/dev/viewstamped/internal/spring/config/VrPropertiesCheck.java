@@ -128,7 +128,8 @@ public final class VrPropertiesCheck {
 	}
 
 	/**
-	 * A new replica is none of the first configuration, and the group gives it its id.
+	 * Validate {@code vr.join}. A joining replica is not an initial member, and the group
+	 * assigns its member ID.
 	 */
 	private void checkJoin(String join) {
 		if (this.properties.mode() == Mode.CLIENT) {

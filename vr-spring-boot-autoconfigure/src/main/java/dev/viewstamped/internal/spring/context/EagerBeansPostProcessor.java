@@ -19,9 +19,10 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
 
 /**
- * Turns off lazy initialization for singletons that are injected with
- * {@link ReplicatedState}, because maps must be declared before the replica starts, and
- * for this library's own beans, some of which work without ever being requested.
+ * Disables lazy initialization for singletons that are injected with
+ * {@link ReplicatedState}, because maps must be declared before the replica starts. Also
+ * disables it for this library's own beans, some of which must run even though no other
+ * bean depends on them.
  */
 public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 
@@ -71,7 +72,7 @@ public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 	}
 
 	/**
-	 * Whether a type is the state, or a provider of it.
+	 * Return whether the type is {@link ReplicatedState} or a provider of it.
 	 */
 	private static boolean isState(Type type) {
 		ResolvableType resolvable = ResolvableType.forType(type);

@@ -7,9 +7,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Sets the liveness state to broken when only a restart of the process can bring its
- * replica back. It knows nothing of the other members: a copy that misses a quorum must
- * not be restarted.
+ * Sets the liveness state to broken when the replica can recover only through a process
+ * restart. It ignores the other members, because an instance must not be restarted merely
+ * for lacking a quorum.
  */
 public final class LivenessReporter implements ApplicationListener<ApplicationReadyEvent> {
 
@@ -22,14 +22,17 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 	}
 
 	/**
-	 * This process should be restarted. May be called on any thread.
+	 * Report that this process needs a restart. May be called from any thread.
 	 */
 	public void report() {
 		this.wornOut = true;
 		AvailabilityChangeEvent.publish(this.context, LivenessState.BROKEN);
 	}
 
-	/** Spring Boot calls every application correct that has started. */
+	/**
+	 * Repeat an earlier report, because Spring Boot resets the liveness state to correct
+	 * once the application has started.
+	 */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		if (this.wornOut) {

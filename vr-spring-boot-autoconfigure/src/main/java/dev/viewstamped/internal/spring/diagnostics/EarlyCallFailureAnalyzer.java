@@ -10,8 +10,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Failure analyzer for a command or query that a bean needs to start, and that failed
- * because the group was not ready.
+ * Failure analyzer for a command or query that a bean sent during startup, before the
+ * group was ready.
  */
 class EarlyCallFailureAnalyzer extends AbstractFailureAnalyzer<VrException> {
 

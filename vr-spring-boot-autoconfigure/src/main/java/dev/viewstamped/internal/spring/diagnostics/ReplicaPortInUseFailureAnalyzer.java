@@ -7,8 +7,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Failure analyzer for a {@link PortInUseException} where several replicas run on one
- * machine. It comes before Spring Boot's own.
+ * Failure analyzer for a {@link PortInUseException} when several replicas run on one
+ * machine. Takes precedence over Spring Boot's own analyzer.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class ReplicaPortInUseFailureAnalyzer extends AbstractFailureAnalyzer<PortInUseException> {

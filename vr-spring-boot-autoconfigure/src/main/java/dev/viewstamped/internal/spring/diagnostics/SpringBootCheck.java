@@ -5,8 +5,8 @@ import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEven
 import org.springframework.context.ApplicationListener;
 
 /**
- * Fails the start of an application whose Spring Boot is too old, before some class turns
- * out to be missing.
+ * Fails startup if the Spring Boot version is too old, before a missing class causes a
+ * less helpful error.
  */
 class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 

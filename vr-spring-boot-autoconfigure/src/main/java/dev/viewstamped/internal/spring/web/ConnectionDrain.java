@@ -19,24 +19,26 @@ import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Servlet filter that drains HTTP keep-alive connections before shutdown, by adding
- * {@code Connection: close} to each response. A web server that stops closes the
- * connections itself, also those on which a request has just arrived, whose callers then
- * do not know whether it was executed.
+ * Servlet filter that drains HTTP keep-alive connections before shutdown by adding
+ * {@code Connection: close} to each response. Otherwise the web server would close the
+ * connections as it stops, including those on which a request has just arrived, and those
+ * callers would not know whether their requests were executed.
  */
 public final class ConnectionDrain implements Filter, Ordered {
 
-	/** Whoever has got an answer and goes on has sent the next request by then. */
+	/**
+	 * An active client sends its next request within this time of receiving a response.
+	 */
 	private static final long QUIET_NANOS = Duration.ofMillis(100).toNanos();
 
 	private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final long POLL_MILLIS = 5;
 
-	/** Requests whose answers leave their connections open. */
+	/** Requests whose responses leave the connection open. */
 	private final Traffic persistent = new Traffic();
 
-	/** Requests whose answers end their connections. */
+	/** Requests whose responses close the connection. */
 	private final Traffic last = new Traffic();
 
 	private final Runnable closePort;
@@ -44,9 +46,9 @@ public final class ConnectionDrain implements Filter, Ordered {
 	private volatile boolean begun;
 
 	/**
-	 * Create a drain.
-	 * @param closePort makes the web server take no more connections, and go on serving
-	 * those there are; nothing, if it cannot do that
+	 * Create a new drain.
+	 * @param closePort makes the web server stop accepting connections while it still
+	 * serves the open ones; a no-op if the server does not support this
 	 */
 	public ConnectionDrain(Runnable closePort) {
 		this.closePort = closePort;
@@ -68,15 +70,15 @@ public final class ConnectionDrain implements Filter, Ordered {
 	}
 
 	/**
-	 * End each connection with its next answer from now on.
+	 * Start closing each connection after its next response.
 	 */
 	public void begin() {
 		this.begun = true;
 	}
 
 	/**
-	 * Wait until the connections in use have had such an answer, close the port, and wait
-	 * for the requests of those who connected just before.
+	 * Wait until the active connections have been closed, close the port, and then wait
+	 * for requests from clients that connected just before it closed.
 	 */
 	public void end() {
 		awaitQuiet(this.persistent);
@@ -103,7 +105,7 @@ public final class ConnectionDrain implements Filter, Ordered {
 	}
 
 	/**
-	 * Requests of a kind, also those that are answered later by another thread.
+	 * Tracks in-flight requests, including asynchronous ones.
 	 */
 	private static final class Traffic implements AsyncListener {
 
@@ -152,12 +154,12 @@ public final class ConnectionDrain implements Filter, Ordered {
 
 		@Override
 		public void onTimeout(AsyncEvent event) {
-			// Completes all the same
+			// onComplete is still called
 		}
 
 		@Override
 		public void onError(AsyncEvent event) {
-			// Completes all the same
+			// onComplete is still called
 		}
 
 	}

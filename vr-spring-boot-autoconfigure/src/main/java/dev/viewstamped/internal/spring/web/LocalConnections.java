@@ -29,7 +29,10 @@ public final class LocalConnections implements HandshakeInterceptor {
 
 	private static final Log logger = LogFactory.getLog(LocalConnections.class);
 
-	/** Set by Tomcat where the address may be one that the other end has made up. */
+	/**
+	 * Request attribute that Tomcat sets when the remote address came from a header,
+	 * which the client could have forged.
+	 */
 	private static final String FORWARDED = "org.apache.tomcat.request.forwarded";
 
 	private final AtomicBoolean warned = new AtomicBoolean();

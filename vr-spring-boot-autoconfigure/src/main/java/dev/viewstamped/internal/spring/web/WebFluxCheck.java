@@ -15,8 +15,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Fails startup if an application's WebFlux routes or filters would be silently ignored
- * because the starter has made it a Spring MVC application. If it has neither, the log
- * says with what it runs.
+ * because the starter has made it a Spring MVC application. If WebFlux is present but
+ * there are no such beans, logs that Spring MVC is in use.
  */
 public class WebFluxCheck implements SmartInitializingSingleton {
 
@@ -26,7 +26,7 @@ public class WebFluxCheck implements SmartInitializingSingleton {
 
 	private static final String PROPERTY = "spring.main.web-application-type";
 
-	/** What Spring MVC ignores. Controllers work in both. */
+	/** The WebFlux bean types that Spring MVC ignores. Controllers work with both. */
 	private static final List<String> IGNORED = List.of(
 			"org.springframework.web.reactive.function.server.RouterFunction",
 			"org.springframework.web.reactive.config.WebFluxConfigurer",

@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Commands and events reach only the handlers and listeners of their own types.
+ * Tests that commands and events reach only the handlers and listeners for their own
+ * types.
  */
 @Tag("slow")
 @SpringBootTest(classes = NamesTests.Application.class)

@@ -41,8 +41,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for outbox listeners and jobs that are running while the primary hands over its
- * role or is stopped.
+ * Tests for outbox listeners and jobs that are running during a leadership transfer or a
+ * graceful shutdown of the primary.
  */
 @Tag("slow")
 @Timeout(180)

@@ -19,8 +19,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RemoteChanges}: an application without a replica that listens to two
- * maps, and asks one replica after the other.
+ * Tests for {@link RemoteChanges}, using a client-only application that listens to two
+ * maps and polls different replicas in turn.
  */
 class RemoteChangesTests {
 

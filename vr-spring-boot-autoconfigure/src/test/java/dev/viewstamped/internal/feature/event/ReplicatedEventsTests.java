@@ -43,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Listeners of a group, and of an application without a replica, while members crash.
+ * Tests for event listeners on replicas and in a client-only application while members
+ * crash.
  */
 @Tag("slow")
 @Timeout(180)
@@ -89,7 +90,8 @@ class ReplicatedEventsTests {
 	}
 
 	/**
-	 * Execute commands until a new copy can only begin with a checkpoint.
+	 * Execute commands until the log is truncated, so that a restarted replica has to
+	 * recover from a checkpoint.
 	 */
 	private static void awaitShorterLog(EmbeddedVrCluster cluster) {
 		int primary = cluster.primary();

@@ -18,14 +18,17 @@ import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
 
 /**
- * An API of Kubernetes for tests, with a StatefulSet {@code vr} in namespace {@code ns}.
+ * A mock Kubernetes API server with a StatefulSet {@code vr} in the namespace {@code ns}.
  */
 public final class Api implements AutoCloseable {
 
 	/** The namespace. */
 	public static final String NAMESPACE = "ns";
 
-	/** Their pauses add up to seconds, and no answer here changes by itself. */
+	/**
+	 * Retries are disabled because their backoff adds up to seconds and the mock
+	 * responses never change.
+	 */
 	private static final int RETRIES = 0;
 
 	private static final Map<String, String> LABELS = Map.of("app", "vr");
@@ -42,7 +45,7 @@ public final class Api implements AutoCloseable {
 	}
 
 	/**
-	 * An API that keeps what it is given.
+	 * Create a server in CRUD mode, which stores the resources that it receives.
 	 */
 	public static Api keeping() {
 		return new Api(new KubernetesMockServer(new Context(), new MockWebServer(), new HashMap<>(),
@@ -50,21 +53,21 @@ public final class Api implements AutoCloseable {
 	}
 
 	/**
-	 * An API that answers what it is told.
+	 * Create a server that returns scripted responses.
 	 */
 	static Api answering() {
 		return new Api(new KubernetesMockServer(false));
 	}
 
 	/**
-	 * The client of the API.
+	 * Return a client for this server.
 	 */
 	public KubernetesClient client() {
 		return this.client;
 	}
 
 	/**
-	 * Make the set with all its pods ready.
+	 * Create the StatefulSet with all of its pods ready.
 	 */
 	public void create(int replicas) {
 		StatefulSet set = this.client.resource(set(replicas)).create();
@@ -78,7 +81,7 @@ public final class Api implements AutoCloseable {
 	}
 
 	/**
-	 * Make the ConfigMap that holds the marker.
+	 * Create the ConfigMap that holds the marker.
 	 */
 	public void createMarker(Map<String, String> data) {
 		this.client
@@ -141,8 +144,8 @@ public final class Api implements AutoCloseable {
 	}
 
 	/**
-	 * The server is not waited for: it writes for half a minute to a watch that is closed
-	 * while it opens.
+	 * Close the client and stop the server asynchronously. If a watch is closed while it
+	 * is being opened, the server keeps writing to it for half a minute.
 	 */
 	@Override
 	public void close() {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Cluster} for tests, with a StatefulSet of three pods and no marker.
+ * A fake {@link Cluster} with a StatefulSet of three pods and no marker.
  */
 final class FakeCluster implements Cluster {
 
@@ -14,13 +14,13 @@ final class FakeCluster implements Cluster {
 
 	@Nullable Marker marker;
 
-	/** How many times the marker is changed by somebody else before it is written. */
+	/** The number of marker writes that fail because of a concurrent modification. */
 	int conflicts;
 
 	/** Whether the disruption budget refuses evictions. */
 	boolean refuses;
 
-	/** Called when the set or the marker is read; may throw. */
+	/** Called when the StatefulSet or the marker is read. May throw an exception. */
 	Runnable whenRead = () -> {
 	};
 

@@ -29,7 +29,7 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups for tests, whose members are pods of the StatefulSet {@code vr}.
+ * Builds test reports for a group whose members are pods of the StatefulSet {@code vr}.
  */
 final class Groups {
 
@@ -61,13 +61,13 @@ final class Groups {
 
 	final Set<Integer> lagging = new HashSet<>();
 
-	/** Members that are normal and about to stop. */
+	/** Members that have normal status but are about to stop. */
 	final Set<Integer> stopping = new HashSet<>();
 
-	/** Members that are heard, but recover. */
+	/** Members that are reachable but still recovering. */
 	final Set<Integer> blank = new HashSet<>();
 
-	/** A group of the first pods. */
+	/** Create a group of the pods with the lowest ordinals. */
 	static Groups of(int size) {
 		Groups group = new Groups();
 		for (int ordinal = 0; ordinal < size; ordinal++) {
@@ -130,7 +130,9 @@ final class Groups {
 		return this;
 	}
 
-	/** The group as it is once a reconfiguration has taken effect. */
+	/**
+	 * Update the group as if a reconfiguration to the given addresses had taken effect.
+	 */
 	void become(List<String> addresses) {
 		List<Member> next = new ArrayList<>();
 		for (String address : addresses) {

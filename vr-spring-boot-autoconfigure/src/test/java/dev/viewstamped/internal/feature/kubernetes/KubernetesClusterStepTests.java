@@ -16,8 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the steps of {@link KubernetesCluster}, against an API that answers what it
- * is told.
+ * Tests for the write operations of {@link KubernetesCluster} against an API server with
+ * scripted responses.
  */
 @Tag("slow")
 class KubernetesClusterStepTests {

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * StatefulSets for tests, which are named {@code vr}.
+ * Builds test StatefulSets named {@code vr}.
  */
 record Sets(int replicas, @Nullable String target, boolean onDelete, boolean settled, int available,
 		List<ObservedPod> pods) {
@@ -16,7 +16,10 @@ record Sets(int replicas, @Nullable String target, boolean onDelete, boolean set
 
 	static final String OLD = "vr-old";
 
-	/** A set with that many pods, all ready and from the present template. */
+	/**
+	 * Create a StatefulSet with the given number of pods, all ready and at the current
+	 * revision.
+	 */
 	static Sets of(int replicas) {
 		List<ObservedPod> pods = new ArrayList<>();
 		for (int ordinal = 0; ordinal < replicas; ordinal++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LeaderElection} with two copies of an application.
+ * Tests for {@link LeaderElection} with two application instances.
  */
 class LeaderElectionTests {
 
@@ -181,7 +181,7 @@ class LeaderElectionTests {
 	}
 
 	/**
-	 * Blocks as a read from a socket does: until the socket is closed.
+	 * A bean that blocks like a socket read, until the socket is closed.
 	 */
 	private final class Blocking extends Bean {
 

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three copies of an application, of which one leads.
+ * Tests for leadership transfer among three application instances.
  */
 @Tag("slow")
 class LeaderHandoverTests {
@@ -47,7 +47,7 @@ class LeaderHandoverTests {
 	}
 
 	/**
-	 * A worker starts, or stops if there is no number.
+	 * Records that a worker started or, if the token is 0, that it stopped.
 	 */
 	record Event(Worker worker, long fencingNumber) {
 

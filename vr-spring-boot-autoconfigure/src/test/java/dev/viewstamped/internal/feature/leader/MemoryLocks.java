@@ -11,7 +11,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link ReplicatedLocks} without a group, for tests that end leases by hand.
+ * In-memory {@link ReplicatedLocks} for tests that control lease expiry manually.
  */
 public final class MemoryLocks implements ReplicatedLocks {
 
@@ -21,7 +21,7 @@ public final class MemoryLocks implements ReplicatedLocks {
 
 	private long grants;
 
-	/** What is left of the lease on all locks. */
+	/** The remaining lease time, shared by all locks. */
 	private volatile Duration remaining = LEASE;
 
 	@Override
@@ -53,22 +53,22 @@ public final class MemoryLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Let the lease run out slowly, as if it could not be renewed.
+	 * Make the lease appear about to expire, as if it could not be renewed.
 	 */
 	void cutOff() {
 		this.remaining = Duration.ofMillis(1);
 	}
 
 	/**
-	 * Renew the lease again.
+	 * Resume renewing the lease.
 	 */
 	void connect() {
 		this.remaining = LEASE;
 	}
 
 	/**
-	 * Wait until the holder of a grant has looked at its lease several times, or there is
-	 * a later grant.
+	 * Wait until the holder of the given token has checked its lease several times, or a
+	 * later token has been granted.
 	 */
 	void awaitLooks(String name, long fencingNumber) {
 		Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> {
@@ -80,7 +80,7 @@ public final class MemoryLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Take a lock away, as operators can.
+	 * Force the release of a lock, as an operator can.
 	 */
 	public void takeAway(String name) {
 		Runnable action;

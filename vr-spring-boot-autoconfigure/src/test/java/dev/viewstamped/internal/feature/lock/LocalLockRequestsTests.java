@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link LocalLockRequests} of a process whose commands fail, or that stops.
+ * Tests for {@link LocalLockRequests} when commands fail or the process stops.
  */
 @Timeout(60)
 class LocalLockRequestsTests {
@@ -163,7 +163,7 @@ class LocalLockRequestsTests {
 		this.process.late = new ArrayList<>();
 		lock.close();
 		this.process.receive();
-		// Waiting for the lock would exceed the timeout of the test
+		// Waiting for the lock would exceed the test timeout
 		this.process.claims.stop(Duration.ofHours(1));
 		assertThat(locks()).isZero();
 	}

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for how a process gives back the locks that it has kept.
+ * Tests for how a process releases its cached locks.
  */
 class LockCacheTests {
 

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 /**
- * Tests for leases on locks, with clocks that are driven by hand.
+ * Tests for lock leases, using manually advanced clocks.
  */
 class LockLeaseTests {
 
@@ -310,7 +310,7 @@ class LockLeaseTests {
 	}
 
 	/**
-	 * Let somebody wait for the lock until he has it.
+	 * Queue another request for the lock and return the time until it is granted.
 	 */
 	private Duration timeToGrant(HeldLock lock) {
 		this.world.run(new RenewSession(WAITING.session(), "waiting", Duration.ofDays(1).toMillis(), true));

@@ -228,7 +228,7 @@ class LockTableTests {
 		return run(new ReleaseLock(new LockRequestId(session, number)));
 	}
 
-	/** Granted by the latest command. */
+	/** Return the expected response for a lock that the latest command granted. */
 	private LockResponse granted() {
 		return new LockResponse(Outcome.GRANTED, this.opNumber, this.opNumber);
 	}

@@ -15,8 +15,8 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that takes one lock after the other, with the session and the commands of
- * production, and without a thread that waits.
+ * A simulated process that acquires one lock after another. It uses the production lock
+ * session and commands but never blocks a thread.
  */
 public final class LockUser {
 
@@ -46,25 +46,25 @@ public final class LockUser {
 
 	private String lock = "";
 
-	/** Op-number of the claim, 0 until it is known. */
+	/** The op-number of the lock request, or 0 until it is known. */
 	private long claimed;
 
 	private long fencingNumber;
 
 	private boolean leaving;
 
-	/** Whether the replica of this process has not heard of the claim. */
+	/** Whether the local replica has not yet applied the lock request. */
 	private boolean behind;
 
-	/** Whether an answer is to come. */
+	/** Whether a response is outstanding. */
 	private boolean asking;
 
 	/**
-	 * Create a user without a lock.
-	 * @param operations the group
+	 * Create a user that holds no lock.
+	 * @param operations the operations of the group
 	 * @param time the clocks of the process
-	 * @param random decides what it does
-	 * @param listener told of each lock that it gets
+	 * @param random the source of the user's random decisions
+	 * @param listener the listener to notify of each grant
 	 */
 	public LockUser(VrOperations operations, Time time, RandomGenerator random, Listener listener) {
 		this.operations = operations;
@@ -74,8 +74,8 @@ public final class LockUser {
 	}
 
 	/**
-	 * Whether it relies on having a lock.
-	 * @param number the fencing number of the grant
+	 * Return whether this user believes that it holds a lock.
+	 * @param number the fencing token of the grant
 	 */
 	public boolean holds(long number) {
 		LockSession present = this.session;
@@ -83,15 +83,15 @@ public final class LockUser {
 	}
 
 	/**
-	 * Whether it has and wants no lock.
+	 * Return whether this user neither holds nor wants a lock.
 	 */
 	public boolean isIdle() {
 		return this.session == null;
 	}
 
 	/**
-	 * Do what is next.
-	 * @param more whether to take more locks
+	 * Perform the next step.
+	 * @param more whether to acquire more locks
 	 */
 	public void tick(boolean more) {
 		LockSession present = this.session;
@@ -162,7 +162,7 @@ public final class LockUser {
 
 	private void goOn(LockRequestId id) {
 		if (this.leaving || this.claimed == 0) {
-			// Whatever became of it
+			// Release the request, whatever its outcome was
 			ask(id, () -> this.operations.submit(new ReleaseLock(id)).thenRun(() -> {
 				if (id.equals(this.claim)) {
 					this.claim = null;
@@ -170,7 +170,7 @@ public final class LockUser {
 			}));
 		}
 		else if (this.fencingNumber == 0) {
-			// The replica may follow no more at any time
+			// The local replica may stop following the group at any time
 			boolean sure = this.behind || this.random.nextInt(TICKS_PER_SURE_ANSWER) == 0;
 			ReadOptions options = sure ? ReadOptions.linearizable() : ReadOptions.stale();
 			ask(id, () -> this.operations.submitQuery(new FindClaim(id, this.random.nextInt(2) * WAIT_MILLIS), options)
@@ -208,15 +208,15 @@ public final class LockUser {
 	}
 
 	/**
-	 * Told of grants.
+	 * Callback for lock grants.
 	 */
 	@FunctionalInterface
 	public interface Listener {
 
 		/**
-		 * The process has a lock.
-		 * @param lock the lock's name
-		 * @param fencingNumber the fencing number
+		 * Called when the process has acquired a lock.
+		 * @param lock the name of the lock
+		 * @param fencingNumber the fencing token
 		 */
 		void granted(String lock, long fencingNumber);
 

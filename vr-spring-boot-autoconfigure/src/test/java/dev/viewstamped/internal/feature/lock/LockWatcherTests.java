@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what a process hears of its locks if no replica of its own tells it.
+ * Tests for how a process learns of changes to its locks when no local replica notifies
+ * it.
  */
 class LockWatcherTests {
 

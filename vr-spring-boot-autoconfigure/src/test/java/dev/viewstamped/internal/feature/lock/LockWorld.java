@@ -33,7 +33,8 @@ import dev.viewstamped.internal.service.execution.ServiceReplica;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes that use locks, with clocks that run differently, on one thread.
+ * A single-threaded simulation of processes that use locks and whose clocks run at
+ * different rates.
  */
 final class LockWorld {
 
@@ -66,7 +67,7 @@ final class LockWorld {
 	}
 
 	/**
-	 * Let time pass.
+	 * Advance the simulated time.
 	 */
 	void pass(Duration time) {
 		for (long nanos = 0; nanos < time.toNanos(); nanos += STEP_NANOS) {
@@ -75,7 +76,7 @@ final class LockWorld {
 	}
 
 	/**
-	 * A process, with a replica or without.
+	 * A simulated process, with or without a replica.
 	 */
 	final class Process implements VrOperations {
 
@@ -96,31 +97,33 @@ final class LockWorld {
 		boolean cutOff;
 
 		/**
-		 * What happens when the replica of the process is asked, which has nothing new
-		 * any more; {@code null} if it follows the group.
+		 * The action to run on each read from the local replica once it has stopped
+		 * following the group, or {@code null} while it still follows.
 		 */
 		@Nullable Runnable behind;
 
-		/** Whether calls that do not block stay pending, as they do without a quorum. */
+		/** Whether non-blocking calls stay pending, as they do without a quorum. */
 		boolean unanswered;
 
 		private final List<CompletableFuture<?>> pending = new ArrayList<>();
 
-		/** What happens after the group has executed a command, and before it replies. */
+		/**
+		 * The action to run after the group has executed a command but before it replies.
+		 */
 		@Nullable Consumer<Command<?>> beforeReply;
 
-		/** Long polls under way. */
+		/** The number of long polls in flight. */
 		int polls;
 
-		/** What the group has answered, while answers take long. */
+		/** Collects the group's responses while they are being delayed. */
 		@Nullable List<Runnable> late;
 
-		/** Commands that the group has not got yet, while these take too long. */
+		/** Collects commands while they are being delayed on their way to the group. */
 		@Nullable List<Command<?>> underWay;
 
 		/**
 		 * Start a process with a replica.
-		 * @param rate how quickly its clocks run
+		 * @param rate the rate at which its clocks run
 		 */
 		Process(double rate) {
 			this(rate, true);
@@ -128,8 +131,8 @@ final class LockWorld {
 
 		/**
 		 * Start a process.
-		 * @param rate how quickly its clocks run
-		 * @param replica whether it has a replica, which tells it what changes
+		 * @param rate the rate at which its clocks run
+		 * @param replica whether it has a replica that notifies it of changes
 		 */
 		Process(double rate, boolean replica) {
 			this(rate, replica ? LockWorld.this.group.service().changes() : null);
@@ -137,8 +140,8 @@ final class LockWorld {
 
 		/**
 		 * Start a process.
-		 * @param rate how quickly its clocks run
-		 * @param feed tells it what changes, if it has a replica
+		 * @param rate the rate at which its clocks run
+		 * @param feed the change feed of its replica, or {@code null} if it has none
 		 */
 		Process(double rate, @Nullable ChangeFeed feed) {
 			this.rate = rate;
@@ -256,14 +259,14 @@ final class LockWorld {
 		}
 
 		/**
-		 * Whether nothing is to be done later.
+		 * Return whether no tasks are scheduled.
 		 */
 		boolean isIdle() {
 			return this.tasks.isEmpty();
 		}
 
 		/**
-		 * Let the answers come that took long.
+		 * Deliver the delayed responses.
 		 */
 		void receive() {
 			List<Runnable> answers = Objects.requireNonNull(this.late);
@@ -272,7 +275,7 @@ final class LockWorld {
 		}
 
 		/**
-		 * Let the unanswered calls time out, and answer new ones.
+		 * Time out the pending calls and resume responding to new ones.
 		 */
 		void endOutage() {
 			this.unanswered = false;
@@ -293,7 +296,7 @@ final class LockWorld {
 	}
 
 	/**
-	 * Runs tasks when the process's clock says so.
+	 * An executor that schedules tasks on the simulated clock of a process.
 	 */
 	private static final class Background extends ScheduledThreadPoolExecutor {
 

@@ -22,8 +22,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Runs a test class in an application whose locks are used as if by two processes: one
- * with a replica, and one without. All such classes share the application.
+ * Runs a test class in an application that simulates two lock-using processes, one with a
+ * replica and one without. All annotated classes share the application context.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -24,7 +24,7 @@ final class Browser {
 		this.server = server;
 	}
 
-	/** Another browser with the cookie that this one has now. */
+	/** Create another browser with this browser's current cookie. */
 	Browser duplicate() {
 		Browser duplicate = new Browser(this.server);
 		duplicate.cookie = this.cookie;

@@ -35,8 +35,8 @@ import org.springframework.web.util.UriComponentsBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the same requests against Tomcat's sessions and against a group of two, whose
- * replicas take the requests in turn.
+ * Runs the same requests against Tomcat's own sessions and against a group of two
+ * replicas that serve requests in turn.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -129,7 +129,7 @@ class HttpSessionTests {
 	void maximumSessionsExpiresTheLeastRecentlyUsed(Store store) {
 		Browser first = store.browser().logIn("cat");
 		Browser second = store.browser().logIn("cat");
-		// Both stores compare milliseconds
+		// Both stores compare times with millisecond precision
 		long loggedInMillis = System.currentTimeMillis();
 		Awaitility.await().until(() -> System.currentTimeMillis() > loggedInMillis + 1);
 		assertThat(first.text("/me")).isEqualTo("cat");

@@ -38,8 +38,8 @@ import org.springframework.web.bind.annotation.RestController;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two browsers whose requests go to one application after the other, while the copies are
- * replaced: to three copies, and to one without a replica.
+ * Tests HTTP sessions during a rolling restart. Two browsers send their requests in turn
+ * to three replicas and one client-only application.
  */
 @Tag("slow")
 class RollingDeploymentTests {
@@ -83,14 +83,14 @@ class RollingDeploymentTests {
 			return URI.create(cluster.baseUrl(copy)).getAuthority();
 		}
 		catch (IllegalStateException ex) {
-			// It is not running
+			// The replica is not running
 			return "localhost:0";
 		}
 	}
 
 	/**
-	 * Logs in once, fills its cart for as long as it runs, and looks at it at another
-	 * application each time.
+	 * Logs in once and then keeps filling its cart, reading it back from a different
+	 * instance each time.
 	 */
 	private static final class Browser implements Runnable {
 
@@ -133,7 +133,8 @@ class RollingDeploymentTests {
 		}
 
 		/**
-		 * As a load balancer does it: the next copy is asked if one does not answer.
+		 * Send a request and, like a load balancer, retry on the next instance if it
+		 * fails.
 		 */
 		private String send(String method, String path) {
 			while (true) {
@@ -148,7 +149,7 @@ class RollingDeploymentTests {
 					}
 				}
 				catch (IOException | IllegalStateException ex) {
-					// This copy is being replaced
+					// This replica is being restarted
 				}
 				catch (InterruptedException ex) {
 					throw new IllegalStateException(ex);

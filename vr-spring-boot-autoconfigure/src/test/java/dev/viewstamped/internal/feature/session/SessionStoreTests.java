@@ -29,8 +29,8 @@ import org.springframework.session.SaveMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SessionStore} in a group whose timers do not run, as when many are
- * late after a stop.
+ * Tests for {@link SessionStore} in a group whose timers do not fire, as when many timers
+ * are overdue after an outage.
  */
 class SessionStoreTests {
 
@@ -39,7 +39,7 @@ class SessionStoreTests {
 	private final LocalOperations group = new LocalOperations(new ServiceReplica(SessionStore::new));
 
 	/**
-	 * Whether the serializer appends a byte that differs each time, as encryption does.
+	 * Whether the serializer appends a different byte each time, to mimic encryption.
 	 */
 	private boolean salted;
 
@@ -72,7 +72,7 @@ class SessionStoreTests {
 	@ParameterizedTest
 	@EnumSource(SaveMode.class)
 	void readOverwritesNoChangeThoughItsAttributeIsWrittenAsOtherBytes(SaveMode mode) {
-		// Its capacity is written, and chosen anew when it is read
+		// The capacity is serialized but recomputed on deserialization
 		Map<String, String> cart = new HashMap<>(1000);
 		cart.put("tea", "green");
 		String id = created(Map.of("cart", cart));
@@ -112,7 +112,10 @@ class SessionStoreTests {
 			.hasSize(21);
 	}
 
-	/** As a controller with {@code @SessionAttributes} does. */
+	/**
+	 * Modify the cart and set it again, as a controller with {@code @SessionAttributes}
+	 * does.
+	 */
 	private static void change(ReplicatedSession session, Consumer<Map<String, String>> change) {
 		Map<String, String> cart = session.getRequiredAttribute("cart");
 		change.accept(cart);

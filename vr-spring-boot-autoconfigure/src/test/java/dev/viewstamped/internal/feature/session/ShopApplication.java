@@ -55,7 +55,10 @@ import org.springframework.web.context.annotation.SessionScope;
 @Import({ ShopApplication.Pages.class, ShopApplication.Counter.class })
 class ShopApplication {
 
-	/** Whether {@link Customer} behaves as after an incompatible change. */
+	/**
+	 * Whether deserializing a {@link Customer} fails, as it would after an incompatible
+	 * class change.
+	 */
 	static volatile boolean customerChanged;
 
 	static volatile CountDownLatch polling = new CountDownLatch(0);
@@ -108,8 +111,8 @@ class ShopApplication {
 	}
 
 	/**
-	 * Stands in for the provider's signature: the token is the nonce. Claims get their
-	 * types from Spring Security's own converter.
+	 * Create a decoder that skips signature verification and uses the token value as the
+	 * nonce. Spring Security's own converter determines the claim types.
 	 */
 	@Bean
 	JwtDecoderFactory<ClientRegistration> idTokens() {

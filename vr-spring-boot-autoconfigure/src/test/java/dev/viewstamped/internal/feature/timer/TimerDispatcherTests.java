@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link TimerDispatcher}, with a clock of their own.
+ * Tests for {@link TimerDispatcher}, using a manually advanced clock.
  */
 class TimerDispatcherTests {
 
@@ -103,9 +103,9 @@ class TimerDispatcherTests {
 	}
 
 	/**
-	 * The replicas have executed what was sent.
-	 * @param nextNanos when the next one is due now
-	 * @return how many commands that were
+	 * Simulate the group committing the commands that were sent.
+	 * @param nextNanos the time at which the next timer is due
+	 * @return the number of commands
 	 */
 	private int answer(long nextNanos) {
 		this.dispatcher.accept(nextNanos);

@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.replica.EchoService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends each command to a text, once it may.
+ * A service that appends each command to a string and can be blocked by the test.
  */
 class Appender implements EchoService {
 
@@ -18,7 +18,7 @@ class Appender implements EchoService {
 
 	private volatile boolean held;
 
-	/** Who has executed the last command. */
+	/** The thread that applied the last command. */
 	volatile @Nullable Thread executor;
 
 	static byte[] bytes(String text) {

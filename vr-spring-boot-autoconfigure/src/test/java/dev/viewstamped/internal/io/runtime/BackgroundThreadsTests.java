@@ -91,7 +91,10 @@ class BackgroundThreadsTests {
 		}
 	}
 
-	/** What has to do with results needs no replica. */
+	/**
+	 * Process the mailbox. Result events do not use the replica, so {@code null} is
+	 * passed.
+	 */
 	@SuppressWarnings("NullAway")
 	private void take() {
 		this.mailbox.drain((event) -> ((LoopEvent.ForReplica) event).handle(null));

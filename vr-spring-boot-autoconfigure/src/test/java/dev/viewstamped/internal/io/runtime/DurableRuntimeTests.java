@@ -125,8 +125,8 @@ class DurableRuntimeTests {
 	}
 
 	/**
-	 * The next one counts anew what is on its disk: it would promise what is not there
-	 * yet.
+	 * A new incarnation restarts its storage sequence, so a stale notification would make
+	 * it acknowledge data that is not yet on disk.
 	 */
 	@Test
 	void newIncarnationDoesNotHearOfTheDiskOfTheOneBefore() throws Exception {
@@ -144,7 +144,8 @@ class DurableRuntimeTests {
 			CountDownLatch done = new CountDownLatch(1);
 			Object[] found = new Object[2];
 			mailbox.put((LoopEvent.ForReplica) (replica) -> {
-				// What repair() and moveTo() do, and what the disk says a moment later
+				// Restart as repair() and moveTo() do, then deliver a late notification
+				// from the disk
 				handler.startOver();
 				mailbox.put(new LoopEvent.Stored(stored));
 				mailbox.put((LoopEvent.ForReplica) (next) -> {
@@ -198,7 +199,7 @@ class DurableRuntimeTests {
 	}
 
 	/**
-	 * A directory on a disk that gets full.
+	 * A directory that can simulate a full disk.
 	 */
 	private record FragileDirectory(StorageDirectory delegate, AtomicBoolean broken) implements StorageDirectory {
 
@@ -263,7 +264,7 @@ class DurableRuntimeTests {
 	}
 
 	/**
-	 * Appends each command to a text.
+	 * Appends each command to a string.
 	 */
 	private static class Appender implements StateMachine {
 

@@ -86,7 +86,7 @@ class LoopClientTests {
 	}
 
 	/**
-	 * A call that the session has ended, and told its client so.
+	 * Submit a command, let it time out in the session, and return its future.
 	 */
 	private CompletableFuture<Reply> ended(VrClient client) {
 		CompletableFuture<Reply> reply = client.submit(new byte[1], TIMEOUT);
@@ -97,7 +97,8 @@ class LoopClientTests {
 	}
 
 	/**
-	 * When the session gives up a command that it cannot send, seen from the call.
+	 * Return the time after which the session times out a command that it cannot send,
+	 * measured from the call.
 	 */
 	private Duration ends(Duration timeout) {
 		this.time.nanos = 1;

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a process finds on disk that was a standby before, and asks the group for its
- * place.
+ * Tests for what a former standby finds on disk when it restarts and asks the group for
+ * its member ID.
  */
 @Timeout(60)
 class NodeStorageTests {
@@ -111,7 +111,10 @@ class NodeStorageTests {
 				MemberLookup.NONE, new Mailbox(1 << 20), new GroupThreads());
 	}
 
-	/** Members 0, 1 and 2, of which 1 began the epoch with a life. */
+	/**
+	 * Return a location with members 0, 1 and 2, in which member 1 started the epoch with
+	 * the given incarnation.
+	 */
 	private static GroupLocation location(UUID group, long life) {
 		return new GroupLocation(group, new Membership(configuration(1, 0, 1, 2), List.of(0L, life, 0L), FIRST,
 				new Viewstamp(0, 0, 4), List.of(), 3, 0, Versions.FIRST), 0);

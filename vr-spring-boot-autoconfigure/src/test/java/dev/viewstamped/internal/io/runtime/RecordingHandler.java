@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes what a loop does with it.
+ * A handler that records the calls it receives from the loop.
  */
 class RecordingHandler implements EventLoop.Handler {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A process dies, or its machine stops, at each operation on the disk.
+ * Tests that inject a process crash or a power loss at every disk operation.
  */
 @Tag("slow")
 class CrashTests {
@@ -127,13 +127,14 @@ class CrashTests {
 	}
 
 	/**
-	 * The next process goes on, and its machine stops as soon as something is stored.
+	 * Recover in a new process, write more data, and simulate a power loss as soon as
+	 * that data is stored.
 	 */
 	private static void goOn(ScriptedRun run, MemoryDirectory directory) {
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		StoredState found = next.open();
 		next.states.set(0, run.check(found, next));
-		// What was read counts as stored
+		// State that was loaded counts as stored
 		ScriptedRun again = new ScriptedRun(directory.nextMachine(PowerLoss.FORGETS), Expected.NOTHING);
 		assertThat(next.check(again.open(), again)).isEqualTo(next.states.get(0));
 		next.promise(9);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Something damages the files between two processes.
+ * Tests for files that are corrupted between two runs.
  */
 @Tag("slow")
 class DamageTests {
@@ -168,7 +168,8 @@ class DamageTests {
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		assertThat(next.open()).isNull();
 		assertThat(next.storage().whyStateLost()).isNotNull();
-		// Damage that goes away again does not bring back what others count as lost
+		// Even if the corruption disappears, state that other members consider lost must
+		// not come back
 		ScriptedRun third = new ScriptedRun(directory.nextProcess(), Expected.NOTHING);
 		assertThat(next.storage().whyStateLost()).contains(directory.location()).contains("No checkpoint can be read");
 		assertThat(third.open()).isNull();
@@ -190,7 +191,7 @@ class DamageTests {
 	}
 
 	/**
-	 * A journal of a few segments, and a batch that was never synchronized.
+	 * Write a journal with a few segments and a final batch that is never synced.
 	 */
 	private void writeJournal() {
 		this.run.open();

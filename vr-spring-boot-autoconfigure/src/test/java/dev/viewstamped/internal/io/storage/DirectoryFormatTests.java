@@ -28,9 +28,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests for {@link DirectoryFormat}: what earlier releases have written, and what they
- * find. The resources are directories, as text, that the first release with their format
- * has written; they never change.
+ * Tests for the backward and forward compatibility of {@link DirectoryFormat}. Each
+ * resource is a text dump of a directory written by the first release with that format,
+ * and must never change.
  */
 class DirectoryFormatTests {
 
@@ -74,8 +74,8 @@ class DirectoryFormatTests {
 	}
 
 	/**
-	 * A release must stop at an entry that agrees on what it cannot do. The next one goes
-	 * on from its directory.
+	 * A release stops at an entry that upgrades to a version it does not support. The
+	 * next release must be able to resume from that directory.
 	 */
 	@Test
 	void formatFollowsWhatAnEarlierReleaseHasStoppedAt() throws IOException {
@@ -135,7 +135,8 @@ class DirectoryFormatTests {
 	}
 
 	/**
-	 * Who takes the state of the others anew is as free as they are.
+	 * A replica that recovers its state from the others uses the group's format, so it
+	 * can be rolled back just as they can.
 	 */
 	@Test
 	void newLifeBeginsWithTheFormatOfItsGroup() {
@@ -171,8 +172,8 @@ class DirectoryFormatTests {
 	}
 
 	/**
-	 * See that this release reads the directory, and that the one before does or refuses
-	 * it.
+	 * Verify that this release reads the directory and that the previous release either
+	 * reads or rejects it.
 	 */
 	private static boolean isRefusedOrWhole(ScriptedRun run, MemoryDirectory directory) {
 		boolean refused = formats(directory).contains(DirectoryFormat.FORMAT_3);
@@ -187,8 +188,8 @@ class DirectoryFormatTests {
 	}
 
 	/**
-	 * The formats that the copies of the superblock name. A release refuses a directory
-	 * if it does not know one of them.
+	 * Return the formats recorded in the copies of the superblock. A release rejects a
+	 * directory if it does not know one of them.
 	 */
 	private static Set<DirectoryFormat> formats(MemoryDirectory directory) {
 		Set<DirectoryFormat> formats = EnumSet.noneOf(DirectoryFormat.class);
@@ -212,7 +213,7 @@ class DirectoryFormatTests {
 	}
 
 	/**
-	 * A life that leaves each kind of record.
+	 * Run a script that writes every kind of record.
 	 */
 	private static ScriptedRun live(DirectoryFormat format) {
 		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
@@ -247,7 +248,7 @@ class DirectoryFormatTests {
 	}
 
 	/**
-	 * The files, each with its name, its size, and the lines that are not zero.
+	 * Return a text dump with the name, size and non-zero lines of each file.
 	 */
 	private static String text(MemoryDirectory directory) {
 		StringBuilder text = new StringBuilder();

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The disk fails or is full.
+ * Tests for a disk that fails or is full.
  */
 @Tag("slow")
 class FailureTests {

@@ -39,7 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
- * The storage on a real disk.
+ * Tests for the storage on a real file system.
  */
 class FileDirectoryTests {
 
@@ -170,7 +170,7 @@ class FileDirectoryTests {
 	}
 
 	/**
-	 * As a replica does that is stopped while it waits for its disk.
+	 * This happens when a replica is stopped while it is waiting for disk I/O.
 	 */
 	@Test
 	void whoUsesTheDirectoryAfterItsEndDoesNotDisturbTheNextOwner() throws IOException {
@@ -325,7 +325,7 @@ class FileDirectoryTests {
 	}
 
 	/**
-	 * Fails a test that does not expect what it is told.
+	 * A listener that fails the test on any failure or notice.
 	 */
 	private record Recorder(LongConsumer onStored) implements StorageListener {
 

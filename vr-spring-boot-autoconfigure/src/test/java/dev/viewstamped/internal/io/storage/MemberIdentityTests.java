@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A replica whose id is given by the group.
+ * Tests for the storage of a replica whose member ID is assigned by the group.
  */
 class MemberIdentityTests {
 
@@ -51,7 +51,8 @@ class MemberIdentityTests {
 	}
 
 	/**
-	 * A new volume of a member whose group has gone on meanwhile.
+	 * This happens when a member gets a new volume and the group has advanced in the
+	 * meantime.
 	 */
 	@Test
 	void directoryThatWasAlwaysEmptyHasLostNothing() {

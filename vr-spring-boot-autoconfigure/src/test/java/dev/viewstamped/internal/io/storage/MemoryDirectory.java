@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A disk in memory that can die at each operation, fail at each operation, and forget or
- * tear what was not synchronized.
+ * An in-memory directory that can inject a crash or an I/O error at any operation, and
+ * lose or tear unsynced writes.
  */
 final class MemoryDirectory implements StorageDirectory {
 
@@ -33,29 +33,29 @@ final class MemoryDirectory implements StorageDirectory {
 	private boolean failsOnlySync;
 
 	/**
-	 * What becomes of writes that were not synchronized when the machine stops.
+	 * The effect of a power loss on unsynced writes.
 	 */
 	enum PowerLoss {
 
-		/** All are lost, and new names with them. */
+		/** All unsynced writes and directory entries are lost. */
 		FORGETS,
 
-		/** All survive. */
+		/** All unsynced writes survive. */
 		KEEPS,
 
-		/** The first half of each survives. */
+		/** The first half of each write survives. */
 		TEARS,
 
-		/** Every other piece survives, from the first on. */
+		/** Every other block survives, starting with the first. */
 		LOSES_ODD_PIECES,
 
-		/** Every other piece survives, from the second on. */
+		/** Every other block survives, starting with the second. */
 		LOSES_EVEN_PIECES
 
 	}
 
 	/**
-	 * Ends a process.
+	 * Thrown to simulate a process crash.
 	 */
 	@SuppressWarnings("serial")
 	static final class Died extends Error {
@@ -82,7 +82,7 @@ final class MemoryDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * Number of operations that change something.
+	 * Return the number of mutating operations so far.
 	 */
 	int operations() {
 		return this.operations;
@@ -93,14 +93,14 @@ final class MemoryDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * Let an operation fail: a write in its midst, as on a full disk.
+	 * Make the given operation fail. A write fails halfway, as on a full disk.
 	 */
 	void failAt(int operation) {
 		this.failAt = operation;
 	}
 
 	/**
-	 * Let the first synchronization from an operation on fail.
+	 * Make the first sync at or after the given operation fail.
 	 */
 	void failSyncFrom(int operation) {
 		this.failAt = operation;
@@ -108,14 +108,14 @@ final class MemoryDirectory implements StorageDirectory {
 	}
 
 	/**
-	 * The directory as the next process finds it, the machine being the same.
+	 * Return the directory as a restarted process on the same machine would see it.
 	 */
 	MemoryDirectory nextProcess() {
 		return copy(this.files, (content) -> content.cached, this.durableFiles);
 	}
 
 	/**
-	 * The directory as it is when the machine has stopped and started again.
+	 * Return the directory as it would be after a power loss.
 	 */
 	MemoryDirectory nextMachine(PowerLoss loss) {
 		boolean names = loss != PowerLoss.FORGETS && loss != PowerLoss.LOSES_ODD_PIECES;
@@ -197,7 +197,8 @@ final class MemoryDirectory implements StorageDirectory {
 	public void sync(String name) throws IOException {
 		Content content = existing(name);
 		operate(() -> {
-			// What could not be written is forgotten, and read all the same
+			// After a failed sync, the data never reaches the disk but can still be read
+			// from the cache
 			content.unsynced.clear();
 			this.failAt = Integer.MAX_VALUE;
 		});

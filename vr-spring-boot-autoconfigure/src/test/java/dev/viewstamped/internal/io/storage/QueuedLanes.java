@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Keeps tasks until a test has them run, in the order in which they came.
+ * Queues tasks until the test runs them, in submission order.
  */
 final class QueuedLanes implements StorageLanes {
 

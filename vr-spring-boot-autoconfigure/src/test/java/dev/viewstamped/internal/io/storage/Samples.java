@@ -17,14 +17,15 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 
 /**
- * Values to keep.
+ * Sample values for storage tests.
  */
 final class Samples {
 
 	static final StorageIdentity IDENTITY = new StorageIdentity("group", 1);
 
 	/**
-	 * Segments of a few records, and a checkpoint file for every few of them.
+	 * Options for segments of a few records each and a checkpoint file every few
+	 * segments.
 	 */
 	static final DurableOptions SMALL = new DurableOptions(700, 300, 600, 1 << 20);
 
@@ -69,7 +70,8 @@ final class Samples {
 	}
 
 	/**
-	 * Entries as text, because arrays are not equal.
+	 * Convert entries to strings for comparison, because their payload arrays do not
+	 * compare by content.
 	 */
 	static List<String> text(List<Entry> entries) {
 		return entries.stream()

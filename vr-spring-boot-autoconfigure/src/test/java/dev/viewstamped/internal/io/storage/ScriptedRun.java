@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A process that uses a storage, and a record of every state that it has handed over, by
- * the number of the call.
+ * A simulated process that uses a storage and records every state that it submits,
+ * indexed by the sequence number of the call.
  */
 final class ScriptedRun implements StorageListener {
 
@@ -38,13 +38,13 @@ final class ScriptedRun implements StorageListener {
 	private @Nullable DurableStorage opened;
 
 	/**
-	 * A state, with the whole log from the first entry on.
+	 * An expected state, including the whole log from the first entry.
 	 *
-	 * @param promises the promises, {@code null} if there is no state
+	 * @param promises the persistent state, or {@code null} if there is none
 	 * @param log the log
-	 * @param base op-number up to which only a checkpoint holds the log
-	 * @param lost whether there is no state because it is not trusted
-	 * @param commitNumber how far the log was said to be committed
+	 * @param base the op-number up to which the log exists only as a checkpoint
+	 * @param lost whether the state is absent because it is no longer trusted
+	 * @param commitNumber the commit-number that was passed to the storage
 	 */
 	record Expected(@Nullable PersistentState promises, List<Entry> log, long base, boolean lost, long commitNumber) {
 
@@ -142,7 +142,7 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	/**
-	 * The log comes to a later version of the protocol.
+	 * Upgrade the log to a later protocol version.
 	 */
 	void upgrade(long view, int newProtocol) {
 		this.protocol = newProtocol;
@@ -178,7 +178,7 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	/**
-	 * Close the storage and distrust what it has written.
+	 * Close the storage and mark its contents as untrusted.
 	 */
 	void distrust() {
 		this.states.add(Expected.LOST);
@@ -197,8 +197,8 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	/**
-	 * A life with all that can happen to a storage. Ends with a batch that is written and
-	 * not synchronized.
+	 * Run a script that covers every storage operation. It ends with a batch that is
+	 * written but not synced.
 	 */
 	void live() {
 		assertThat(open()).isNull();
@@ -261,8 +261,8 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	/**
-	 * See that what is found is a state that was handed over, and no older one than was
-	 * reported.
+	 * Assert that the recovered state is one that was submitted and is no older than the
+	 * last one reported as stored.
 	 */
 	Expected check(@Nullable StoredState found, ScriptedRun next) {
 		for (int i = (int) this.stored; i < this.states.size(); i++) {

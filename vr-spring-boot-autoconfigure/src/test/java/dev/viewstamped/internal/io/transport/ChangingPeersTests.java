@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ReplicaTransport} while the members of the group change.
+ * Tests for {@link ReplicaTransport} during membership changes.
  */
 @Tag("slow")
 class ChangingPeersTests {
@@ -76,7 +76,8 @@ class ChangingPeersTests {
 	}
 
 	/**
-	 * It was replaced, and has got a new id at the same address since.
+	 * The member that the peer expects was replaced, and the process at that address now
+	 * has a different ID.
 	 */
 	@Test
 	void whoeverDialsUnderALaterIdIsAStranger() {
@@ -88,8 +89,8 @@ class ChangingPeersTests {
 	}
 
 	/**
-	 * What strangers say of themselves decides nothing: two may claim the same id, and
-	 * neither takes the other one's place.
+	 * The ID that an unknown peer claims has no effect. Two peers may claim the same ID,
+	 * and neither supersedes the other.
 	 */
 	@Test
 	void strangersAreHeardWithoutBeingMembers() {

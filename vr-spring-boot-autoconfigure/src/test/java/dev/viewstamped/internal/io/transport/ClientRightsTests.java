@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a client may do, and what takes the members' secret.
+ * Tests for which operations a client may perform and which require the members' secret.
  */
 @Tag("slow")
 class ClientRightsTests {
@@ -154,7 +154,7 @@ class ClientRightsTests {
 
 		@Override
 		public void onReadIdle() {
-			// Nothing waits to be handed over
+			// No messages are buffered
 		}
 
 	}

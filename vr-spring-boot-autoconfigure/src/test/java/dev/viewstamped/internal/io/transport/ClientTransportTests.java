@@ -36,7 +36,7 @@ class ClientTransportTests {
 
 	private final Queue<Map.Entry<Integer, ClientMessage>> received = new ConcurrentLinkedQueue<>();
 
-	/** Whether a message was handed over after which nothing was said of waiting. */
+	/** Whether a message was delivered without a subsequent read-idle notification. */
 	private volatile boolean unread;
 
 	@AfterEach

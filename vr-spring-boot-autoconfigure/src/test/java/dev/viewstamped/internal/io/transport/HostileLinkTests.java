@@ -110,7 +110,8 @@ class HostileLinkTests {
 	}
 
 	/**
-	 * Sends bytes right after the upgrade, the first of which no frame may begin with.
+	 * Send raw bytes right after the upgrade, starting with a byte that cannot start a
+	 * frame.
 	 */
 	private void sendRaw(String endpoint, int length) throws IOException {
 		byte[] bytes = garbage(length);
@@ -122,7 +123,7 @@ class HostileLinkTests {
 				socket.getInputStream().transferTo(OutputStream.nullOutputStream());
 			}
 			catch (IOException ex) {
-				// The other end has closed the connection, as it should
+				// The server closed the connection, as expected
 				assertThat(socket.isConnected()).isTrue();
 			}
 		}
@@ -186,8 +187,8 @@ class HostileLinkTests {
 				new Request(TransportNode.GROUP_ID, TransportNode.GROUP_ID, 1, 1, 0, 1, Operation.COMMAND, payload));
 		AtomicLong slowest = new AtomicLong();
 		try {
-			// What the sockets' buffers take does not stall, so send until the link is
-			// given up
+			// The socket buffers absorb the first messages, so keep sending until the
+			// connection is dropped
 			patiently().pollInterval(Duration.ofMillis(1)).until(() -> {
 				long start = System.nanoTime();
 				this.first.transport.send(1, message);
@@ -249,15 +250,16 @@ class HostileLinkTests {
 			socket.setSoTimeout(30_000);
 			socket.getInputStream().transferTo(OutputStream.nullOutputStream());
 		}
-		// On a busy machine the time for a handshake may be over before a frame is read
+		// On a busy machine, the handshake may time out before a frame is read
 		assertThat(this.first.transport.counters().malformed()).isPositive();
 		patiently().until(this::onlyLinksOfNodesAreLeft);
 		assertThatMessagesFlow();
 	}
 
 	/**
-	 * Whether nothing is left but what the two nodes need. What they have at the moment
-	 * is no measure: a link works before the web server has noted down its connection.
+	 * Return whether only the connections between the two nodes remain. The limits are
+	 * fixed because a baseline taken earlier could be too low: a connection is usable
+	 * before the web server has registered it.
 	 */
 	private boolean onlyLinksOfNodesAreLeft() {
 		return this.first.waitingConnections() <= (takesOver() ? 1 : 2) && readers() <= 2;
@@ -285,7 +287,7 @@ class HostileLinkTests {
 	}
 
 	/**
-	 * Whether connections are taken over from the web server.
+	 * Return whether the transport takes connections over from the web server.
 	 */
 	boolean takesOver() {
 		return true;
@@ -303,7 +305,7 @@ class HostileLinkTests {
 			session.sendMessage(new BinaryMessage(garbage(bytes)));
 		}
 		catch (IOException | IllegalStateException ex) {
-			// The connection may be gone before the session knows
+			// The connection may close before the session notices
 			assertThat(ex).isNotNull();
 		}
 		patiently().until(() -> !session.isOpen());
@@ -331,7 +333,7 @@ class HostileLinkTests {
 	}
 
 	/**
-	 * Connects as a client and completes the handshake.
+	 * Connect as a client and complete the handshake.
 	 */
 	private OutboundConnection handshake() throws Exception {
 		TransportSettings settings = TransportNode.settings("test", TransportSettings.NO_MEMBER, 2, "a secret");

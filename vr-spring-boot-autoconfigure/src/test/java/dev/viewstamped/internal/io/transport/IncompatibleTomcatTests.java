@@ -57,7 +57,7 @@ class IncompatibleTomcatTests {
 	}
 
 	/**
-	 * Two members dial the one whose Tomcat has changed.
+	 * Assert that two members can connect to the member with the incompatible Tomcat.
 	 */
 	private void assertLinked(RequestUpgradeStrategy upgrades) {
 		TransportNode changed = start(0, upgrades);
@@ -78,7 +78,7 @@ class IncompatibleTomcatTests {
 	}
 
 	/**
-	 * Lacks a class or method that a connection is taken over with.
+	 * Simulates a Tomcat that lacks a class or method needed to take over a connection.
 	 */
 	static final class ChangedTomcat implements RequestUpgradeStrategy {
 

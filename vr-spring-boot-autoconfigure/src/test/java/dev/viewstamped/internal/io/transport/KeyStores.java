@@ -14,15 +14,16 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Makes key stores with a certificate of this machine, which is its own authority.
+ * Creates key stores with a self-signed certificate for {@code localhost}.
  */
 public final class KeyStores {
 
-	/** Of all stores. */
+	/** The password of all key stores. */
 	public static final String PASSWORD = "changeit";
 
 	/**
-	 * Nobody guesses the password, and each copy that starts would derive keys from it.
+	 * Properties that lower the key derivation cost. The password needs no protection,
+	 * and every replica derives keys from it on startup.
 	 */
 	private static final List<String> ITERATIONS = Stream.of("keyPbe", "certPbe", "mac")
 		.map((what) -> "keystore.pkcs12." + what + "IterationCount")
@@ -32,9 +33,9 @@ public final class KeyStores {
 	}
 
 	/**
-	 * Make a store of type PKCS12 that trusts its own certificate.
-	 * @param name alias and owner of the certificate
-	 * @param file where to write it
+	 * Create a PKCS12 key store that trusts its own certificate.
+	 * @param name the alias and common name of the certificate
+	 * @param file the file to write
 	 */
 	public static void make(String name, Path file) throws IOException, InterruptedException, GeneralSecurityException {
 		List<String> command = new ArrayList<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the threads that read from links.
+ * Tests for the threads that read from connections.
  */
 class LinkReadingTests {
 

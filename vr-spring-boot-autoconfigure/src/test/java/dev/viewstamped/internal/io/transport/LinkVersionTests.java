@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for links between processes that speak different versions of the protocol.
+ * Tests for connections between processes that support different protocol versions.
  */
 @Tag("slow")
 class LinkVersionTests {
@@ -183,8 +183,8 @@ class LinkVersionTests {
 	}
 
 	/**
-	 * Sends what one node runs until the other one has heard something of that.
-	 * @param expected what arrives
+	 * Send pings with the sender's build information until the receiver gets one.
+	 * @param expected the build information that the receiver should see
 	 */
 	private static void awaitPing(TransportNode from, TransportNode to, Build expected) {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
@@ -200,7 +200,7 @@ class LinkVersionTests {
 	}
 
 	/**
-	 * Stands in for a proxy that passes on no subprotocol.
+	 * Simulates a proxy that drops the subprotocol header.
 	 */
 	private static final class ForgetfulProxy implements RequestUpgradeStrategy {
 

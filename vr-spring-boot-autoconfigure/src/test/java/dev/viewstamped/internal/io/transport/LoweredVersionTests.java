@@ -24,7 +24,8 @@ import org.springframework.web.socket.CloseStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a handshake with somebody in between who changes what both ends say.
+ * Tests for a handshake in which a man in the middle tries to downgrade the protocol
+ * version.
  */
 class LoweredVersionTests {
 
@@ -66,9 +67,9 @@ class LoweredVersionTests {
 	}
 
 	/**
-	 * Dial without a subprotocol.
-	 * @param onHello changes the first frame that is dialled
-	 * @param onChallenge changes the first frame of the answer
+	 * Connect without a subprotocol.
+	 * @param onHello modifies the first frame from the connecting side
+	 * @param onChallenge modifies the first frame from the accepting side
 	 */
 	private OutboundConnection dial(UnaryOperator<ByteBuffer> onHello, UnaryOperator<ByteBuffer> onChallenge) {
 		TransportContext member = context(0);
@@ -112,7 +113,7 @@ class LoweredVersionTests {
 	}
 
 	/**
-	 * Leads to another conversation, and changes the first frame on the way there.
+	 * Forwards frames to another connection and modifies the first one.
 	 */
 	private static final class Changed implements FrameSocket {
 

@@ -62,7 +62,7 @@ class OutgoingQueueTests {
 			ByteBuffer frame = batch.frame(i);
 			assertThat(frame.remaining()).isLessThanOrEqualTo(MAX_FRAME_BYTES);
 			taken.addAll(this.codec.read(frame));
-			// As a connection does that sends it from where it is
+			// Overwrite the frame, as a connection does when it sends the frame in place
 			Arrays.fill(frame.array(), frame.position() - FrameSocket.HEADER_BYTES, frame.limit(), (byte) -1);
 		}
 		assertThat(taken).isEqualTo(messages);

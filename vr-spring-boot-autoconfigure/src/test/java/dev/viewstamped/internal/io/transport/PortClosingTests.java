@@ -28,7 +28,8 @@ class PortClosingTests {
 			node.onRequest = arrived::countDown;
 			callers.add(call(node));
 			assertThat(arrived.await(30, TimeUnit.SECONDS)).isTrue();
-			// Tomcat has as many as it may have, so these wait at the port
+			// Tomcat is at its connection limit, so these connections wait in the accept
+			// queue
 			for (int i = 0; i < 5; i++) {
 				callers.add(call(node));
 			}

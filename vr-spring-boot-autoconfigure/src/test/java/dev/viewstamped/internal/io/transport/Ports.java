@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Members on ports of this machine that become known as they start.
+ * Addresses of members on local ports, which are filled in as the members start.
  */
 class Ports implements MemberAddresses {
 

@@ -239,8 +239,8 @@ class ReplicaTransportTests {
 	}
 
 	/**
-	 * Nobody answers at the old address, which is being dialled when the new process
-	 * comes.
+	 * A connection attempt to the unresponsive old address is still in progress when the
+	 * new process connects.
 	 */
 	@Test
 	void memberThatDialsInFromAnotherAddressIsDialledThereAtOnce() throws Exception {

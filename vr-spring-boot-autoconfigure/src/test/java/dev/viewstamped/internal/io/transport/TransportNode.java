@@ -42,7 +42,7 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler;
 
 /**
- * A replica's transport at a web server of its own.
+ * A replica transport with its own web server.
  */
 class TransportNode implements AutoCloseable {
 
@@ -52,7 +52,7 @@ class TransportNode implements AutoCloseable {
 
 	final Queue<Map.Entry<Long, ClientMessage>> clientMessages = new ConcurrentLinkedQueue<>();
 
-	/** Whether a message was handed over after which nothing was said of waiting. */
+	/** Whether a message was delivered without a subsequent read-idle notification. */
 	volatile boolean unread;
 
 	final Queue<Long> closedClients = new ConcurrentLinkedQueue<>();
@@ -66,7 +66,7 @@ class TransportNode implements AutoCloseable {
 	volatile Runnable onPeerMessage = () -> {
 	};
 
-	/** What the application does for each request of a caller. */
+	/** The action to run for each request to the application endpoint. */
 	volatile Runnable onRequest = () -> {
 	};
 
@@ -84,9 +84,9 @@ class TransportNode implements AutoCloseable {
 
 	/**
 	 * Start a web server on a random port.
-	 * @param settings what the transport is
-	 * @param addresses where the members are
-	 * @param properties more properties of the web server
+	 * @param settings the transport settings
+	 * @param addresses the member addresses
+	 * @param properties additional web server properties
 	 */
 	TransportNode(TransportSettings settings, MemberAddresses addresses, String... properties) {
 		this(settings, addresses, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()), properties);
@@ -94,10 +94,10 @@ class TransportNode implements AutoCloseable {
 
 	/**
 	 * Start a web server on a random port.
-	 * @param settings what the transport is
-	 * @param addresses where the members are
-	 * @param upgrades how connections become links
-	 * @param properties more properties of the web server
+	 * @param settings the transport settings
+	 * @param addresses the member addresses
+	 * @param upgrades the WebSocket upgrade strategy
+	 * @param properties additional web server properties
 	 */
 	TransportNode(TransportSettings settings, MemberAddresses addresses, RequestUpgradeStrategy upgrades,
 			String... properties) {
@@ -106,11 +106,11 @@ class TransportNode implements AutoCloseable {
 
 	/**
 	 * Start a web server on a random port.
-	 * @param settings what the transport is
-	 * @param protocols the versions of the protocol that it speaks
-	 * @param addresses where the members are
-	 * @param upgrades how connections become links
-	 * @param properties more properties of the web server
+	 * @param settings the transport settings
+	 * @param protocols the supported protocol versions
+	 * @param addresses the member addresses
+	 * @param upgrades the WebSocket upgrade strategy
+	 * @param properties additional web server properties
 	 */
 	TransportNode(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
 			RequestUpgradeStrategy upgrades, String... properties) {
@@ -142,7 +142,7 @@ class TransportNode implements AutoCloseable {
 	}
 
 	/**
-	 * Let the transport's clock go forward.
+	 * Advance the transport's clock.
 	 */
 	void advance(Duration time) {
 		this.aheadNanos.addAndGet(time.toNanos());
@@ -154,8 +154,8 @@ class TransportNode implements AutoCloseable {
 	}
 
 	/**
-	 * This node as one of the others.
-	 * @return a member at this node's port
+	 * Return this node as its peers see it.
+	 * @return a member with this node's port
 	 */
 	Member member() {
 		return member(this.memberId);
@@ -175,7 +175,7 @@ class TransportNode implements AutoCloseable {
 	}
 
 	/**
-	 * Close the web server and the transport, in the order of an application.
+	 * Close the transport and then the web server, in the same order as an application.
 	 */
 	@Override
 	public void close() {
@@ -194,15 +194,15 @@ class TransportNode implements AutoCloseable {
 	}
 
 	/**
-	 * Connections that the web server keeps in mind though it does nothing there.
-	 * @return their number
+	 * Return the number of idle connections that the web server is tracking.
+	 * @return the number of connections
 	 */
 	int waitingConnections() {
 		return protocol().getWaitingProcessorCount();
 	}
 
 	/**
-	 * Take no more connections, and go on serving those there are.
+	 * Stop accepting connections but continue to serve existing ones.
 	 */
 	void closePort() {
 		protocol().closeServerSocketGraceful();

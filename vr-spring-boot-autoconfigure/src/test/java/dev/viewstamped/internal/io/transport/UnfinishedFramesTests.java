@@ -38,8 +38,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 /**
- * What clients may take of a member's memory with frames that never end. Links are those
- * of a web server, without one.
+ * Tests for the limit on the memory that clients can consume on a member by never
+ * finishing their frames. The connections use mock WebSocket sessions instead of a web
+ * server.
  */
 @Tag("slow")
 class UnfinishedFramesTests {
@@ -61,7 +62,7 @@ class UnfinishedFramesTests {
 
 	private final ConnectionHandler handler = (ConnectionHandler) this.member.clientHandler();
 
-	/** Those that the member has closed. */
+	/** The sessions that the member has closed. */
 	private final Map<WebSocketSession, CloseStatus> closed = new ConcurrentHashMap<>();
 
 	@BeforeEach
@@ -108,7 +109,7 @@ class UnfinishedFramesTests {
 	}
 
 	/**
-	 * Connects as a client and completes the handshake.
+	 * Connect as a client and complete the handshake.
 	 */
 	private WebSocketSession connect() throws Exception {
 		OutboundConnection client = new OutboundConnection(this.clients, ConnectionRole.CLIENT, 0, "here",
@@ -135,7 +136,7 @@ class UnfinishedFramesTests {
 	}
 
 	/**
-	 * Hands over to the member what a client sends.
+	 * Delivers a client's frames to the member.
 	 */
 	private final class MemberWire implements FrameSocket {
 
@@ -157,7 +158,7 @@ class UnfinishedFramesTests {
 
 		@Override
 		public void close(CloseStatus status) {
-			// Only the member closes links here
+			// In this test, only the member closes connections
 		}
 
 	}

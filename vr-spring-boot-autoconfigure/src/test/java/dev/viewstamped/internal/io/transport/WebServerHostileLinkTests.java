@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.io.transport;
 
 /**
- * The same at the WebSockets of the web server, which are used where connections cannot
- * be taken over from it.
+ * Runs the inherited tests against the web server's own WebSocket support, which is the
+ * fallback when connections cannot be taken over.
  */
 class WebServerHostileLinkTests extends HostileLinkTests {
 

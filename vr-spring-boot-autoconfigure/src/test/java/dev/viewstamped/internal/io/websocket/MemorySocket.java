@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Keeps what is written, and has something to read.
+ * An in-memory socket that records written bytes and supplies predefined input.
  */
 public final class MemorySocket implements ByteSocket {
 

@@ -312,8 +312,9 @@ class MessageCodecTests {
 	}
 
 	/**
-	 * A value in a form that equals another one with the same bytes in its arrays.
-	 * AssertJ's recursive comparison takes ten times as long as all else here.
+	 * Convert a value to a form whose {@code equals} compares arrays by content.
+	 * AssertJ's recursive comparison takes ten times as long as everything else in this
+	 * class.
 	 */
 	private static @Nullable Object content(@Nullable Object value) {
 		if (value instanceof byte[] bytes) {
@@ -374,8 +375,8 @@ class MessageCodecTests {
 	}
 
 	/**
-	 * Gives bytes the right version, flags and checksum, so that what is behind them is
-	 * read.
+	 * Set a valid version, flags and checksum so that the codec goes past the header and
+	 * parses the body.
 	 */
 	private static byte[] sealed(byte[] bytes) {
 		if (bytes.length < MessageCodec.FRAME_HEADER_BYTES) {

@@ -28,9 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds the bytes of all messages against those on record, for each version of the
- * protocol that is spoken. Those of version 9 were made by the last build that spoke
- * nothing else.
+ * Compares the encoding of every message with recorded digests, for each supported
+ * protocol version. The digests for version 9 come from the last build that supported
+ * only that version.
  */
 class MessageFormatTests {
 
@@ -41,7 +41,7 @@ class MessageFormatTests {
 	private static final int DIGEST_BYTES = 8;
 
 	/**
-	 * A version that was released stays as it is: what is new belongs in the next one.
+	 * A released version must never change. Format changes belong in the next version.
 	 */
 	@ParameterizedTest
 	@MethodSource("versions")

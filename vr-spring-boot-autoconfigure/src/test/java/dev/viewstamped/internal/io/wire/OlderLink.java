@@ -9,7 +9,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What remains of a message on a link whose other end is of an older release.
+ * Simulates the effect on a message of a connection to an older release.
  */
 public final class OlderLink {
 
@@ -18,17 +18,18 @@ public final class OlderLink {
 	private final MessageCodec<PeerMessage> codec;
 
 	/**
-	 * Create a link.
-	 * @param version the version of the protocol that it has
+	 * Create a connection.
+	 * @param version the protocol version of the connection
 	 */
 	public OlderLink(int version) {
 		this.codec = new MessageCodec<>(PeerMessageCodec.types()).of(version);
 	}
 
 	/**
-	 * Write a message and read it at the other end.
+	 * Encode a message and decode it as the other side would.
 	 * @param message the message
-	 * @return the same without what is newer; {@code null} if that cannot be said at all
+	 * @return the message without its newer fields, or {@code null} if this version
+	 * cannot express it
 	 */
 	public @Nullable PeerMessage carry(PeerMessage message) {
 		ByteWriter out = this.codec.writer(MAX_BYTES);

@@ -35,13 +35,16 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * Makes messages with random values in every field that a version of the protocol has. A
- * field's value depends on the seed and the field's name only, so what a later version
- * adds leaves the messages of earlier ones as they are.
+ * Generates messages with random values in every field of a given protocol version. A
+ * field's value depends only on the seed and the field's name, so fields added in a later
+ * version do not change the messages of earlier versions.
  */
 public class RandomMessages {
 
-	/** Messages and constants that the first version did not have. */
+	/**
+	 * The protocol version that introduced each message type or constant, unless it was
+	 * in the first version.
+	 */
 	private static final Map<Object, Integer> SINCE = Map.of(Operation.UPGRADE, 10, OperatorCommand.UPGRADE, 10);
 
 	/** The replier that each request had in the versions before 12. */
@@ -66,7 +69,7 @@ public class RandomMessages {
 	}
 
 	/**
-	 * Whether a version of the protocol has a type of message, or a constant.
+	 * Return whether the given protocol version supports a message type or constant.
 	 */
 	static boolean isIn(int version, Object what) {
 		return SINCE.getOrDefault(what, 0) <= version;

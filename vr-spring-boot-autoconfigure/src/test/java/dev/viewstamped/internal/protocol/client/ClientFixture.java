@@ -22,7 +22,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A client on a scripted network with virtual time, one tick for each millisecond.
+ * A client on a scripted network with virtual time, which ticks once per millisecond.
  */
 class ClientFixture {
 
@@ -63,8 +63,8 @@ class ClientFixture {
 	}
 
 	/**
-	 * A client with a session.
-	 * @param targets number of targets
+	 * Create a client that has already registered a session.
+	 * @param targets the number of targets
 	 * @return the fixture
 	 */
 	static ClientFixture registered(int targets) {
@@ -87,9 +87,9 @@ class ClientFixture {
 	}
 
 	/**
-	 * Answer REGISTER.
+	 * Reply to a REGISTER request.
 	 * @param sent the request
-	 * @param session op-number of the answer
+	 * @param session the op-number of the reply, which identifies the session
 	 */
 	void accept(ScriptedNetwork.Sent sent, long session) {
 		assertThat(sent.request().operation()).isEqualTo(Operation.REGISTER);
@@ -120,8 +120,8 @@ class ClientFixture {
 	}
 
 	/**
-	 * Let time pass until the client sends something.
-	 * @return what it sent
+	 * Advance the time until the client sends a message.
+	 * @return the message that was sent
 	 */
 	ScriptedNetwork.Sent awaitSent() {
 		for (int i = 0; i < 5000 && this.network.isQuiet(); i++) {

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for {@link ClientSession}: sessions and the life of a command.
+ * Tests for session handling and the command lifecycle in {@link ClientSession}.
  */
 class ClientSessionTests {
 

@@ -29,9 +29,10 @@ import dev.viewstamped.internal.protocol.model.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Drives {@link ClientSession} against a model of the group that follows the rules for
- * its client table and otherwise does its worst: it loses, delays and refuses, and evicts
- * sessions. What the client says of each command must be true in the end.
+ * Runs {@link ClientSession} against a model of the group that follows the client table
+ * rules but is otherwise adversarial. The model drops, delays and refuses requests, and
+ * evicts sessions. The outcome that the client reports for each command must match what
+ * actually happened.
  */
 class ClientTruthTests {
 
@@ -72,7 +73,7 @@ class ClientTruthTests {
 	}
 
 	/**
-	 * What the client talks to.
+	 * The model of the group.
 	 */
 	private static final class Group {
 
@@ -161,7 +162,7 @@ class ClientTruthTests {
 				answer(target, new Refused(request.client(), request.requestNumber(), request.attempt(), reason));
 				return;
 			}
-			// In the log, where it may not survive the next view change
+			// The request is now in the log but may not survive the next view change
 			if (!chance(this.badness / 4)) {
 				later(() -> execute(target, request));
 			}

@@ -15,7 +15,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for what refusals say, and do not say, about a command.
+ * Tests for what the client may and may not conclude about a command from a refusal.
  */
 class CommandRefusalTests {
 

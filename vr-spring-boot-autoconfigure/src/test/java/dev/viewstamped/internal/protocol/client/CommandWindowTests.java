@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ClientSession}: commands that wait for a place in the window.
+ * Tests for commands that {@link ClientSession} queues until the window has a free slot.
  */
 class CommandWindowTests {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Routing} in a group whose members change.
+ * Tests for {@link Routing} during membership changes.
  */
 class EpochRoutingTests {
 

@@ -18,7 +18,8 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * Groups as replicas tell of them. The member of an id is at the host of that name.
+ * Builds group locations and replies as replicas report them. The member with ID n is at
+ * the host {@code hostn}.
  */
 final class Groups {
 

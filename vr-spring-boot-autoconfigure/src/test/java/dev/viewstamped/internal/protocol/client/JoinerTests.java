@@ -147,7 +147,7 @@ class JoinerTests {
 	}
 
 	/**
-	 * None of the members that it knows is reached.
+	 * None of the members that the outdated replica knows is reachable.
 	 */
 	@Test
 	void replicaThatWasReplacedLongAgoIsContradicted() {

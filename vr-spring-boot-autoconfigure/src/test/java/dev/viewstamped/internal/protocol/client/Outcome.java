@@ -9,7 +9,7 @@ import dev.viewstamped.VrException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the one outcome of a command or a query.
+ * Records the outcome of a command or query and asserts that there is only one.
  *
  * @param <T> the type of the reply
  */

@@ -16,7 +16,8 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 
 /**
- * Records what is sent; a test decides what is connected and what is taken.
+ * A network that records sent messages. The test controls which targets are connected and
+ * which accept messages.
  */
 class ScriptedNetwork implements ClientNetwork {
 
@@ -88,8 +89,8 @@ class ScriptedNetwork implements ClientNetwork {
 	}
 
 	/**
-	 * Connects a new target to each member that is at none, and parts from members that
-	 * are gone.
+	 * Add a connected target for each member that has none, and disconnect the targets of
+	 * removed members.
 	 */
 	@Override
 	public void follow(List<Member> wanted) {
@@ -116,8 +117,8 @@ class ScriptedNetwork implements ClientNetwork {
 	}
 
 	/**
-	 * Say which member is at which target.
-	 * @param memberIds the members in the order of the targets
+	 * Assign members to targets.
+	 * @param memberIds the member IDs in target order
 	 */
 	void members(int... memberIds) {
 		System.arraycopy(memberIds, 0, this.members, 0, memberIds.length);
@@ -132,7 +133,7 @@ class ScriptedNetwork implements ClientNetwork {
 	}
 
 	/**
-	 * The next message sent, without what is asked only to find the way.
+	 * Remove and return the next sent message, ignoring primary and group lookups.
 	 * @return the message
 	 */
 	Sent next() {
@@ -152,16 +153,16 @@ class ScriptedNetwork implements ClientNetwork {
 	}
 
 	/**
-	 * The targets that were asked where the group is.
-	 * @return the targets, which may be forgotten
+	 * Return the targets that were asked for the group's location.
+	 * @return the live list of targets, which the caller may clear
 	 */
 	List<Integer> groupLocated() {
 		return this.groupLocated;
 	}
 
 	/**
-	 * The members that were to be followed, at each call.
-	 * @return their ids
+	 * Return the members that were passed to each call of {@code follow}.
+	 * @return the member IDs of each call
 	 */
 	List<List<Integer>> followed() {
 		return this.followed;

@@ -9,7 +9,8 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Routing} with targets that are not all the members in their order.
+ * Tests for {@link Routing} when the targets are a subset of the members or are in a
+ * different order.
  */
 class TargetsTests {
 

@@ -22,8 +22,7 @@ class HistoryTests {
 	private final Random random = new Random(4);
 
 	/**
-	 * Two logs that branch off from one another, told of by histories that begin
-	 * anywhere.
+	 * Compares two diverging logs through histories that start at random op-numbers.
 	 */
 	@Test
 	void commonPartIsWhereTheViewstampsAgree() {
@@ -81,8 +80,8 @@ class HistoryTests {
 	}
 
 	/**
-	 * A replica that has 4 entries, 3 of them committed, hears of a log whose history
-	 * begins at 5.
+	 * A replica with 4 entries, 3 of them committed, receives a history that starts at
+	 * op-number 5.
 	 */
 	@Test
 	void whatIsCommittedIsInAHistoryThatBeginsLater() {
@@ -93,7 +92,8 @@ class HistoryTests {
 	}
 
 	/**
-	 * If the own log differs where it is committed, that is not taken for granted.
+	 * If the histories conflict within the committed prefix, that prefix is not assumed
+	 * to be common.
 	 */
 	@Test
 	void whatIsCommittedIsNotClaimedOfAHistoryThatTellsOtherwise() {
@@ -115,7 +115,8 @@ class HistoryTests {
 
 	private List<Viewstamp> log(List<Viewstamp> start, long firstView, int more) {
 		List<Viewstamp> log = new ArrayList<>(start);
-		// A view makes one entry at an op-number, so a branch begins with a later view
+		// A view creates at most one entry per op-number, so a branch must start in a
+		// later view
 		long view = firstView + this.random.nextInt(2);
 		for (int i = 0; i < more; i++) {
 			view += (this.random.nextInt(3) == 0) ? 1 + this.random.nextInt(2) : 0;

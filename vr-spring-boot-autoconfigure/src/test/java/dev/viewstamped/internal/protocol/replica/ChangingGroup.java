@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A group whose members may change, and what a client and an operator ask of it. The
- * process of id n is at address {@code hn:1}.
+ * A reconfigurable test group with helpers for client and operator requests. The process
+ * with ID n has the address {@code hn:1}.
  */
 public final class ChangingGroup extends TickedProcesses {
 
@@ -54,7 +54,7 @@ public final class ChangingGroup extends TickedProcesses {
 
 	private final Configuration first;
 
-	/** What the processes run that are started next. */
+	/** The build that each member runs the next time it is started. */
 	private final Map<Integer, Build> builds = new HashMap<>();
 
 	private long session;
@@ -89,7 +89,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Say what the processes of a member run from the next one on.
+	 * Set the release that a member runs from its next start.
 	 */
 	public ChangingGroup with(int id, String release) {
 		this.builds.put(id, new Build(Versions.FIRST, release));
@@ -117,10 +117,10 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Start a process at the address of an id that is to be a standby, and wait until it
-	 * is one.
-	 * @param via the replica that it asks
-	 * @return its id
+	 * Start a joining process at the address for the given ID, and wait until it is a
+	 * standby.
+	 * @param via the replica that receives the join request
+	 * @return the assigned member ID
 	 */
 	public int join(int address, int via) {
 		UUID boot = new UUID(1, nextBoot());
@@ -144,7 +144,8 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Have the newest processes at some addresses as standbys that have the state.
+	 * Join a standby for each of the given IDs, and wait until all of them have caught
+	 * up.
 	 */
 	public void warmStandbys(int... ids) {
 		for (int id : ids) {
@@ -161,7 +162,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Start a further life of a member without its state.
+	 * Start a new incarnation of a member without its state.
 	 */
 	public void restart(int id, int via) {
 		UUID boot = new UUID(1, nextBoot());
@@ -175,29 +176,28 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Start another process of a member, with nothing but the settings of the first
-	 * configuration.
+	 * Restart a member with only the settings of the initial configuration.
 	 */
 	public void restart(int id) {
 		start(id, options(id));
 	}
 
 	/**
-	 * Replace the process of a member by one that can do more or less.
+	 * Restart a member with different upgrade options.
 	 */
 	public void begin(int id, UpgradeOptions upgrades) {
 		start(id, options(id).withUpgrades(upgrades));
 	}
 
 	/**
-	 * Start another life of a member in the group that its process was told of.
+	 * Start a new incarnation of a member at the given group location.
 	 */
 	public void restartIn(GroupLocation location, int id) {
 		start(id, options(0).inGroup(location, id, new UUID(1, nextBoot())));
 	}
 
 	/**
-	 * Execute commands, one after the other.
+	 * Execute commands sequentially.
 	 */
 	public void write(int count) {
 		for (int i = 0; i < count; i++) {
@@ -208,7 +208,7 @@ public final class ChangingGroup extends TickedProcesses {
 
 	/**
 	 * Send the next command to a replica.
-	 * @return the number of the request
+	 * @return the request number
 	 */
 	public long begin(int via) {
 		long number = ++this.requestNumber;
@@ -217,7 +217,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Send a command, maybe again.
+	 * Send or resend the command with the given request number.
 	 */
 	public void send(int via, long number) {
 		byte[] command = ("k" + number % 10 + "=" + number).getBytes(StandardCharsets.UTF_8);
@@ -226,8 +226,8 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Send the next command, which only the newest release knows.
-	 * @return the number of the request
+	 * Send a command that only the newest release supports.
+	 * @return the request number
 	 */
 	public long beginNew(int via) {
 		long number = ++this.requestNumber;
@@ -251,8 +251,8 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Ask a replica for other members and do not wait for the answer.
-	 * @return the number of the request
+	 * Send a reconfiguration request to a replica without waiting for the reply.
+	 * @return the request number
 	 */
 	public long beginChange(int via, long expectedEpoch, Collection<String> members) {
 		long number = ++this.operatorNumber;
@@ -266,7 +266,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	/**
-	 * Change the group, and wait until the change is complete.
+	 * Reconfigure the group and wait until the reconfiguration is complete.
 	 */
 	public void complete(long expectedEpoch, Collection<String> members) {
 		assertThat(change(primary(), expectedEpoch, members).outcome()).isEqualTo(Outcome.ACCEPTED);

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A group that takes checkpoints often, without a simulator: messages take one tick, and
- * those that a test does not let pass are lost. Background work takes one tick too.
+ * A test group that takes frequent checkpoints and runs without the simulator. Messages
+ * and background work take one tick, and messages that the test filters out are lost.
  */
 public final class CheckpointedGroup {
 
@@ -58,7 +58,7 @@ public final class CheckpointedGroup {
 	private static final UUID CLIENT = new UUID(7, 7);
 
 	/**
-	 * A message on its way.
+	 * A message in flight.
 	 *
 	 * @param from the sender
 	 * @param to the receiver
@@ -69,7 +69,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Says which messages arrive.
+	 * Selects messages, for example those to deliver.
 	 */
 	public interface Filter {
 
@@ -117,7 +117,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Start all members and form the group.
+	 * Start all members and bootstrap the group.
 	 */
 	public CheckpointedGroup formed() {
 		for (int member = 0; member < this.size; member++) {
@@ -145,7 +145,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Keep messages back until {@link #deliverDelayed()}.
+	 * Hold back matching messages until {@link #deliverDelayed()} is called.
 	 */
 	public void delay(Filter which) {
 		this.delay = which;
@@ -166,9 +166,9 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Execute commands, one after the other.
-	 * @param count how many
-	 * @param keys how many keys they write, one after the other
+	 * Execute commands sequentially.
+	 * @param count the number of commands
+	 * @param keys the number of keys that the commands cycle through
 	 */
 	public void write(int count, int keys) {
 		for (int i = 0; i < count; i++) {
@@ -178,7 +178,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Send a command to the primary, if there is one, and do not wait for it.
+	 * Send a command to the primary without waiting for the reply.
 	 */
 	void begin(int i, int keys) {
 		this.requestNumber++;
@@ -209,7 +209,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * The refusal of the command that was submitted last, if any.
+	 * Return the refusal of the last submitted command, if any.
 	 */
 	@Nullable Refused lastRefusal() {
 		return this.lastRefusal;
@@ -239,7 +239,8 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Whether a member is normal and has executed all that the primary has committed.
+	 * Return whether a member has normal status and has applied every entry that the
+	 * primary has committed.
 	 */
 	public boolean hasCaughtUp(int member) {
 		return isNormal(member) && report(member).executedNumber() == report(primary()).commitNumber();
@@ -262,7 +263,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * The latest checkpoint of a member that has been in one view only.
+	 * Return the latest checkpoint of a member. The member must not have changed views.
 	 */
 	public CheckpointId latestCheckpoint(int member) {
 		CheckpointReport report = report(member).figures().checkpoints();
@@ -271,7 +272,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * Bytes of pages that a member was given.
+	 * Return the number of page bytes that were delivered to a member.
 	 */
 	public long pageBytesTo(int member) {
 		return this.delivered.stream()
@@ -281,7 +282,7 @@ public final class CheckpointedGroup {
 	}
 
 	/**
-	 * The members that were asked for pages.
+	 * Return the members from which pages were requested.
 	 */
 	public List<Integer> sources() {
 		return this.delivered.stream()

@@ -38,9 +38,9 @@ import dev.viewstamped.internal.protocol.state.StateMap;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 
 /**
- * What a replica has to execute its log and to take checkpoints, a backup in view 0. The
- * test does its background work and is the rest of the group. A command is the key of a
- * counter.
+ * The parts of a replica that apply the log and take checkpoints, set up as a backup in
+ * view 0. The test runs the background work and plays the other members. Each command is
+ * the key of a counter to increment.
  */
 public final class CheckpointedReplica implements Network, Time, BackgroundExecutor, StateMachine {
 
@@ -82,7 +82,8 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	/**
-	 * Settings that matter to what is due and to the log.
+	 * Create options that control when a checkpoint is due and how much of the log is
+	 * retained.
 	 */
 	public static CheckpointOptions options(int intervalOps, long intervalNanos, int keptEntries) {
 		return new CheckpointOptions(intervalOps, Long.MAX_VALUE, intervalNanos, keptEntries, Long.MAX_VALUE,
@@ -90,7 +91,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	/**
-	 * The entry at an op-number: the first one opens the session.
+	 * Return the entry at an op-number. The first entry registers the client session.
 	 */
 	static Entry entry(long view, long opNumber) {
 		Entry entry = (opNumber == 1) ? Entries.register(1, CLIENT)
@@ -100,7 +101,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	/**
-	 * Append entries of view 0 and do not commit them.
+	 * Append entries in view 0 without committing them.
 	 */
 	public void appendTo(long opNumber) {
 		appendTo(opNumber, 0);
@@ -119,8 +120,8 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	/**
-	 * Execute entries, and do the background work that comes of each at once. It costs
-	 * little.
+	 * Apply entries one at a time and run the resulting background work immediately, at
+	 * negligible simulated cost.
 	 */
 	public void runTo(long opNumber) {
 		while (this.execution.executedNumber() < opNumber) {
@@ -131,7 +132,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	/**
-	 * Do the background work.
+	 * Run the pending background work.
 	 */
 	public void work() {
 		while (!this.work.isEmpty()) {
@@ -144,7 +145,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	/**
-	 * A counter of the service.
+	 * Return the value of a counter.
 	 */
 	public long counter(String key) {
 		byte[] count = this.counters.entries().get(Entries.bytes(key));

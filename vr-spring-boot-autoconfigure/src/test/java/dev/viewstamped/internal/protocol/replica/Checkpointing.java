@@ -7,7 +7,7 @@ import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 
 /**
- * Checkpoint settings and a background for tests in which no checkpoint is taken.
+ * Checkpoint options and a background executor for tests that take no checkpoints.
  */
 public final class Checkpointing {
 
@@ -15,8 +15,8 @@ public final class Checkpointing {
 	}
 
 	/**
-	 * Settings with which no checkpoint is ever due.
-	 * @return the settings
+	 * Return options under which a checkpoint is never due.
+	 * @return the options
 	 */
 	public static CheckpointOptions never() {
 		return new CheckpointOptions(Integer.MAX_VALUE, Long.MAX_VALUE, 0, Integer.MAX_VALUE, Long.MAX_VALUE,
@@ -24,8 +24,8 @@ public final class Checkpointing {
 	}
 
 	/**
-	 * A background that does all work at once.
-	 * @return the background
+	 * Return an executor that runs all work immediately on the calling thread.
+	 * @return the executor
 	 */
 	public static BackgroundExecutor atOnce() {
 		return new BackgroundExecutor() {

@@ -21,9 +21,9 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
- * A group of three without a simulator: messages arrive at once and in order, and a
- * member's address leads to one process at a time, also when several processes of the
- * member run.
+ * A test group of three that runs without the simulator. Messages arrive immediately and
+ * in order. A member's address resolves to one process at a time, even if several
+ * processes of that member are running.
  */
 public final class DirectGroup {
 
@@ -35,7 +35,7 @@ public final class DirectGroup {
 
 	private final Replica[] addresses = new Replica[3];
 
-	/** Which process answers at each member's address. */
+	/** The number of the process to which each member's address resolves. */
 	private final int[] bootAt = new int[3];
 
 	private final Queue<Runnable> deliveries = new ArrayDeque<>();
@@ -51,17 +51,17 @@ public final class DirectGroup {
 	private int boots;
 
 	/**
-	 * Start a process, to which the member's address leads from now on.
-	 * @param memberId the member
-	 * @return the process
+	 * Start a process and route the member's address to it.
+	 * @param memberId the member ID
+	 * @return the replica
 	 */
 	public Replica start(int memberId) {
 		return start(memberId, Storage.NONE);
 	}
 
 	/**
-	 * Start a process on a disk that is done with all that it was given at the end of
-	 * each tick.
+	 * Start a process with a disk that completes all pending writes at the end of each
+	 * tick.
 	 */
 	Replica start(int memberId, ScriptedStorage storage) {
 		Replica replica = start(memberId, (Storage) storage);
@@ -86,9 +86,9 @@ public final class DirectGroup {
 	}
 
 	/**
-	 * Let an address lead to an earlier process.
-	 * @param memberId the member
-	 * @param boot number of the process, the first one started has number 1
+	 * Route a member's address to an earlier process.
+	 * @param memberId the member ID
+	 * @param boot the number of the process, counting from 1 in start order
 	 */
 	public void leadTo(int memberId, int boot) {
 		this.bootAt[memberId] = boot;
@@ -126,7 +126,7 @@ public final class DirectGroup {
 	}
 
 	/**
-	 * Let time pass by a tick. What a replica leaves to do is done in the next one.
+	 * Advance the time by one tick. Work that a replica defers is done in the next tick.
 	 */
 	void runTick() {
 		this.nowNanos += TICK_NANOS;
@@ -146,8 +146,8 @@ public final class DirectGroup {
 	}
 
 	/**
-	 * Delivers to whatever runs at an address; what comes from a process that nobody
-	 * dials is not heard.
+	 * Delivers messages to every running process of the target member. Messages from a
+	 * process that does not own its member's address are dropped.
 	 */
 	private final class Wire implements Network {
 

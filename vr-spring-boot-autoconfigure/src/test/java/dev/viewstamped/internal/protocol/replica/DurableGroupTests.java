@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Restarts in a durable group of three.
+ * Tests for restarts in a durable group of three.
  */
 class DurableGroupTests {
 

@@ -33,7 +33,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
 
 /**
- * A replica whose disk is a {@link ScriptedStorage}. The test is the rest of the group.
+ * A replica backed by a {@link ScriptedStorage}. The test plays the rest of the group.
  */
 public final class DurableReplica implements Network, Time, EchoService {
 
@@ -43,7 +43,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 
 	private static final long ORIGIN = 5;
 
-	/** What was sent and not looked at yet, but for signs of life. */
+	/** The sent messages that the test has not consumed yet, excluding pings. */
 	public final List<PeerMessage> sent = new ArrayList<>();
 
 	public final List<ClientMessage> replies = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 	}
 
 	/**
-	 * A member that has restarted with a disk of the given content.
+	 * Create a member that restarted with the given disk contents.
 	 */
 	public static DurableReplica restarted(int memberId, int size, long view, long lastNormalView, long commitNumber,
 			Entry... entries) {
@@ -103,13 +103,14 @@ public final class DurableReplica implements Network, Time, EchoService {
 	}
 
 	/**
-	 * The next process of the member, on what this one leaves if it crashes now.
+	 * Simulate a crash and return the member's next process, started from the state on
+	 * disk.
 	 */
 	public DurableReplica crash() {
 		return new DurableReplica(this.replica.report().memberId(), this.size, this.storage.crash());
 	}
 
-	/** An input, and the end of the round of the loop. */
+	/** Deliver a message and finish the event loop iteration. */
 	public void receive(PeerMessage message) {
 		this.replica.onMessage(message);
 		this.replica.flush();
@@ -138,12 +139,12 @@ public final class DurableReplica implements Network, Time, EchoService {
 		this.replica.flush();
 	}
 
-	/** An input, and not yet the end of the round of the loop. */
+	/** Submit a registration without finishing the event loop iteration. */
 	public void takeRegistration(UUID client) {
 		this.replica.onClientMessage(ORIGIN, new Request(GROUP, client, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
 	}
 
-	/** Time passes, and the loop does not run. */
+	/** Advance the clock without running the event loop. */
 	public void sleep(long durationNanos) {
 		this.nowNanos += durationNanos;
 	}
@@ -154,7 +155,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 		this.replica.flush();
 	}
 
-	/** The next flush that is under way is done. */
+	/** Complete the oldest pending flush. */
 	public void stored() {
 		stored(this.storage.complete());
 	}
@@ -164,7 +165,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 		this.replica.flush();
 	}
 
-	/** All is done that was handed over, also what no flush has asked for yet. */
+	/** Complete all submitted writes, including those that no flush covers yet. */
 	public void storedAhead() {
 		stored(this.storage.completeAhead());
 	}
@@ -175,7 +176,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 		}
 	}
 
-	/** What was sent since the last look, of some kind. */
+	/** Remove and return the sent messages of the given type. */
 	public <T extends PeerMessage> List<T> sent(Class<T> type) {
 		List<T> found = this.sent.stream().filter(type::isInstance).map(type::cast).toList();
 		this.sent.removeIf(type::isInstance);

@@ -29,9 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Random runs of durable groups in which any number of members crash at any moment, disks
- * are slow, and a crash keeps any part of what was not durable yet. The simulator has
- * more faults; here the moments between a write and its completion are many.
+ * Randomized runs of durable groups with slow disks. Any number of members can crash at
+ * any time, and any prefix of the pending writes can survive a crash. The simulator
+ * injects more kinds of faults, while these runs concentrate on the window between a
+ * write and its completion.
  */
 @Tag("slow")
 class DurableRunsTests {
@@ -128,7 +129,7 @@ class DurableRunsTests {
 			check(memberId);
 		}
 
-		/** All faults end, and the group does its work. */
+		/** Stop injecting faults and let the group converge. */
 		void heal() {
 			for (int memberId = 0; memberId < this.size; memberId++) {
 				if (this.replicas[memberId] == null) {
@@ -222,8 +223,8 @@ class DurableRunsTests {
 		}
 
 		/**
-		 * Loses, repeats and reorders.
-		 * @return the only member that may have got something
+		 * Deliver a packet, with random loss, duplication and reordering.
+		 * @return the only member that may have received a message
 		 */
 		private int deliverAny() {
 			if (this.packets.isEmpty()) {

@@ -5,7 +5,7 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
 /**
- * A service without state that answers with what it is given.
+ * A stateless service that echoes its input.
  */
 public interface EchoService extends StateMachine {
 

@@ -14,8 +14,8 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
 
 /**
- * Entries of view 0 by hand, whose time is their op-number, and the bounds of the tests
- * that use them.
+ * Factory methods for entries of view 0 whose timestamp equals their op-number, and the
+ * limits of the tests that use them.
  */
 public final class Entries {
 
@@ -47,7 +47,7 @@ public final class Entries {
 	}
 
 	/**
-	 * Options of a member that allows less than the others do.
+	 * Return options with lower limits than those of the other members.
 	 */
 	public static ReplicaOptions smallerOptions(int memberId) {
 		ReplicaOptions options = options(memberId);
@@ -73,7 +73,7 @@ public final class Entries {
 	}
 
 	/**
-	 * An entry of which only the place matters.
+	 * Create an entry for which only the viewstamp matters.
 	 */
 	public static Entry inView(long view, long opNumber) {
 		return new Entry(0, view, opNumber, opNumber, Operation.COMMAND, new UUID(0, 1), 1, opNumber, 0, new byte[8]);

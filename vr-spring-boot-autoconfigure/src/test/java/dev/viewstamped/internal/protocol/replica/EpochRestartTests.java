@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of durable replicas that crash while they go from one epoch to the next: members
- * 0, 1 and 2 become 0, 1 and 3 with op 2.
+ * Tests for durable replicas that crash during an epoch change. Op 2 changes the members
+ * from 0, 1 and 2 to 0, 1 and 3.
  */
 class EpochRestartTests {
 
@@ -150,9 +150,8 @@ class EpochRestartTests {
 		assertThat(backup.sent(PrepareOk.class)).allSatisfy((sent) -> assertThat(sent.header().epoch()).isOne());
 	}
 
-	/** A member that has executed the change, which is not durable yet. */
 	/**
-	 * A member that has restarted knows no more of the log than where the epoch began.
+	 * A restarted member knows nothing of the log before the start of the epoch.
 	 */
 	@Test
 	void historyThatTellsMoreReplacesOneThatBeginsTooLate() {

@@ -23,9 +23,9 @@ import static dev.viewstamped.internal.protocol.replica.Entries.register;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ClientRequests} that come through a backup: which of the two replicas
- * answers. Client A has session 1, client B session 2. With leases, the primary tells
- * nobody of a commit before it knows of it.
+ * Tests which replica replies to {@link ClientRequests} that a backup forwards. Client A
+ * has session 1 and client B has session 2. With leases, the primary does not announce a
+ * commit before it has seen the commit itself.
  */
 class ForwardedRequestsTests {
 
@@ -33,7 +33,7 @@ class ForwardedRequestsTests {
 
 	private static final UUID B = new UUID(0, 2);
 
-	/** As in the options of {@link Entries}. */
+	/** Matches the options in {@link Entries}. */
 	private static final int MAX_BATCH = 100;
 
 	private final LoneReplica primary = replica(0);
@@ -84,7 +84,7 @@ class ForwardedRequestsTests {
 	}
 
 	/**
-	 * Nor would it remember all that it is to answer.
+	 * The backup could not track all the requests that it has to reply to.
 	 */
 	@Test
 	void backupLeavesWhatIsBeyondItsOwnWindowToThePrimary() {
@@ -93,7 +93,7 @@ class ForwardedRequestsTests {
 	}
 
 	/**
-	 * Its session may begin with an entry that is not executed here yet.
+	 * The entry that opens the session may not be applied on this backup yet.
 	 */
 	@Test
 	void backupLeavesTheAnswerIfItDoesNotKnowTheSession() {
@@ -150,7 +150,7 @@ class ForwardedRequestsTests {
 	}
 
 	/**
-	 * A client that has sent most of its requests to the primary, and one to a backup.
+	 * The client sends one request to a backup and the others to the primary.
 	 */
 	@Test
 	void oneRequestThroughABackupLeavesTheOthersToThePrimary() {
@@ -198,7 +198,7 @@ class ForwardedRequestsTests {
 	}
 
 	/**
-	 * Clients at backups would go on without it.
+	 * Otherwise clients on the backups would run ahead of the primary.
 	 */
 	@Test
 	void backupsHearOfLittleMoreThanThePrimaryHasExecuted() {
@@ -215,7 +215,8 @@ class ForwardedRequestsTests {
 	}
 
 	/**
-	 * What the view began with may take long to execute, and nobody waits for it.
+	 * Applying the entries that the view started with can take a long time, and the
+	 * backups need not wait for that.
 	 */
 	@Test
 	void backupsHearOfAllThatTheViewBeganWith() {

@@ -13,9 +13,9 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees at a glance whether a step has changed anything in a replica that checkers look
- * at, so that they need not look again: most steps only take note of the time. Apart from
- * the replica's clock, which a report reads, too, nothing here changes the replica.
+ * Cheaply detects whether a step changed any replica state that the checkers inspect, so
+ * that they can skip the step. Most steps only advance the time. This class does not
+ * modify the replica, except that it reads the replica's clock, as a report does.
  */
 public final class Glance {
 
@@ -46,8 +46,8 @@ public final class Glance {
 	private @Nullable Object[] objectsBefore = new Object[OBJECTS];
 
 	/**
-	 * Begin to look at a replica.
-	 * @param replica the replica
+	 * Create a detector for the given replica.
+	 * @param replica the replica to observe
 	 */
 	public Glance(Replica replica) {
 		this.state = Inside.OfReplica.read(replica, "state", ReplicaState.class);
@@ -61,9 +61,9 @@ public final class Glance {
 	}
 
 	/**
-	 * Look at the replica after another step.
-	 * @return whether a report and its inside would tell a checker the same as after the
-	 * step before
+	 * Sample the replica after a step.
+	 * @return whether a checker would see the same report and internal state as after the
+	 * previous step
 	 */
 	public boolean isSame() {
 		this.state.readClock();
@@ -79,7 +79,7 @@ public final class Glance {
 			return false;
 		}
 		for (int i = 0; i < OBJECTS; i++) {
-			// What cannot change may be compared so
+			// These objects are immutable, so comparing identity is enough
 			if (this.objects[i] != this.objectsBefore[i]) {
 				return false;
 			}
@@ -88,8 +88,8 @@ public final class Glance {
 	}
 
 	/**
-	 * The report of the step that was looked at last.
-	 * @return what {@link Replica#report()} would have said then
+	 * Return the report for the most recently sampled step.
+	 * @return the report that {@link Replica#report()} would have returned at that step
 	 */
 	public ReplicaReport report() {
 		return this.reports.report(this.conditions.current());

@@ -26,49 +26,49 @@ import dev.viewstamped.internal.protocol.replica.view.DoViewChanges;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 /**
- * What a replica has and does not report: for checkers that must see all, as god does.
- * Nothing here changes the replica.
+ * A read-only view of the internal state that a replica does not report, for checkers
+ * that need global knowledge.
  */
 public interface Inside {
 
 	/**
-	 * Look into a replica.
+	 * Create a view of the given replica.
 	 * @param replica the replica
-	 * @return its inside, now and after each of its steps
+	 * @return a live view that reflects every subsequent step
 	 */
 	static Inside of(Replica replica) {
 		return new OfReplica(replica);
 	}
 
 	/**
-	 * The group that the replica belongs to.
-	 * @return its identity
+	 * Return the ID of the replica's group.
+	 * @return the group ID
 	 */
 	UUID groupId();
 
 	/**
-	 * The life of its member that the replica is.
+	 * Return the replica's incarnation number.
 	 * @return the incarnation
 	 */
 	long incarnation();
 
 	/**
-	 * The latest life of a member that the replica has heard of.
-	 * @param memberId the member
+	 * Return the latest incarnation of the given member that the replica knows of.
+	 * @param memberId the member ID
 	 * @return the incarnation
 	 */
 	long knownIncarnation(int memberId);
 
 	/**
-	 * The epoch that the replica is in, and whose log it has.
-	 * @return the number of its configuration
+	 * Return the replica's current epoch, whose log it holds.
+	 * @return the epoch number of its configuration
 	 */
 	long epoch();
 
 	/**
-	 * The members of the epoch that an entry begins, when it is executed.
+	 * Return the epoch that starts when the given entry is applied.
 	 * @param entry an entry that ends an epoch
-	 * @return the epoch and its members
+	 * @return the next epoch and its members
 	 */
 	static NextEpoch nextEpoch(Entry entry) {
 		MembershipPayload.Change change = MembershipPayload.Change.decode(entry.payload());
@@ -76,9 +76,9 @@ public interface Inside {
 	}
 
 	/**
-	 * What an entry holds that begins an epoch.
-	 * @param next the epoch
-	 * @param replaced the members before
+	 * Encode the payload of an entry that starts an epoch.
+	 * @param next the new epoch
+	 * @param replaced the previous configuration
 	 * @return the payload
 	 */
 	static byte[] payload(NextEpoch next, Configuration replaced) {
@@ -87,8 +87,8 @@ public interface Inside {
 	}
 
 	/**
-	 * The payload of an entry with which a group goes on to newer versions.
-	 * @param next the versions
+	 * Encode the payload of an entry that upgrades the group to newer versions.
+	 * @param next the new versions
 	 * @return the payload
 	 */
 	static byte[] payload(Versions next) {
@@ -96,7 +96,7 @@ public interface Inside {
 	}
 
 	/**
-	 * The versions that a group goes on to with an entry.
+	 * Return the versions to which the given entry upgrades the group.
 	 * @param entry the entry
 	 * @return the versions
 	 */
@@ -105,7 +105,8 @@ public interface Inside {
 	}
 
 	/**
-	 * The versions that a group had agreed on where a checkpoint was taken.
+	 * Return the versions that the group had agreed on when the given checkpoint was
+	 * taken.
 	 * @param checkpoint the checkpoint
 	 * @return the versions
 	 */
@@ -115,43 +116,46 @@ public interface Inside {
 	}
 
 	/**
-	 * An epoch that an entry begins.
+	 * An epoch started by a log entry.
 	 *
-	 * @param configuration its members
-	 * @param incarnations the lives of them that may enter it without recovery
+	 * @param configuration the members of the epoch
+	 * @param incarnations the member incarnations that may enter the epoch without
+	 * recovery
 	 */
 	public record NextEpoch(Configuration configuration, List<Long> incarnations) {
 
 	}
 
 	/**
-	 * The view of that epoch whose log the replica has.
-	 * @return the last view in which it was normal
+	 * Return the view of the current epoch whose log the replica holds.
+	 * @return the last view in which the replica had normal status
 	 */
 	long lastNormalView();
 
 	/**
-	 * Length of the log.
+	 * Return the length of the log.
 	 * @return the last op-number
 	 */
 	long opNumber();
 
 	/**
-	 * The last entry that is no longer in the log, because a checkpoint has its effects.
-	 * @return its op-number, 0 if the log is whole
+	 * Return the op-number of the last entry that was removed from the log because a
+	 * checkpoint covers it.
+	 * @return the op-number, or 0 if the log is complete
 	 */
 	long baseOpNumber();
 
 	/**
-	 * An entry of the log.
-	 * @param opNumber from the one after {@link #baseOpNumber()} to the last op-number
+	 * Return the log entry with the given op-number.
+	 * @param opNumber an op-number greater than {@link #baseOpNumber()}, up to the last
+	 * op-number
 	 * @return the entry
 	 */
 	Entry entry(long opNumber);
 
 	/**
-	 * The identity of an entry, also of one that is no longer in the log.
-	 * @param opNumber from 1 to the last op-number
+	 * Return the viewstamp of an entry, even if the entry is no longer in the log.
+	 * @param opNumber an op-number from 1 to the last op-number
 	 * @return the viewstamp
 	 */
 	default Viewstamp viewstamp(long opNumber) {
@@ -159,42 +163,42 @@ public interface Inside {
 	}
 
 	/**
-	 * The commands that are in the log and not applied.
-	 * @return their entries
+	 * Return the commands in the log that are not applied yet.
+	 * @return the command entries
 	 */
 	default List<Entry> unappliedCommands() {
 		return List.of();
 	}
 
 	/**
-	 * The viewstamps of the log.
-	 * @return a copy
+	 * Return the viewstamps of the log.
+	 * @return a copy of the history
 	 */
 	History history();
 
 	/**
-	 * The client table in one number: sessions, what of them is finished, and the stored
-	 * replies.
-	 * @return the number
+	 * Return a digest of the client table that covers the sessions, their finished
+	 * requests and the cached replies.
+	 * @return the digest
 	 */
 	long clientTableDigest();
 
 	/**
-	 * Whether the replica reads on a lease now.
-	 * @return {@code true} if it does
+	 * Return whether the replica currently holds a read lease.
+	 * @return {@code true} if it holds a lease
 	 */
 	default boolean hasLease() {
 		return false;
 	}
 
 	/**
-	 * All that a message may change, apart from when somebody was heard.
-	 * @return values to compare
+	 * Return all variables that a message can change, except for the last-contact times.
+	 * @return the values to compare
 	 */
 	List<Object> variables();
 
 	/**
-	 * Reads private fields.
+	 * An implementation that reads private fields by reflection.
 	 */
 	public final class OfReplica implements Inside {
 
@@ -290,7 +294,7 @@ public interface Inside {
 		public long clientTableDigest() {
 			long digest = 0;
 			for (ClientTableEntry session : this.sessions.values()) {
-				// A sum does not depend on the order of the map
+				// A sum is independent of the map's iteration order
 				digest += digest(session);
 			}
 			return digest;

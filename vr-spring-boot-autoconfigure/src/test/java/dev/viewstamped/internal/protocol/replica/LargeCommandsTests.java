@@ -13,7 +13,10 @@ class LargeCommandsTests {
 
 	private static final int LARGE = 64 * 1024;
 
-	/** The bound of uncommitted entries, and the allowance, in large commands. */
+	/**
+	 * The limit on uncommitted entries, and the throttling allowance, as a number of
+	 * large commands.
+	 */
 	private static final int ALLOWED = 10;
 
 	private final CheckpointedGroup group = new CheckpointedGroup(3, 1 << 16, 0, 4L * ALLOWED * LARGE).formed();

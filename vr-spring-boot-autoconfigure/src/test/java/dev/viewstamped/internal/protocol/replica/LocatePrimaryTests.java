@@ -12,7 +12,7 @@ import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANO
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What replicas say of where the primary is.
+ * Tests how replicas respond to requests to locate the primary.
  */
 class LocatePrimaryTests {
 

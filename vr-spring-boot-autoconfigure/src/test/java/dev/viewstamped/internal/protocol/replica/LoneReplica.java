@@ -38,8 +38,8 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
 /**
- * What a replica has to take requests and to execute its log, normal in view 0, where
- * member 0 is primary. The test is the rest of the group.
+ * The components that a replica needs to accept requests and apply its log, in normal
+ * status in view 0, where member 0 is the primary. The test plays the rest of the group.
  */
 public final class LoneReplica implements Network, Time, StateMachine {
 
@@ -51,10 +51,10 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	public final List<PeerMessage> sent = new ArrayList<>();
 
-	/** Who was sent a message last. */
+	/** The recipient of the last message. */
 	public int lastReceiver = -1;
 
-	/** How many commands had been executed whenever messages were let go. */
+	/** The number of commands that had been applied at each network flush. */
 	public final List<Integer> executedAtFlush = new ArrayList<>();
 
 	public final List<String> executed = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	public long wallClockNanos;
 
-	/** How long each command takes. */
+	/** The simulated duration of each command. */
 	public long nanosPerCommand;
 
 	private long monotonicNanos;
@@ -121,7 +121,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	}
 
 	/**
-	 * Entries come into the log; their clients are known.
+	 * Append entries to the log and register reply routes for their clients.
 	 */
 	public void append(Entry... entries) {
 		for (Entry entry : entries) {
@@ -131,7 +131,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	}
 
 	/**
-	 * All that is in the log is committed and executed.
+	 * Commit and apply all entries in the log.
 	 */
 	public void executeAll() {
 		this.state.commit(this.state.log().opNumber());

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How long a group is without a primary does not depend on how long its log is: what
- * travels in a view change is a history (§5.3).
+ * Tests that failover time does not depend on the length of the log, because a view
+ * change transfers only a history (§5.3).
  */
 class LongLogTests {
 
@@ -21,7 +21,7 @@ class LongLogTests {
 
 	private static final int MOST_TICKS = 1000;
 
-	/** Commands that a client has under way together. */
+	/** The number of commands that the client has in flight. */
 	private static final int WINDOW = DirectGroup.CLIENT_WINDOW / 2;
 
 	private final DirectGroup group = new DirectGroup();
@@ -29,13 +29,13 @@ class LongLogTests {
 	@Test
 	void viewChangeWithManyEntriesTakesAsLongAsWithFew() {
 		int ticks = ticksWithoutAnswer(WINDOW);
-		// The heartbeat before may have been a tick later
+		// The last heartbeat may have been sent one tick later
 		assertThat(new LongLogTests().ticksWithoutAnswer(100_000)).isBetween(ticks - 1, ticks + 1);
 	}
 
 	/**
-	 * Execute commands, and stop the primary.
-	 * @return the time until the next one has answered a new command
+	 * Execute the given number of commands, then pause the primary.
+	 * @return the number of ticks until the new primary replies to a new command
 	 */
 	private int ticksWithoutAnswer(int commands) {
 		for (int member = 0; member < 3; member++) {

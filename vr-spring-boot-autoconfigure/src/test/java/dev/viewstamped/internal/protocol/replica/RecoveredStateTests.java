@@ -20,7 +20,7 @@ import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANO
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A replica that has recovered a long log and has not executed it yet.
+ * Tests for a replica that has recovered a long log but not yet applied it.
  */
 class RecoveredStateTests {
 

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A storage that records its calls, makes them durable when the test says so, and tells
- * what a crash would leave.
+ * A {@link Storage} that records its calls, makes writes durable on demand, and can
+ * simulate a crash.
  */
 public final class ScriptedStorage implements Storage {
 
@@ -39,7 +39,7 @@ public final class ScriptedStorage implements Storage {
 
 	private int completed;
 
-	/** A disk with nothing on it. */
+	/** Create an empty disk. */
 	public ScriptedStorage() {
 		this.found = null;
 		this.lost = null;
@@ -50,12 +50,12 @@ public final class ScriptedStorage implements Storage {
 		this.lost = lost;
 	}
 
-	/** A disk with something on it that cannot be trusted. */
+	/** Create a disk whose contents cannot be trusted. */
 	static ScriptedStorage lost(String what) {
 		return new ScriptedStorage(what);
 	}
 
-	/** A disk with what an earlier process has left. */
+	/** Create a disk with the state left by an earlier process. */
 	public ScriptedStorage(StoredState found) {
 		this.found = found;
 		this.lost = null;
@@ -65,8 +65,8 @@ public final class ScriptedStorage implements Storage {
 	}
 
 	/**
-	 * Make durable what was handed over until the next flush that is not yet.
-	 * @return the number of the flush
+	 * Complete the oldest pending flush, making its writes durable.
+	 * @return the sequence number of the flush
 	 */
 	public long complete() {
 		this.flushes.get(this.completed).forEach((write) -> write.effect().run());
@@ -74,8 +74,8 @@ public final class ScriptedStorage implements Storage {
 	}
 
 	/**
-	 * Make durable all that was handed over, also what no flush has asked for yet.
-	 * @return the number that the next flush is going to have
+	 * Make all submitted writes durable, including those that no flush covers yet.
+	 * @return the sequence number that the next flush will have
 	 */
 	long completeAhead() {
 		this.flushes.add(List.copyOf(this.unflushed));
@@ -91,9 +91,9 @@ public final class ScriptedStorage implements Storage {
 	}
 
 	/**
-	 * What the next process finds if of the writes that were not durable a part is there
-	 * too.
-	 * @param luck how many of them at most
+	 * Simulate a crash that some of the pending writes survive, and return the disk that
+	 * the next process finds.
+	 * @param luck the maximum number of pending writes that survive
 	 */
 	ScriptedStorage crash(int luck) {
 		List<Write> rest = new ArrayList<>();
@@ -104,7 +104,8 @@ public final class ScriptedStorage implements Storage {
 	}
 
 	/**
-	 * What the next process finds: all that was durable, and nothing else.
+	 * Simulate a crash that only durable writes survive, and return the disk that the
+	 * next process finds.
 	 */
 	ScriptedStorage crash() {
 		PersistentState left = this.promises;

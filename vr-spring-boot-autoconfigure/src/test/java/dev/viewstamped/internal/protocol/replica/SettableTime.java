@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.replica;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 
 /**
- * Clocks that a test sets.
+ * A {@link Time} that the test sets manually.
  */
 public class SettableTime implements Time {
 

@@ -121,8 +121,8 @@ class StandbyTests {
 	}
 
 	/**
-	 * What an earlier process at the address has asked for may come to the primary after
-	 * the later process was taken in.
+	 * A join request from an earlier process at the same address can reach the primary
+	 * after the later process was admitted.
 	 */
 	@Test
 	void standbyOfWhichALaterEpochListsAnotherLifeGivesUp() {
@@ -147,7 +147,7 @@ class StandbyTests {
 	void standbyWhosePlaceIsTakenGivesUp() {
 		this.group.join(3, 0);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
-		// Nobody hears it, but it hears
+		// The standby receives messages, but its own messages are lost
 		this.group.letPass((from, to, message) -> from != 3);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID later = new UUID(9, 9);
@@ -159,7 +159,7 @@ class StandbyTests {
 	}
 
 	/**
-	 * An earlier process at the address had asked for a place and died.
+	 * An earlier process at the same address sent a join request and then died.
 	 */
 	@Test
 	void requestThatComesLateDoesNotTakeThePlaceOfALaterProcess() {
@@ -183,7 +183,7 @@ class StandbyTests {
 	}
 
 	/**
-	 * The process that is the standby at the address with an id.
+	 * Return the process ID of the standby at the address with the given number.
 	 */
 	private UUID standbyAt(int id) {
 		return Objects.requireNonNull(this.group.locate(0).location().membership().standbyAt("h" + id + ":1")).boot();
@@ -216,7 +216,7 @@ class StandbyTests {
 	}
 
 	/**
-	 * Have a newcomer ask for a place once, and never begin.
+	 * Send a single join request for a process that never starts.
 	 */
 	private void ask(int id) {
 		UUID boot = new UUID(9, id);

@@ -13,8 +13,8 @@ import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANO
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for two processes of one member, the earlier of which goes on after the later one
- * has recovered.
+ * Tests for two processes of the same member, where the earlier one resumes after the
+ * later one has recovered.
  */
 class SupersededLifeTests {
 
@@ -47,7 +47,8 @@ class SupersededLifeTests {
 	}
 
 	/**
-	 * With the primary it would take itself for a quorum of three, and answer clients.
+	 * Otherwise it would count itself and the primary as a quorum in a group of three,
+	 * and reply to clients.
 	 */
 	@Test
 	void earlierLifeThatOnlyHearsCommitsNothing() {

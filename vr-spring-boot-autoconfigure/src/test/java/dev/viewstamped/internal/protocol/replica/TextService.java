@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.state.StateMap;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 
 /**
- * A service with one map of texts, whose commands are {@code key=value}. Those with the
- * key {@value #NEW} came with release {@value #NEW_RELEASE}.
+ * A service with a single map of strings and commands of the form {@code key=value}.
+ * Commands with the key {@value #NEW} were introduced in release {@value #NEW_RELEASE}.
  */
 public class TextService implements StateMachine {
 
@@ -38,7 +38,7 @@ public class TextService implements StateMachine {
 	}
 
 	/**
-	 * How often the state was replaced by that of a checkpoint.
+	 * Return how many times the state was restored from a checkpoint.
 	 */
 	public int restored() {
 		return this.restored;

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Processes with replicas in memory mode, without a simulator: messages take one tick,
- * and those that a test does not let pass are lost.
+ * A set of in-memory replicas that runs without the simulator. Each message takes one
+ * tick, and messages that the test filters out are lost.
  */
 public class TickedProcesses {
 
@@ -34,7 +34,7 @@ public class TickedProcesses {
 	public static final long TICK_NANOS = 1_000_000;
 
 	/**
-	 * Says which messages arrive.
+	 * Decides which messages are delivered.
 	 */
 	public interface Filter {
 
@@ -55,14 +55,14 @@ public class TickedProcesses {
 	private int boots;
 
 	/**
-	 * Number of the next process.
+	 * Return the number of the next process.
 	 */
 	final int nextBoot() {
 		return ++this.boots;
 	}
 
 	/**
-	 * Answers that clients and operators got.
+	 * Return the replies sent to clients and operators.
 	 */
 	final List<ClientMessage> replies() {
 		return this.replies;
@@ -133,7 +133,7 @@ public class TickedProcesses {
 	}
 
 	/**
-	 * Whether a replica has executed all that the primary has committed.
+	 * Return whether the replica has applied every entry that the primary committed.
 	 */
 	public final boolean hasCaughtUp(int id) {
 		return report(id).executedNumber() == report(primary()).commitNumber()
@@ -208,9 +208,6 @@ public class TickedProcesses {
 		return text.toString();
 	}
 
-	/**
-	 * A process.
-	 */
 	private final class Process implements Network, Time {
 
 		private final int id;

@@ -15,7 +15,7 @@ import static dev.viewstamped.internal.protocol.state.Entries.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link CheckpointAssembly}.
+ * Tests for {@link CheckpointAssembly}.
  */
 class CheckpointAssemblyTests {
 

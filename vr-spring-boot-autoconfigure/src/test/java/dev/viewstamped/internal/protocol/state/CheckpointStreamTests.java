@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests of {@link CheckpointStream}.
+ * Tests for {@link CheckpointStream}.
  */
 @Tag("slow")
 class CheckpointStreamTests {

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests of {@link Checkpoint} and {@link Snapshot}.
+ * Tests for {@link Checkpoint} and {@link Snapshot}.
  */
 class CheckpointTests {
 

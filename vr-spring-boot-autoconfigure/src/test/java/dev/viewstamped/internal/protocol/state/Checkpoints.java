@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.state.CheckpointAssembly.MissingPages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Sends checkpoints on their ways.
+ * Test utilities that serialize and transfer checkpoints.
  */
 final class Checkpoints {
 
@@ -29,7 +29,8 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Fetch a checkpoint.
+	 * Transfer a checkpoint page by page, reusing the pages of the given local
+	 * checkpoints.
 	 */
 	static Checkpoint fetched(Checkpoint checkpoint, List<Checkpoint> atHand) {
 		CheckpointAssembly assembly = new CheckpointAssembly(checkpoint.digest(), atHand, null);
@@ -38,8 +39,8 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Fetch pages until there are enough or all.
-	 * @return the number of pages that came
+	 * Fetch pages until the limit is reached or the assembly is complete.
+	 * @return the number of pages fetched
 	 */
 	static int fetch(Checkpoint from, CheckpointAssembly to, int most) {
 		int pages = 0;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import dev.viewstamped.Viewstamp;
 
 /**
- * Fills maps for tests.
+ * Test utilities that populate maps.
  */
 final class Entries {
 
@@ -21,7 +21,7 @@ final class Entries {
 	}
 
 	/**
-	 * A state with one map whose entries take some hundred bytes each.
+	 * Create a state with one map whose entries are a little over 100 bytes each.
 	 */
 	static StateMaps maps(int entries) {
 		StateMaps maps = new StateMaps();

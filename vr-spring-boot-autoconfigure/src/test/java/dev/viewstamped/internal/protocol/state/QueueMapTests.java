@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Maps whose first entries are removed, as those of a queue or of orders that are done,
- * and that have such a key again later.
+ * Tests for maps that are used like a queue: the first entries are removed, and one of
+ * the removed keys is inserted again later.
  */
 @Tag("slow")
 class QueueMapTests {

@@ -15,9 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Makes random changes to two states at once. One of them is only changed; of the other
- * one snapshots and checkpoints are taken, written, read, fetched and restored in
- * between. Both must have the entries of a {@link TreeMap}, and the same pages.
+ * Applies the same random changes to two states. One state only receives the changes.
+ * Between changes, the other is also snapshotted, checkpointed, serialized, transferred
+ * and restored. Both must have the same entries as a {@link TreeMap}, and identical
+ * pages.
  */
 @Tag("slow")
 class RandomHistoryTests {
@@ -64,7 +65,7 @@ class RandomHistoryTests {
 		}
 	}
 
-	/** None of this changes anything. */
+	/** Perform a random operation that must not affect the contents. */
 	private void use(Random random) throws IOException {
 		switch (random.nextInt(6)) {
 			case 0 -> this.other.map("m").share();
@@ -111,7 +112,7 @@ class RandomHistoryTests {
 		assertThat(cursor.next()).isFalse();
 	}
 
-	/** Keys of several lengths, of which some begin like others. */
+	/** Generate keys of varying length, some of which share a prefix. */
 	private static byte[] key(Random random, int keys) {
 		int number = random.nextInt(keys);
 		byte[] key = new byte[number % 5 + ((number % 50 == 0) ? 300 : 0)];

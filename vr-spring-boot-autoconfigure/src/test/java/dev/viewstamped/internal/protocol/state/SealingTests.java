@@ -8,7 +8,8 @@ import static dev.viewstamped.internal.protocol.state.Entries.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The steps in which another thread seals a leaf, with reads and changes between them.
+ * Tests reads and writes that interleave with the steps in which another thread seals a
+ * leaf.
  */
 class SealingTests {
 
@@ -59,7 +60,7 @@ class SealingTests {
 		assertThat(cursor.value()).isEqualTo(bytes("changed"));
 	}
 
-	/** What the leaf becomes. */
+	/** Return the bytes of the leaf after sealing. */
 	private static byte[] sealed() {
 		StateMap equal = Entries.maps(20).map("m");
 		change(equal);

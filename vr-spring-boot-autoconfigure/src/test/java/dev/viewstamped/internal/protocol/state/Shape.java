@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks that a tree of pages is a B+tree, and its pages as large as they may be.
+ * Verifies that a page tree is a valid B+tree and that no page exceeds the size limit.
  */
 final class Shape {
 
@@ -18,7 +18,9 @@ final class Shape {
 		assertThat(check(tree.root(), null, null)).isEqualTo(tree.size());
 	}
 
-	/** The number of entries below a page, all of which must lie between two keys. */
+	/**
+	 * Count the entries below a page, verifying that they all lie between the given keys.
+	 */
 	private static long check(Page page, byte @Nullable [] from, byte @Nullable [] to) {
 		assertThat(page.isTooLarge()).isFalse();
 		int width = page.width();

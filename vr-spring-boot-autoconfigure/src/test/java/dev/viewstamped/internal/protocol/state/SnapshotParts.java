@@ -4,7 +4,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Takes snapshots apart, and puts them together.
+ * Test utilities that split and merge snapshots.
  */
 public final class SnapshotParts {
 
@@ -12,10 +12,10 @@ public final class SnapshotParts {
 	}
 
 	/**
-	 * Some maps of a snapshot.
+	 * Extract some of the maps of a snapshot.
 	 * @param snapshot the snapshot
-	 * @param names the names of these maps
-	 * @return a snapshot of them
+	 * @param names selects the maps by name
+	 * @return a snapshot of the selected maps
 	 */
 	public static Snapshot part(Snapshot snapshot, Predicate<String> names) {
 		TreeMap<String, PageTree> maps = new TreeMap<>();
@@ -24,10 +24,10 @@ public final class SnapshotParts {
 	}
 
 	/**
-	 * The maps of two snapshots, which have none in common.
-	 * @param first a snapshot
-	 * @param second another one
-	 * @return a snapshot of both
+	 * Merge two snapshots that have no map in common.
+	 * @param first the first snapshot
+	 * @param second the second snapshot
+	 * @return a snapshot with the maps of both
 	 */
 	public static Snapshot union(Snapshot first, Snapshot second) {
 		TreeMap<String, PageTree> maps = new TreeMap<>();

@@ -13,7 +13,7 @@ import static dev.viewstamped.internal.protocol.state.Entries.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link StateMaps}.
+ * Tests for {@link StateMaps}.
  */
 class StateMapsTests {
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link WriteSetWriter}; what is written is read in the tests of maps.
+ * Tests for {@link WriteSetWriter}. The map tests cover reading its output.
  */
 class WriteSetWriterTests {
 

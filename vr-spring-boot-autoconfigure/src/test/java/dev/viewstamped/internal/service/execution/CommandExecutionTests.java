@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What handlers as Spring developers write them may do: each of these once lost or
- * corrupted acknowledged data.
+ * Tests coding patterns that Spring developers commonly use in handlers. Each of them
+ * once lost or corrupted acknowledged data.
  */
 class CommandExecutionTests {
 
@@ -206,7 +206,7 @@ class CommandExecutionTests {
 	}
 
 	/**
-	 * Carts, written without a thought of other copies.
+	 * A cart service written without any regard for replication.
 	 */
 	static class Carts {
 

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Values whose classes come from the real Lombok and Kotlin compilers.
+ * Tests for values whose classes are produced by the real Lombok and Kotlin compilers.
  */
 @Tag("slow")
 @SuppressWarnings("NullAway")

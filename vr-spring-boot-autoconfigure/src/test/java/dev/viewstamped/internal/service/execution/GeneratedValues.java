@@ -81,9 +81,9 @@ import org.springframework.util.ReflectionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Generates nested types and their values from a seed, and verifies that each value is
- * either refused with a path or indistinguishable after a round trip. It compares by
- * using both objects, independently of {@link RoundTripCheck}.
+ * Generates nested types and values from a seed, and verifies that each value is either
+ * rejected with a path or indistinguishable after a round trip. The comparison exercises
+ * both objects and is independent of {@link RoundTripCheck}.
  */
 @SuppressWarnings({ "NullAway", "unchecked", "rawtypes" })
 final class GeneratedValues {
@@ -185,8 +185,8 @@ final class GeneratedValues {
 
 	/**
 	 * Verify one value for each seed.
-	 * @param holders generic classes with a field {@code content} and a constructor that
-	 * takes it
+	 * @param holders generic classes that have a {@code content} field and a constructor
+	 * that sets it
 	 */
 	static void verify(int seeds, Purpose purpose, List<Class<?>> holders) {
 		int refused = 0;
@@ -336,7 +336,10 @@ final class GeneratedValues {
 		});
 	}
 
-	/** Modify both containers alike, and compare the outcome and the resulting order. */
+	/**
+	 * Apply the same modification to both containers, and compare the outcome and the
+	 * resulting order.
+	 */
 	private <C> void assertSameUse(C original, C copy, Class<?> declared, Function<C, Object> modification,
 			Function<C, Object> order) {
 		if (this.purpose == Purpose.READ) {
@@ -350,7 +353,7 @@ final class GeneratedValues {
 			return;
 		}
 		assertThat(modification.apply(copy)).isEqualTo(outcome);
-		// The exception that the guide documents
+		// The guide documents this exception
 		boolean enumsBehindInterface = declared.isInterface() && (original instanceof EnumSet != copy instanceof EnumSet
 				|| original instanceof EnumMap != copy instanceof EnumMap);
 		if (isOrdered(original) && !enumsBehindInterface) {

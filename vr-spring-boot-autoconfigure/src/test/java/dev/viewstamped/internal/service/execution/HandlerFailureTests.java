@@ -15,20 +15,25 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Handlers that fail in unusual ways: that must not reach the replica.
+ * Tests that unusual handler failures do not propagate to the replica.
  */
 class HandlerFailureTests {
 
 	private final ServiceReplica copy = new ServiceReplica(Shop::new);
 
-	/** What execute throws stops the replica, and the client asks the next one. */
+	/**
+	 * An exception from execute would stop the replica, and the client would then retry
+	 * on the next one.
+	 */
 	@Test
 	void exceptionWithoutAReadableMessageIsAResult() {
 		byte[] payload = this.copy.execute(1, new Break());
 		assertThat(payload).isNotEmpty();
 	}
 
-	/** The role was lost, or the time was up, before a thread had begun. */
+	/**
+	 * The primary stepped down, or the command timed out, before a thread picked it up.
+	 */
 	@Test
 	void commandThatWasGivenUpDoesNotBegin() {
 		Shop.last = null;
@@ -39,7 +44,10 @@ class HandlerFailureTests {
 		assertThat(Shop.last).isNull();
 	}
 
-	/** On the loop, which would never sleep again. */
+	/**
+	 * The handler runs on the event loop, which could never block again with the
+	 * interrupt flag set.
+	 */
 	@Test
 	void interruptionThatAHandlerLeavesBehindIsCleared() {
 		this.copy.execute(1, new Interrupt());

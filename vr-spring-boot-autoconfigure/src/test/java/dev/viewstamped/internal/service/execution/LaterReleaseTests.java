@@ -21,8 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What a later release has written, and the one before cannot read: an error there that
- * says so, and never a missing entry.
+ * Tests data that a later release wrote and the previous release cannot read. The
+ * previous release must report a clear error and never treat the entry as missing.
  */
 class LaterReleaseTests {
 
@@ -138,7 +138,7 @@ class LaterReleaseTests {
 	}
 
 	/**
-	 * The queries of both releases.
+	 * The queries that both releases share.
 	 */
 	abstract static class Orders<S, O> {
 

@@ -9,9 +9,9 @@ import dev.viewstamped.internal.service.execution.ValueUpdateTests.Item;
 import org.junit.jupiter.api.Test;
 
 /**
- * Elements of a list in a value have no identity: those that a command has moved or
- * changed are found by what they are equal to, or by their neighbours, so that they keep
- * the members that only a later release knows.
+ * Tests that list elements retain the properties that only a later release knows.
+ * Elements have no identity, so moved or modified elements are matched by equality or by
+ * their neighbors.
  */
 class ListUpdateTests {
 
@@ -25,19 +25,19 @@ class ListUpdateTests {
 		assertItems("a1 b2 c3", (items) -> items.add(1, new Item("x", 0)), "a1 x b2 c3");
 		assertItems("a1 b2 c3", (items) -> items.remove(0), "b2 c3");
 		assertItems("a1 a2", (items) -> items.add(new Item("a", 0)), "a1 a2 a");
-		// Removed here, and another one added there
+		// One removed, and another added at a different position
 		assertItems("a1 b2 c3", (items) -> {
 			items.remove(0);
 			items.add(new Item("x", 0));
 		}, "b2 c3 x");
-		// Changed between the same neighbours, while others come and go
+		// Changed between the same neighbors, while others are added and removed
 		assertItems("a1 b2 c3 d4", (items) -> {
 			items.set(1, new Item("x", 0));
 			items.remove(3);
 			items.add(new Item("y", 0));
 			items.add(new Item("z", 0));
 		}, "a1 x2 c3 y z");
-		// Nobody can tell which of them is b
+		// Either new element could be b
 		assertItems("a1 b2 c3", (items) -> {
 			items.set(1, new Item("x", 0));
 			items.add(1, new Item("y", 0));
@@ -45,7 +45,7 @@ class ListUpdateTests {
 	}
 
 	/**
-	 * Items are written as their name and the number that a later release has given them.
+	 * Each item is given as its name, followed by the number that a later release added.
 	 */
 	private static void assertItems(String before, Consumer<List<Item>> change, String after) {
 		ValueUpdateTests.assertUpdate(Cart.class, items(before), (cart) -> {

@@ -15,8 +15,9 @@ import dev.viewstamped.VrOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link VrOperations} that calls copies of a service on the caller's thread. The first
- * copy executes commands, and all apply them. The group's time begins at the Unix epoch.
+ * A {@link VrOperations} that calls service replicas on the caller's thread. The first
+ * replica executes commands, and all replicas apply them. Replicated time starts at the
+ * Unix epoch.
  */
 @SuppressWarnings("NullAway")
 public final class LocalOperations implements VrOperations {
@@ -33,21 +34,22 @@ public final class LocalOperations implements VrOperations {
 	}
 
 	/**
-	 * Let the group's time pass.
+	 * Advance replicated time.
 	 */
 	public void pass(Duration time) {
 		this.opNumber += time.toNanos() / 1000;
 	}
 
 	/**
-	 * Have another copy answer queries.
+	 * Route subsequent queries to the given replica.
 	 */
 	public void ask(ServiceReplica copy) {
 		this.asked = copy;
 	}
 
 	/**
-	 * Add a copy that takes the state of the first one, as after a restart.
+	 * Add a replica that restores the state of the first one, as it would after a
+	 * restart.
 	 */
 	public void add(ServiceReplica copy) {
 		this.copies.add(copy);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two releases of an application in one group, as during each rolling deployment.
+ * Tests two releases of an application in one group, as in every rolling upgrade.
  */
 class ReleaseTests {
 
@@ -92,7 +92,7 @@ class ReleaseTests {
 	}
 
 	/**
-	 * Stores names in the way of its release.
+	 * Stores names in a format that depends on the release.
 	 */
 	static class Names {
 
@@ -202,7 +202,7 @@ class ReleaseTests {
 	}
 
 	/**
-	 * The release that also knows their email addresses, and what an address is for.
+	 * The release that adds an email address and the kind of each address.
 	 */
 	static class NewCustomers {
 

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Copies of a service that apply the same entries. Any of them can be the primary, and
- * any can run another release. After each command all have the same state, byte for byte.
+ * A group of service replicas that apply the same entries. Any replica can be the
+ * primary, and each can run a different release. After every command, their states are
+ * identical byte for byte.
  */
 public final class ServiceGroup {
 
@@ -25,17 +26,18 @@ public final class ServiceGroup {
 	private long opNumber;
 
 	/**
-	 * Create a group of two copies without state.
-	 * @param release creates the bean with the handlers
+	 * Create a group of two empty replicas.
+	 * @param release a factory for the handler bean
 	 */
 	public ServiceGroup(Function<ReplicatedState, Object> release) {
 		this(release, release);
 	}
 
 	/**
-	 * Create a group of two copies without state.
-	 * @param first creates the bean of the first copy, which is the primary
-	 * @param second creates the bean of the second copy
+	 * Create a group of two empty replicas.
+	 * @param first a factory for the handler bean of the first replica, which is the
+	 * primary
+	 * @param second a factory for the handler bean of the second replica
 	 */
 	ServiceGroup(Function<ReplicatedState, Object> first, Function<ReplicatedState, Object> second) {
 		this.copies.add(new ServiceReplica(first));
@@ -43,7 +45,7 @@ public final class ServiceGroup {
 	}
 
 	/**
-	 * Let a copy execute the commands from now on.
+	 * Make the given replica execute subsequent commands.
 	 */
 	void makePrimary(int copy) {
 		copy(copy).service().forgetAppended();
@@ -51,8 +53,8 @@ public final class ServiceGroup {
 	}
 
 	/**
-	 * Restart a copy, which takes the state of another one.
-	 * @param release creates the bean with the handlers
+	 * Restart a replica and restore its state from the other one.
+	 * @param release a factory for the handler bean
 	 */
 	void restart(int copy, Function<ReplicatedState, Object> release) {
 		Snapshot state = copy(1 - copy).checkpoint().snapshot();
@@ -61,7 +63,7 @@ public final class ServiceGroup {
 	}
 
 	/**
-	 * Let time pass, a microsecond for each op-number.
+	 * Advance time by one microsecond per op-number.
 	 */
 	void pass(long opNumbers) {
 		this.opNumber += opNumbers;
@@ -77,7 +79,7 @@ public final class ServiceGroup {
 	}
 
 	/**
-	 * Execute a command as clients send it.
+	 * Execute a command in the encoded form that clients send.
 	 * @return the reply for the client
 	 */
 	byte[] execute(byte[] command) {
@@ -89,7 +91,7 @@ public final class ServiceGroup {
 	}
 
 	/**
-	 * Ask all copies, which must answer alike.
+	 * Run a query on all replicas and verify that the results are equal.
 	 */
 	<R> @Nullable R query(Query<R> query) {
 		R answer = copy(0).query(query);

@@ -30,8 +30,8 @@ import dev.viewstamped.internal.service.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a service with a bean of its own, without a replica: a test is the
- * protocol.
+ * The service layer of one replica, with its own handler bean. The test plays the role of
+ * the protocol.
  */
 public final class ServiceReplica {
 
@@ -47,7 +47,9 @@ public final class ServiceReplica {
 
 	private Viewstamp last = Viewstamp.ZERO;
 
-	/** Whether another copy runs a newer release, and is about to become the primary. */
+	/**
+	 * Whether another replica runs a newer release and is about to become the primary.
+	 */
 	boolean newerElsewhere;
 
 	/** The protocol version that the group has agreed on. */
@@ -56,24 +58,27 @@ public final class ServiceReplica {
 	/** The state quota of the group. */
 	public long quotaBytes = Long.MAX_VALUE;
 
-	/** Added to the time of commands, which is a microsecond for each op-number. */
+	/**
+	 * An offset added to command timestamps, which otherwise advance by one microsecond
+	 * per op-number.
+	 */
 	public long clockOffsetNanos;
 
 	/** How often the service has asked for a restart of the process. */
 	public final AtomicInteger fatalErrors = new AtomicInteger();
 
 	/**
-	 * Create a copy.
-	 * @param release creates the bean with the handlers
+	 * Create a replica.
+	 * @param release a factory for the handler bean
 	 */
 	public ServiceReplica(Function<ReplicatedState, Object> release) {
 		this(release, new AtomicLong()::incrementAndGet);
 	}
 
 	/**
-	 * Create a copy with a clock.
-	 * @param release creates the bean with the handlers
-	 * @param nanoTime the clock that says how long handlers take
+	 * Create a replica with a custom clock.
+	 * @param release a factory for the handler bean
+	 * @param nanoTime the clock that measures handler duration
 	 */
 	ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
 		this(true, nanoTime, (copy) -> List.of(release.apply(copy.maps)));
@@ -93,16 +98,16 @@ public final class ServiceReplica {
 	}
 
 	/**
-	 * Create a copy with several beans.
-	 * @param release creates the beans with the handlers
+	 * Create a replica with several beans.
+	 * @param release a factory for the handler beans
 	 */
 	public static ServiceReplica of(Function<ReplicatedState, List<Object>> release) {
 		return withBeans((copy) -> release.apply(copy.maps));
 	}
 
 	/**
-	 * Create a copy with beans that need more than its maps.
-	 * @param release creates the beans with the handlers
+	 * Create a replica with beans that need more than its maps.
+	 * @param release a factory for the handler beans
 	 */
 	public static ServiceReplica withBeans(Function<ServiceReplica, List<Object>> release) {
 		return new ServiceReplica(true, new AtomicLong()::incrementAndGet, release);
@@ -117,9 +122,9 @@ public final class ServiceReplica {
 	}
 
 	/**
-	 * What an application sends commands and queries with.
-	 * @param client takes them to the group
-	 * @param timeout how long each of them waits
+	 * Create a template through which an application sends commands and queries.
+	 * @param client the client that delivers them to the group
+	 * @param timeout the timeout of each call
 	 */
 	public VrTemplate template(VrClient client, Duration timeout) {
 		return new VrTemplate(client, this.mapper, this.registry, () -> false, timeout, 1 << 20,
@@ -136,23 +141,23 @@ public final class ServiceReplica {
 	}
 
 	/**
-	 * Execute a command, and commit it.
-	 * @return what its handler returned
+	 * Execute and commit a command.
+	 * @return the handler's result
 	 */
 	public <R> @Nullable R run(long opNumber, Command<R> command) {
 		return decode(command, apply(opNumber, execute(opNumber, command)));
 	}
 
 	/**
-	 * Execute the first timer if it is due, and commit that.
-	 * @param opNumber also the time of the group, in microseconds
+	 * Execute and commit the first timer if it is due.
+	 * @param opNumber the op-number, which is also the replicated time in microseconds
 	 */
 	public void runTimer(long opNumber) {
 		apply(opNumber, execute(opNumber, TimerQueue.runCommand()));
 	}
 
 	/**
-	 * Execute a command as the primary, with an entry that is not committed yet.
+	 * Execute a command as the primary, without committing its entry.
 	 * @return the entry's payload
 	 */
 	byte[] execute(long opNumber, Command<?> command) {
@@ -173,7 +178,7 @@ public final class ServiceReplica {
 	}
 
 	/**
-	 * What an answer gives, worked out on this thread if it is not at hand.
+	 * Return the bytes of a handler result, computing them on this thread if necessary.
 	 */
 	static byte[] result(HandlerResult answer) {
 		byte[] result = answer.result();
@@ -181,7 +186,7 @@ public final class ServiceReplica {
 	}
 
 	/**
-	 * Apply an entry that is committed.
+	 * Apply a committed entry.
 	 * @return the reply for the client
 	 */
 	byte[] apply(long opNumber, byte[] payload) {

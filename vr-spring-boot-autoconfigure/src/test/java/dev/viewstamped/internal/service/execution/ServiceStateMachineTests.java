@@ -194,7 +194,7 @@ class ServiceStateMachineTests {
 	}
 
 	/**
-	 * However long a pause is, the watching thread wakes up only once after it.
+	 * The watchdog thread wakes up only once after a pause, regardless of its length.
 	 */
 	@Test
 	void commandOnTheLoopIsInterruptedOnlyAfterAllChecksOfItsTimeLimit() {

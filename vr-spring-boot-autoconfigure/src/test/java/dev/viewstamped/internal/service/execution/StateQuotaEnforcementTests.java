@@ -198,8 +198,8 @@ class StateQuotaEnforcementTests {
 	}
 
 	/**
-	 * Store entries until not even a small one fits.
-	 * @return how many were stored
+	 * Store entries until even a small one no longer fits.
+	 * @return the number of entries stored
 	 */
 	private int fill() {
 		int stored = 0;
@@ -262,7 +262,7 @@ class StateQuotaEnforcementTests {
 
 		private final ReplicatedMap<String, String> files;
 
-		/** Has the name of the outbox, and so its share. */
+		/** Uses the outbox's map name, so it counts against the outbox share. */
 		private final ReplicatedMap<Long, String> outbox;
 
 		Files(ServiceReplica replica) {

@@ -30,8 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link TimerQueue}. The time of the group is the number of commands so far,
- * in microseconds.
+ * Tests for {@link TimerQueue}. Replicated time advances by one microsecond per command.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class TimerQueueTests {
@@ -204,8 +203,8 @@ class TimerQueueTests {
 	}
 
 	/**
-	 * Have timers executed.
-	 * @return what all have noted so far
+	 * Run the timer command the given number of times.
+	 * @return all notes recorded so far
 	 */
 	private List<String> runTimers(int times) {
 		for (int i = 0; i < times; i++) {
@@ -247,7 +246,7 @@ class TimerQueueTests {
 	}
 
 	/**
-	 * An earlier release, which does not know all commands.
+	 * An earlier release that lacks handlers for some commands.
 	 */
 	static class OldNotes {
 
@@ -290,7 +289,7 @@ class TimerQueueTests {
 	}
 
 	/**
-	 * An earlier release, which cannot read what later ones say.
+	 * An earlier release that cannot deserialize a command of the later release.
 	 */
 	static final class UnlikeNotes extends OldNotes {
 
@@ -306,7 +305,8 @@ class TimerQueueTests {
 	}
 
 	/**
-	 * An earlier release, which does not know all that later ones say.
+	 * An earlier release that does not know all properties of a command of the later
+	 * release.
 	 */
 	static final class PoorNotes extends OldNotes {
 

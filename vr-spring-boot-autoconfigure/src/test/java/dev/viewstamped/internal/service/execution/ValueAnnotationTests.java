@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ValueCodec} with values whose classes have annotations of Jackson.
+ * Tests for {@link ValueCodec} with classes that have Jackson annotations.
  */
 class ValueAnnotationTests {
 
@@ -56,7 +56,7 @@ class ValueAnnotationTests {
 	}
 
 	/**
-	 * What is left out for a web client would not come back.
+	 * Properties that are omitted for web clients would otherwise be lost.
 	 */
 	@Test
 	void emptyMembersAreWritten() {

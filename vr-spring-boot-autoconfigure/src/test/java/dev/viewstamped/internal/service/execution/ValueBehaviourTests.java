@@ -43,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * A value comes back behaving as it did, or is refused with a path.
+ * Tests that a value either behaves the same after a round trip or is rejected with a
+ * path.
  */
 @SuppressWarnings("NullAway")
 class ValueBehaviourTests {

@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for what {@link ValueCodec} refuses because it would not come back as it is.
+ * Tests for values that {@link ValueCodec} rejects because a round trip would change
+ * them.
  */
 class ValueLossTests {
 

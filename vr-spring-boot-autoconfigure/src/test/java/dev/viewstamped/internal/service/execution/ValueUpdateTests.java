@@ -25,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for {@link ValueCodec#update}, where the bytes are those of a later release,
- * which knows more members than the classes here.
+ * Tests for {@link ValueCodec#update} with bytes written by a later release, which has
+ * more properties than the classes in this test.
  */
 class ValueUpdateTests {
 
@@ -72,7 +72,7 @@ class ValueUpdateTests {
 	}
 
 	/**
-	 * Such a value could not be put, but an earlier release may have done so.
+	 * This release would reject such a value, but an earlier release may have stored it.
 	 */
 	@Test
 	void valueThatIsNeverReadTheSameCanBeRead() {
@@ -133,7 +133,7 @@ class ValueUpdateTests {
 	}
 
 	/**
-	 * Otherwise it would be forgotten without a word.
+	 * Otherwise the change would be lost silently.
 	 */
 	@Test
 	void changeOfAMemberThatIsNotWrittenIsRefused() {
@@ -146,8 +146,8 @@ class ValueUpdateTests {
 	}
 
 	/**
-	 * A release that knows only the old name has changed the value after one that knows
-	 * both, and the other way round.
+	 * A release that knows only the old name updates the value after one that knows both
+	 * names, and vice versa.
 	 */
 	@Test
 	void lastWriterOfARenamedMemberWins() {
@@ -163,7 +163,7 @@ class ValueUpdateTests {
 	}
 
 	/**
-	 * Old names are known, and must not bring the old value back.
+	 * Old names count as known properties, so they must not resurrect the old value.
 	 */
 	@Test
 	void oldNamesOfRenamedMembersGoAway() {

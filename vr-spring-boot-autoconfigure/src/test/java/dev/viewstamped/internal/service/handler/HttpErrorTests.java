@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
- * Tests for {@link HttpError}: what a controller answers that lets the failure of a
- * command through.
+ * Tests for {@link HttpError}, which determines the response when a controller lets a
+ * command failure propagate.
  */
 @SuppressWarnings("serial")
 class HttpErrorTests {

@@ -25,7 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link JsonType}: whatever it does without Jackson is what Jackson does.
+ * Tests that the fast path of {@link JsonType}, which bypasses Jackson, behaves exactly
+ * like Jackson.
  */
 class JsonTypeTests {
 
@@ -171,7 +172,7 @@ class JsonTypeTests {
 	}
 
 	/**
-	 * What the constructor takes is written, not what methods make of it.
+	 * The record's fields are written, not the values that its methods return.
 	 */
 	@Test
 	void methodsOfRecordsAreNotCalled() {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SingletonDeserializer} with classes as the compiler of Kotlin makes
- * them of objects.
+ * Tests for {@link SingletonDeserializer} with classes like those that the Kotlin
+ * compiler generates for objects.
  */
 class SingletonDeserializerTests {
 

@@ -57,7 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for {@link ValueCodec}: what is encoded comes back as it was.
+ * Tests that values survive a round trip through {@link ValueCodec} unchanged.
  */
 class ValueCodecTests {
 
@@ -144,7 +144,7 @@ class ValueCodecTests {
 	}
 
 	/**
-	 * JSON is what a value is, and stays readable for other tools.
+	 * Values are stored as plain JSON, so that other tools can read them.
 	 */
 	@Test
 	void valuesArePlainJson() {
@@ -324,7 +324,7 @@ class ValueCodecTests {
 	}
 
 	/**
-	 * An object with behaviour, and no getters.
+	 * An object with behavior but no getters.
 	 */
 	static class Account {
 

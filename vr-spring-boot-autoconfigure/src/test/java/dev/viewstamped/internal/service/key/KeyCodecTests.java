@@ -37,7 +37,7 @@ class KeyCodecTests {
 	}
 
 	/**
-	 * Later releases read the keys that this one has written.
+	 * Later releases must be able to read the keys that this release wrote.
 	 */
 	@Test
 	void formatStaysAsItIs() {
@@ -80,7 +80,7 @@ class KeyCodecTests {
 	}
 
 	/**
-	 * It would be found unreadable by whoever reads the map next.
+	 * Otherwise the next reader of the map would find an unreadable key.
 	 */
 	@Test
 	@SuppressWarnings({ "rawtypes", "unchecked" })
@@ -150,7 +150,7 @@ class KeyCodecTests {
 	}
 
 	/**
-	 * Keys are what the constructor takes, whatever accessors make of it.
+	 * Keys are encoded from the record's fields, regardless of what its accessors return.
 	 */
 	@Test
 	void accessorsOfRecordsAreNotCalled() {
@@ -198,8 +198,8 @@ class KeyCodecTests {
 	}
 
 	/**
-	 * Checks that bytes order keys as a comparator does, that different keys have
-	 * different bytes, and that all come back.
+	 * Verify that the encoded keys sort as the comparator does, that distinct keys have
+	 * distinct encodings, and that every key survives a round trip.
 	 */
 	private static <K> void assertOrder(Class<K> type, Comparator<? super K> order, List<K> keys) {
 		KeyCodec<K> codec = new KeyCodec<>(type);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ManagedMap}, as a command sees it.
+ * Tests for {@link ManagedMap} from the perspective of a command.
  */
 class ManagedMapTests {
 

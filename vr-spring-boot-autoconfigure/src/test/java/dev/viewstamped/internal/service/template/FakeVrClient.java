@@ -15,7 +15,7 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 
 /**
- * A client that answers what the test has laid down.
+ * A {@link VrClient} that returns the replies that the test has queued.
  */
 class FakeVrClient implements VrClient {
 

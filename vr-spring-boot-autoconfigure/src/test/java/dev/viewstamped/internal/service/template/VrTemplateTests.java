@@ -53,7 +53,7 @@ class VrTemplateTests {
 
 	private final PayloadMapper mapper = new PayloadMapper();
 
-	/** Without handlers, as in a client. */
+	/** Has no handlers, as in a client process. */
 	private final HandlerRegistry registry = new HandlerRegistry(this.mapper, false);
 
 	private final AtomicBoolean handling = new AtomicBoolean();

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 
 /**
- * {@link VrNode} for tests that notes what operators ask, and answers as it was told.
+ * A {@link VrNode} stub that records operator requests and returns a preset reply.
  */
 public final class OperatedNode implements VrNode {
 
@@ -41,7 +41,7 @@ public final class OperatedNode implements VrNode {
 	}
 
 	/**
-	 * What was asked, as text.
+	 * Return the recorded requests as strings.
 	 */
 	public List<String> asked() {
 		return List.copyOf(this.asked);

@@ -32,11 +32,11 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports of nodes for tests.
+ * Sample node reports for tests.
  */
 public final class Reports {
 
-	/** Identity of the group in these reports. */
+	/** The group ID in these reports. */
 	public static final UUID GROUP_ID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
 
 	private static final Configuration CONFIGURATION = new Configuration(0,
@@ -51,14 +51,14 @@ public final class Reports {
 	}
 
 	/**
-	 * A primary in view 6 that is in contact with one of two others.
+	 * Return the report of a primary in view 6 that can reach one of its two peers.
 	 */
 	public static NodeReport primary() {
 		return replica(Role.PRIMARY, Status.NORMAL, 2, null);
 	}
 
 	/**
-	 * A replica that is in contact with nobody.
+	 * Return the report of a replica that cannot reach any peer.
 	 */
 	public static NodeReport noQuorum() {
 		return replica(Role.BACKUP, Status.NORMAL, 1, new Condition.NoQuorum(1, 3));
@@ -76,7 +76,8 @@ public final class Reports {
 	}
 
 	/**
-	 * A durable replica with a checkpoint, which fetches another one.
+	 * Return the report of a durable replica that has a checkpoint and is fetching
+	 * another.
 	 */
 	public static NodeReport durable() {
 		CheckpointReport checkpoints = new CheckpointReport(100, new Digest(1, 2, 3, 4), 2_500_000_000L, 7, 1_500_000,
@@ -90,7 +91,8 @@ public final class Reports {
 	}
 
 	/**
-	 * A primary in the second epoch, with members 3 and 4 for 1 and 2, and a standby.
+	 * Return the report of a primary in the second epoch, with one standby, after members
+	 * 3 and 4 replaced 1 and 2.
 	 */
 	public static NodeReport reconfigured() {
 		return reconfigured(Role.PRIMARY, Status.NORMAL, GroupChange.Phase.COMPLETE);
@@ -116,7 +118,7 @@ public final class Reports {
 	}
 
 	/**
-	 * The change that led to {@link #reconfigured()}.
+	 * Return the change that led to {@link #reconfigured()}.
 	 */
 	public static GroupChange change(GroupChange.Phase phase) {
 		return new GroupChange(1, phase,
@@ -128,7 +130,7 @@ public final class Reports {
 	}
 
 	/**
-	 * A replica that looks for its group.
+	 * Return the report of a replica that is still locating its group.
 	 */
 	public static NodeReport joining() {
 		Configuration itself = new Configuration(0, List.of(new Member(-1, "localhost:8086")));

@@ -20,7 +20,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the JSON of {@link VrEndpoint}, byte for byte: scripts read it.
+ * Tests the JSON of {@link VrEndpoint} byte for byte, because scripts depend on it.
  */
 class VrEndpointTests {
 

@@ -59,7 +59,8 @@ class VrHealthIndicatorTests {
 	}
 
 	/**
-	 * It hears the primary, which still looks for it at its former address.
+	 * The backup can reach the primary, but the primary still uses the backup's former
+	 * address.
 	 */
 	@Test
 	void healthOfBackupThatThePrimaryDoesNotReachIsOutOfService() {

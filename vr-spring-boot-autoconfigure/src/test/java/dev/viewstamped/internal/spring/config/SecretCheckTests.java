@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 class SecretCheckTests {
 
-	/** Reserved for documentation. */
+	/** A remote address from the range that is reserved for documentation. */
 	private static final List<MemberEntry> ELSEWHERE = members("192.0.2.7:8080");
 
 	@ParameterizedTest

@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * A frame with one Prepare of entries with 160 bytes each, written and read.
+ * Benchmarks writing and reading a frame that contains one Prepare with 160-byte entries.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -39,7 +39,7 @@ public class CodecBenchmark {
 	private static final int PAYLOAD_BYTES = 160;
 
 	/**
-	 * Entries in the Prepare.
+	 * The number of entries in the Prepare.
 	 */
 	@Param({ "1", "64" })
 	public int entries;
@@ -53,7 +53,7 @@ public class CodecBenchmark {
 	private byte[] frame;
 
 	/**
-	 * Make the message.
+	 * Create the message.
 	 */
 	@Setup
 	public void setUp() {

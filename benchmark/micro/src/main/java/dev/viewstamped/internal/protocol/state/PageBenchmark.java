@@ -13,15 +13,15 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Puts into a map and reads from it. Pages on the way to the key are copied if someone
- * has been shown them, and else change in place.
+ * Benchmarks puts and gets on a map. The pages on the path to a key are copied if they
+ * have been shared, and modified in place otherwise.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class PageBenchmark {
 
-	/** Prime, so that keys do not come in their order. */
+	/** A prime, so that keys are not accessed in order. */
 	private static final int STEP = 7919;
 
 	private static final int KEY_LENGTH = 16;
@@ -29,7 +29,7 @@ public class PageBenchmark {
 	private static final int VALUE_LENGTH = 130;
 
 	/**
-	 * Entries in the map.
+	 * The number of entries in the map.
 	 */
 	@Param({ "1000", "100000", "3000000" })
 	public int size;
@@ -58,7 +58,7 @@ public class PageBenchmark {
 	}
 
 	/**
-	 * Change the value of a key after the entries have been shown to someone.
+	 * Change the value of a key after the entries have been shared.
 	 */
 	@Benchmark
 	public void putAfterSharing() {
@@ -67,7 +67,7 @@ public class PageBenchmark {
 	}
 
 	/**
-	 * Look a key up.
+	 * Look up a key.
 	 * @return its value
 	 */
 	@Benchmark

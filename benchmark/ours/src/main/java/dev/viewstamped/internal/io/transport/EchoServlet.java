@@ -10,8 +10,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * A WebSocket endpoint that sends back what it gets, on a connection that is taken over
- * from Tomcat as those of the group's links are.
+ * A WebSocket echo endpoint that takes over the connection from Tomcat in the same way as
+ * the group's transport.
  */
 public final class EchoServlet extends HttpServlet {
 
@@ -23,7 +23,7 @@ public final class EchoServlet extends HttpServlet {
 
 	/**
 	 * Create an endpoint.
-	 * @param maxMessageBytes size of the largest message
+	 * @param maxMessageBytes the maximum message size
 	 */
 	public EchoServlet(int maxMessageBytes) {
 		this.maxMessageBytes = maxMessageBytes;

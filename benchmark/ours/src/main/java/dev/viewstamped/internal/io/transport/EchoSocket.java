@@ -17,8 +17,8 @@ import dev.viewstamped.internal.io.websocket.WebSocketInput;
 import dev.viewstamped.internal.io.websocket.WebSocketOutput;
 
 /**
- * One end of a WebSocket connection as a link has it: the same reading and writing, and
- * nothing else.
+ * One end of a WebSocket connection that uses only the transport's own read and write
+ * path.
  */
 public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver {
 
@@ -44,12 +44,12 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	}
 
 	/**
-	 * Connect.
-	 * @param endpoint where to
-	 * @param maxMessageBytes size of the largest message that is received
-	 * @param receiver takes each message
+	 * Connect to an endpoint.
+	 * @param endpoint the endpoint to connect to
+	 * @param maxMessageBytes the maximum size of a received message
+	 * @param receiver the callback for each message
 	 * @return the connection
-	 * @throws Exception if that fails
+	 * @throws Exception if the connection fails
 	 */
 	public static EchoSocket dial(URI endpoint, int maxMessageBytes, Receiver receiver) throws Exception {
 		SecureRandom random = new SecureRandom();
@@ -69,9 +69,9 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	}
 
 	/**
-	 * Send back whatever the other end sends.
-	 * @param socket a connection that was accepted
-	 * @param maxMessageBytes size of the largest message
+	 * Echo every message that the peer sends.
+	 * @param socket an accepted connection
+	 * @param maxMessageBytes the maximum message size
 	 */
 	static void echo(ByteSocket socket, int maxMessageBytes) {
 		new EchoSocket(socket, new WebSocketInput(socket::read, true), new WebSocketOutput(socket, null),
@@ -102,18 +102,19 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	}
 
 	/**
-	 * Make room for a message to {@link #send}.
-	 * @param bytes its size
-	 * @return where it is written
+	 * Allocate a buffer for a message to {@link #send}.
+	 * @param bytes the size of the message
+	 * @return the buffer to write the message to
 	 */
 	public static ByteBuffer message(int bytes) {
 		return ByteBuffer.allocate(FrameSocket.HEADER_BYTES + bytes).position(FrameSocket.HEADER_BYTES);
 	}
 
 	/**
-	 * Send a message from where it is.
-	 * @param sent the message, with the room that {@link #message} leaves before it
-	 * @throws IOException if that fails
+	 * Send a message without copying it.
+	 * @param sent the message, preceded by the header space that {@link #message}
+	 * reserves
+	 * @throws IOException if sending fails
 	 */
 	public synchronized void send(ByteBuffer sent) throws IOException {
 		this.output.writeBinary(sent);
@@ -156,16 +157,16 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	}
 
 	/**
-	 * Takes messages.
+	 * Callback for received messages.
 	 */
 	@FunctionalInterface
 	public interface Receiver {
 
 		/**
-		 * Called with each message.
-		 * @param from the connection that it came on
-		 * @param message the message, valid until this returns
-		 * @throws IOException if it could not be answered
+		 * Handle a received message.
+		 * @param from the connection that received it
+		 * @param message the message, which is valid only until this method returns
+		 * @throws IOException if the response cannot be sent
 		 */
 		void received(EchoSocket from, ByteBuffer message) throws IOException;
 

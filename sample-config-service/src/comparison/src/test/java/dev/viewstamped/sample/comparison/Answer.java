@@ -20,10 +20,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a server answers, without what depends on where it keeps its configuration.
+ * A server's response, without the details that depend on where the server stores its
+ * configuration.
  *
  * @param status the HTTP status
- * @param sources the property sources in their order, or the properties of a file
+ * @param sources the property sources in order, or the properties of a file
  */
 record Answer(int status, List<Source> sources) {
 
@@ -86,8 +87,8 @@ record Answer(int status, List<Source> sources) {
 	/**
 	 * A property source.
 	 *
-	 * @param name its name, without folder and extension
-	 * @param properties value by key
+	 * @param name the name, without directory and extension
+	 * @param properties the values by key
 	 */
 	record Source(String name, Map<String, String> properties) {
 

@@ -13,24 +13,24 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.util.StringUtils;
 
 /**
- * An application with the Config Client of Spring Cloud, as it is.
+ * An application that uses the unmodified Spring Cloud Config Client.
  */
 @Configuration(proxyBeanMethods = false)
 class Client {
 
 	/**
-	 * The server, which is on the same class path, switches the client off.
+	 * Needed because the server, which is on the same class path, disables the client.
 	 */
 	private static final String ENABLED = "--spring.cloud.config.enabled=true";
 
 	/**
 	 * Start the application.
-	 * @param own where its own files are: they name the server, and have another greeting
-	 * for profile {@code prod}
-	 * @param location where the rest of its configuration is from
+	 * @param own the directory for its own files, which name the server and define a
+	 * different greeting for the {@code prod} profile
+	 * @param location the location of the rest of its configuration
 	 * @param files the files whose keys it looks up
-	 * @param arguments its arguments
-	 * @return value by key, without the keys that it does not find
+	 * @param arguments the application arguments
+	 * @return the values by key, omitting keys that were not found
 	 * @throws IOException if its files cannot be written
 	 */
 	static Map<String, String> start(Path own, String location, ConfigFiles files, String... arguments)

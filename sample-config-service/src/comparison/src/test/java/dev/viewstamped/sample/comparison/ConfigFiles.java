@@ -13,8 +13,8 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 
 /**
- * The configuration that both servers serve: as files for the real one, and as entries
- * for the sample.
+ * The configuration that both servers serve, as files for the real Config Server and as
+ * entries for the sample.
  */
 class ConfigFiles {
 
@@ -23,10 +23,10 @@ class ConfigFiles {
 	private final Map<Source, Resource> copies = new LinkedHashMap<>();
 
 	/**
-	 * What a file is for.
+	 * The application and profile that a file applies to.
 	 *
 	 * @param application the application
-	 * @param profile the profile, {@code default} for all
+	 * @param profile the profile, or {@code default} for all profiles
 	 */
 	record Source(String application, String profile) {
 
@@ -46,8 +46,8 @@ class ConfigFiles {
 	}
 
 	/**
-	 * Add a YAML file from the class path, for all profiles of the application that it is
-	 * called after.
+	 * Add the class path YAML file that is named after the given application, for all of
+	 * its profiles.
 	 */
 	ConfigFiles addYaml(String application) {
 		Resource file = new ClassPathResource(application + ".yml");

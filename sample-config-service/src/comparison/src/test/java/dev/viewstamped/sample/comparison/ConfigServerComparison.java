@@ -19,8 +19,9 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The sample beside the real Config Server with the same configuration: both are asked
- * the same, by hand and by the unmodified client, and the answers become a table.
+ * Compares the sample with the real Config Server, using the same configuration. Both
+ * receive the same requests, directly and through the unmodified client, and the
+ * responses are written to a table.
  */
 @TestMethodOrder(OrderAnnotation.class)
 class ConfigServerComparison {
@@ -52,10 +53,11 @@ class ConfigServerComparison {
 			"/orders,billing-dev,eu.yml", "/orders-eu-west.yml", "/orders.yml" };
 
 	/**
-	 * The real one refuses a profile that has a blank in it; takes the file
-	 * {@code orders-eu-west} for {@code orders-eu} with profile {@code west}, so that it
-	 * leaves out what {@code orders} has for all profiles; and escapes nothing in
-	 * {@code .properties} files, so that a text of two lines becomes two properties.
+	 * Paths with known differences. The real server rejects a profile that contains a
+	 * space. It treats {@code orders-eu-west} as application {@code orders-eu} with
+	 * profile {@code west}, and so omits the default properties of {@code orders}. It
+	 * does not escape values in {@code .properties} files, so a two-line value becomes
+	 * two properties.
 	 */
 	private static final Set<String> DIFFERENT = Set.of("/orders/a%20b", "/orders-eu-west.yml",
 			"/gateway-default.properties");

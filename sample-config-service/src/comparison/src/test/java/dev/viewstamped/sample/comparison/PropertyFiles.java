@@ -12,7 +12,7 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.io.Resource;
 
 /**
- * Reads files as Spring Boot does.
+ * Reads property files in the same way as Spring Boot.
  */
 final class PropertyFiles {
 

@@ -10,7 +10,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The Config Server of Spring Cloud, with files as its backend.
+ * The Spring Cloud Config Server with a file backend.
  */
 class RealServer implements AutoCloseable {
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A page of the documentation with a table that the comparison writes.
+ * The table that the comparison writes into a documentation page.
  */
 class Report {
 

@@ -23,7 +23,7 @@ import org.springframework.web.util.UriUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Three copies of the sample, each in a process of its own.
+ * Three replicas of the sample, each in its own process.
  */
 class SampleGroup implements AutoCloseable {
 
@@ -71,7 +71,7 @@ class SampleGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Where a copy was before the quorum was lost.
+	 * Return the URL of a replica that {@link #loseQuorum()} kills.
 	 */
 	String deadUrl() {
 		return url(1);
@@ -114,7 +114,7 @@ class SampleGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Kill all copies but the first one.
+	 * Kill all replicas except the first.
 	 */
 	void loseQuorum() {
 		this.processes.subList(1, 3).forEach(Process::destroyForcibly);

@@ -4,27 +4,30 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 
 /**
- * Decides at which log entries a checkpoint is due, deterministically from the executed
- * log, so that all replicas take theirs at the same op-numbers.
+ * Decides at which log entries a checkpoint is due. The decision depends only on the
+ * applied log, so all replicas take their checkpoints at the same op-numbers.
  * <p>
- * Op-numbers, bytes of commands and replicated time are cut into slots of the settings'
- * lengths. A checkpoint is due when op-number or bytes have come into another slot since
- * the last time, and the time has too. Slots do not depend on when counting began, so
- * members whose settings differed for a while come to agree again once they are the same.
- * Replicated time may stand still for long, when the primary's clock was ahead; a
- * checkpoint is then due after many slots of the others.
+ * Op-numbers, command bytes and replicated time are each divided into slots of the
+ * configured length. A checkpoint is due when, since the last one, the time has entered a
+ * new slot and so has either the op-number or the byte count. Slot boundaries are
+ * absolute, so members whose settings differed for a while agree again once their
+ * settings match. Replicated time may stall for a long period after the primary's clock
+ * was ahead. A checkpoint is then due after many slots of op-numbers or bytes.
  */
 final class CheckpointSchedule {
 
 	/** No checkpoint is due. */
 	static final int NOT_DUE = -1;
 
-	/** Replicated time stands still: there must be one. */
+	/** A checkpoint is mandatory, because replicated time has stalled. */
 	static final int OVERDUE = Long.SIZE;
 
 	private static final int OVERDUE_SLOTS = 64;
 
-	/** Fewer, since all that came since then is in memory. */
+	/**
+	 * Lower than the limit for op-numbers, because all commands since the last checkpoint
+	 * are held in memory.
+	 */
 	private static final int OVERDUE_SLOTS_OF_BYTES = 4;
 
 	private final CheckpointOptions options;
@@ -42,17 +45,17 @@ final class CheckpointSchedule {
 	}
 
 	/**
-	 * Bytes of all commands in the executed log.
+	 * Return the total size of all commands in the applied log.
 	 */
 	long payloadBytes() {
 		return this.payloadBytes;
 	}
 
 	/**
-	 * An entry was executed.
-	 * @return {@link #NOT_DUE}, or the rank of the checkpoint that is due. Those of rank
-	 * {@code n} at least come once in 2 to the power of n slots of time, so that replicas
-	 * that take few of them take what the others take too
+	 * Account for an applied entry.
+	 * @return {@link #NOT_DUE}, or the rank of the checkpoint that is due. Checkpoints of
+	 * rank {@code n} or higher occur once every 2^n time slots, so a replica that takes
+	 * only a few still takes ones that the others take too
 	 */
 	int executed(Entry entry) {
 		this.payloadBytes += entry.payload().length;
@@ -75,7 +78,7 @@ final class CheckpointSchedule {
 	}
 
 	/**
-	 * Go on from a checkpoint.
+	 * Resume the schedule from a checkpoint.
 	 */
 	void restart(long opNumber, long timestampNanos, long bytes) {
 		this.payloadBytes = bytes;
@@ -84,7 +87,7 @@ final class CheckpointSchedule {
 		this.lastTimestampNanos = timestampNanos;
 	}
 
-	/** The highest bit in which two slots of time differ. */
+	/** Return the highest bit in which two time slots differ. */
 	private static int rank(long before, long now) {
 		return Long.SIZE - 1 - Long.numberOfLeadingZeros(before ^ now);
 	}

@@ -1,16 +1,19 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
 /**
- * Adaptive throttle for checkpoints: skips all but every second, fourth, eighth … one
- * that is due, so that they take about a tenth of the time at most. But the longer a
- * replica waits, the more pages are in memory twice, as they are and as they were, and
- * that is bounded.
+ * Adaptive throttle for checkpoints. It takes only every second, fourth, eighth (and so
+ * on) checkpoint that is due, so that checkpointing uses at most about a tenth of the
+ * time. The throttling is limited by memory: the longer a replica waits, the more pages
+ * it holds in both their old and their new version.
  */
 final class CheckpointThrottle {
 
 	private static final int SHARE = 10;
 
-	/** So that what is halved does not become too expensive at once. */
+	/**
+	 * Hysteresis, so that halving the interval does not immediately exceed the time
+	 * budget again.
+	 */
 	private static final int MARGIN = 4;
 
 	private static final int MAX_RANK = 48;
@@ -28,22 +31,24 @@ final class CheckpointThrottle {
 	private long intervalNanos = UNKNOWN;
 
 	/**
-	 * @param maxNewBytes bytes of pages at most that a checkpoint is to have and the one
-	 * before it has not
+	 * Create a throttle.
+	 *
+	 * @param maxNewBytes the maximum size of the pages that a checkpoint does not share
+	 * with the previous one
 	 */
 	CheckpointThrottle(long maxNewBytes) {
 		this.maxNewBytes = maxNewBytes;
 	}
 
 	/**
-	 * The rank that a checkpoint must have to be taken.
+	 * Return the minimum rank of a checkpoint that is taken.
 	 */
 	int rank() {
 		return this.rank;
 	}
 
 	/**
-	 * One is begun.
+	 * Record the start of a checkpoint.
 	 */
 	void started(long nowNanos) {
 		this.intervalNanos = this.startedOnce ? nowNanos - this.startedNanos : UNKNOWN;
@@ -52,8 +57,9 @@ final class CheckpointThrottle {
 	}
 
 	/**
-	 * It is complete.
-	 * @param newBytes bytes of pages that the one before has not
+	 * Record the completion of a checkpoint and adjust the rank.
+	 * @param newBytes the size of the pages that it does not share with the previous
+	 * checkpoint
 	 */
 	void completed(long nowNanos, long newBytes) {
 		long costNanos = nowNanos - this.startedNanos;

@@ -21,24 +21,36 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes checkpoints and truncates the log (§5.1). The loop stops only while a snapshot is
- * taken; what has changed is packed and digested in the background, one checkpoint at a
- * time. The latest is kept, and the log from the one before it on, or from what a member
- * that fetches state needs next: what this replica has can always be had from it, so
- * dropping the rest of the log needs nobody's consent.
+ * Takes checkpoints and truncates the log (§5.1). The event loop pauses only to take a
+ * snapshot. The changes are packed and digested in the background, one checkpoint at a
+ * time.
+ * <p>
+ * The replica retains the latest checkpoint, and the log from the previous checkpoint
+ * onwards, or from the next entry that a fetching member needs. Other members can always
+ * obtain this replica's state from that data, so truncating the rest of the log requires
+ * no coordination.
  */
 public final class Checkpoints {
 
-	/** How much more than otherwise is kept of the log for those that fetch state. */
+	/**
+	 * The maximum factor by which the number of retained entries grows for members that
+	 * are fetching state.
+	 */
 	private static final int MOST_FOR_FETCHERS = 10;
 
-	/** Such entries may take this part of the memory that there is for the log. */
+	/**
+	 * Entries retained for fetching members may use the log's memory limit divided by
+	 * this number.
+	 */
 	private static final int FETCHERS_SHARE = 3;
 
-	/** The memory of the log to that of pages that only one of two checkpoints has. */
+	/**
+	 * The ratio of the log's memory limit to the limit for pages that two consecutive
+	 * checkpoints do not share.
+	 */
 	private static final int LOG_PER_NEW_PAGES = 9;
 
-	/** A smaller log is always kept from the checkpoint before the latest. */
+	/** A log below this size is always retained from the previous checkpoint onwards. */
 	private static final long LARGE_LOG_BYTES = 8L << 20;
 
 	private final ReplicaState state;
@@ -59,14 +71,17 @@ public final class Checkpoints {
 
 	private @Nullable Checkpoint latest;
 
-	/** Of the checkpoint before the latest; 0 if there was none. */
+	/** The op-number of the checkpoint before the latest one, or 0 if there was none. */
 	private long earlierOpNumber;
 
 	private long latestSinceNanos;
 
 	private boolean underWay;
 
-	/** Which state the replica has: another one after each that was installed. */
+	/**
+	 * Incremented whenever a checkpoint is installed, which invalidates any checkpoint in
+	 * progress.
+	 */
 	private long generation;
 
 	private long taken;
@@ -86,8 +101,9 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * An entry was executed; a checkpoint may be due. None is taken of what the replica
-	 * has left behind long ago: each would have the pages copied that change next.
+	 * Take a checkpoint if one is due after the applied entry. None is taken while the
+	 * replica is catching up, because each would force copies of the pages that change
+	 * next.
 	 */
 	public void executed(Entry entry) {
 		int rank = this.clock.executed(entry);
@@ -98,15 +114,17 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Whether the log must not grow before some of it can go: before the checkpoint that
-	 * is under way is done, or, with much that nobody could execute yet, before that is.
+	 * Return whether the log must stop growing until part of it can be truncated. This is
+	 * the case when the log is large and either a checkpoint is in progress or entries
+	 * have yet to be applied.
 	 */
 	public boolean isLogFull() {
 		return isLogFull(1);
 	}
 
 	/**
-	 * Whether the log would be full if it had only a part of its memory.
+	 * Return whether the log would be full with only the given fraction of its memory
+	 * limit.
 	 */
 	public boolean isLogFull(double part) {
 		boolean isExecuted = this.execution.executedNumber() == this.state.log().opNumber();
@@ -118,14 +136,14 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * The latest checkpoint, complete with its digest.
+	 * Return the latest completed checkpoint, including its digest.
 	 */
 	public @Nullable Checkpoint latest() {
 		return this.latest;
 	}
 
 	/**
-	 * A checkpoint that is kept.
+	 * Return the retained checkpoint with the given ID, if any.
 	 */
 	@Nullable Checkpoint find(CheckpointId id) {
 		Checkpoint last = this.latest;
@@ -133,10 +151,11 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Take the state of a checkpoint that came from elsewhere: the service's state, the
-	 * client table, what is executed and committed, and the base of the log. Entries of
-	 * the log after the checkpoint stay if they follow it. Nothing happens if as much is
-	 * executed here already. If the checkpoint cannot be read, the replica stops.
+	 * Install a checkpoint from another member or from disk. This replaces the service's
+	 * state and the client table, and advances the applied op-number, the commit-number
+	 * and the base of the log. Later log entries are retained if they continue from the
+	 * checkpoint. Has no effect if this replica has already applied that far. If the
+	 * checkpoint cannot be read, the replica stops.
 	 */
 	public void install(Checkpoint checkpoint) {
 		if (checkpoint.opNumber() <= this.execution.executedNumber()) {
@@ -161,7 +180,7 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Compare what another member has come to.
+	 * Compare another member's checkpoint with the local one.
 	 */
 	public void on(CheckpointTaken message) {
 		this.divergence.reached(message.header().from(), message.checkpoint());
@@ -223,8 +242,9 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * What a member that fetches state needs next stays, as far as there is memory for
-	 * it. One that asks and never hears the answer may not hold it for ever.
+	 * Truncate the log, but retain the entries that fetching members need next, as far as
+	 * memory allows. The limit prevents a member that never receives its responses from
+	 * pinning the log forever.
 	 */
 	private void truncateLog() {
 		if (this.earlierOpNumber > 0) {
@@ -233,7 +253,8 @@ public final class Checkpoints {
 			long bytes = options.keptBytes();
 			long through = this.earlierOpNumber;
 			if (this.latest != null && hasLog(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
-				// Two intervals between checkpoints would leave no room for the next one
+				// Retaining two checkpoint intervals would leave no capacity for the next
+				// one
 				through = this.latest.opNumber();
 			}
 			long needed = through + 1 - this.fetching.neededOpNumber();

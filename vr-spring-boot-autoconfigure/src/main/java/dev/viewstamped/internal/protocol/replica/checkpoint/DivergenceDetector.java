@@ -16,19 +16,22 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects replicas whose states have diverged, by the digests of their checkpoints.
- * Entries carry what they change, as bytes, so the same entries lead to the same bytes at
- * every member: a difference is a defect of memory, disk or this library. A replica whose
- * state differs from that of a quorum stops; who is wrong otherwise, nobody can tell.
+ * Detects diverged replicas by comparing the digests of their checkpoints. Entries carry
+ * their changes as bytes, so the same entries produce the same bytes on every member. A
+ * difference therefore indicates a fault in memory, on disk or in this library. A replica
+ * stops if its state differs from one that a quorum shares. Without such a quorum, it is
+ * impossible to know which replica is wrong.
  */
 final class DivergenceDetector {
 
-	/** More than one member can take while another takes one. */
+	/**
+	 * More checkpoints than one member can take while another member takes a single one.
+	 */
 	private static final int REMEMBERED = 64;
 
 	private final ReplicaState state;
 
-	/** The latest checkpoints of each member, this one included. */
+	/** The most recent checkpoints of each member, including this one. */
 	private final Map<Integer, Deque<CheckpointId>> checkpoints = new HashMap<>();
 
 	private long count;
@@ -38,14 +41,14 @@ final class DivergenceDetector {
 	}
 
 	/**
-	 * How often the state of another member was found to differ.
+	 * Return how often another member's state was found to differ.
 	 */
 	long count() {
 		return this.count;
 	}
 
 	/**
-	 * This replica has come to a state, or taken it from elsewhere.
+	 * Record a checkpoint that this replica has taken or installed.
 	 */
 	void reached(CheckpointId own) {
 		remember(this.state.self(), own);
@@ -56,7 +59,7 @@ final class DivergenceDetector {
 	}
 
 	/**
-	 * Another member has come to a state.
+	 * Record a checkpoint that another member has taken.
 	 */
 	void reached(int memberId, CheckpointId theirs) {
 		if (theirs.equals(find(memberId, theirs.viewstamp()))) {

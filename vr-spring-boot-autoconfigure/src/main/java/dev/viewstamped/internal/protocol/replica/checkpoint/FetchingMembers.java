@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the members that are fetching state from this replica, and pins the checkpoints
- * (§5.1) and log entries (§5.2) that they still need. Otherwise a member that fetches
- * more slowly than checkpoints are taken would never have one whole, and one that has it
- * would find the log that follows cut. At most one checkpoint is held for each member and
- * few altogether; a member that does not ask any more is forgotten soon.
+ * (§5.1) and log entries (§5.2) that they still need. Without this, a member that fetches
+ * more slowly than checkpoints are taken would never complete one, or would find the
+ * subsequent log already truncated. At most one checkpoint is pinned per member, and only
+ * a few in total. A pin expires soon after the member stops sending requests.
  */
 public final class FetchingMembers {
 
@@ -25,10 +25,10 @@ public final class FetchingMembers {
 
 	private final ReplicaState state;
 
-	/** Members that fetch a checkpoint. */
+	/** The members that are fetching a checkpoint. */
 	private final Map<Integer, Need> pages = new HashMap<>();
 
-	/** Members that fetch entries. */
+	/** The members that are fetching entries. */
 	private final Map<Integer, Need> entries = new HashMap<>();
 
 	public FetchingMembers(ReplicaState state) {
@@ -36,7 +36,7 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * A member asks for pages of a checkpoint.
+	 * Record a member's request for pages of a checkpoint.
 	 */
 	void asksFor(int memberId, Checkpoint checkpoint) {
 		long held = this.pages.values().stream().map(Need::held).distinct().count();
@@ -46,14 +46,14 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * A member asks for entries.
+	 * Record a member's request for entries.
 	 */
 	void asksFor(int memberId, long fromOpNumber) {
 		this.entries.put(memberId, new Need(null, fromOpNumber, this.state.nowNanos()));
 	}
 
 	/**
-	 * A member asks for what is not here.
+	 * Release the pins of a member that requested data that is no longer available.
 	 */
 	void forget(int memberId) {
 		this.pages.remove(memberId);
@@ -61,7 +61,7 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * A checkpoint that a member asks for.
+	 * Return the pinned checkpoint with the given ID, if any.
 	 */
 	@Nullable Checkpoint find(CheckpointId id) {
 		for (Need need : this.pages.values()) {
@@ -73,8 +73,8 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * The first op-number that a member will ask for next.
-	 * @return {@link Long#MAX_VALUE} if none asks
+	 * Return the lowest op-number that any member will request next.
+	 * @return the op-number, or {@link Long#MAX_VALUE} if no member is fetching
 	 */
 	long neededOpNumber() {
 		return Stream.concat(this.pages.values().stream(), this.entries.values().stream())
@@ -94,11 +94,12 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * What a member needs next.
+	 * The data that a member needs next.
 	 *
-	 * @param held the checkpoint that it fetches; {@code null} if it fetches entries
-	 * @param fromOpNumber where the log begins that it needs
-	 * @param askedNanos when it asked last
+	 * @param held the checkpoint that it is fetching, or {@code null} if it is fetching
+	 * entries
+	 * @param fromOpNumber the first op-number that it needs
+	 * @param askedNanos the time of its latest request
 	 */
 	private record Need(@Nullable Checkpoint held, long fromOpNumber, long askedNanos) {
 

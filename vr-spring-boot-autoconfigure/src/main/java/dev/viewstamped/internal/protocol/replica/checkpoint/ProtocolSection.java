@@ -16,29 +16,31 @@ import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
 
 /**
- * The protocol's own part of a checkpoint, beside the state of the service: client table,
- * membership, history and time. A function of the log alone, so that its bytes are the
- * same at all members: of the first configuration it has the ids of the members and not
- * the addresses, which each of them reads from its own settings. What has to be written
- * differently follows the versions that the group has agreed on, never the build of the
- * member that writes it: members compare the digests of their checkpoints.
+ * The protocol's own part of a checkpoint, stored alongside the service's state: the
+ * client table, the membership, the history and the time.
+ * <p>
+ * Members compare the digests of their checkpoints, so these bytes must be identical on
+ * all members and depend only on the log. For the initial configuration, the section
+ * therefore holds the member IDs but not the addresses, which each member reads from its
+ * own settings. For the same reason, the format follows the versions that the group has
+ * agreed on, never the build of the writing member.
  *
- * @param timestampNanos replicated time of the last entry
- * @param payloadBytes bytes of all commands up to it
- * @param history viewstamps up to it
- * @param membership who takes part; in epoch 0 without addresses of members
+ * @param timestampNanos the replicated time of the last entry
+ * @param payloadBytes the total size of all commands up to that entry
+ * @param history the viewstamps up to that entry
+ * @param membership the membership, without member addresses in epoch 0
  * @param clientTable the client table
  */
 public record ProtocolSection(long timestampNanos, long payloadBytes, History history, Membership membership,
 		ClientTableSnapshot clientTable) {
 
-	/** Name of the section in a checkpoint. */
+	/** The name of the section in a checkpoint. */
 	static final String NAME = "replica";
 
-	/** Format of the first versions, without them. */
+	/** The format for {@link Versions#FIRST}, which does not store the versions. */
 	private static final int FIRST_FORMAT = 3;
 
-	/** Format of all later versions, which begins with them. */
+	/** The format for all later versions, which starts with the versions. */
 	private static final int FORMAT = 4;
 
 	public LogBase base() {
@@ -83,11 +85,11 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	}
 
 	/**
-	 * Read a section.
-	 * @param bytes its bytes
+	 * Decode a section.
+	 * @param bytes the encoded section
 	 * @return the section
-	 * @throws IllegalArgumentException if they are not those of a section that this
-	 * version can read
+	 * @throws IllegalArgumentException if the bytes are not a section that this version
+	 * can read
 	 */
 	public static ProtocolSection decode(byte[] bytes) {
 		try {

@@ -20,9 +20,10 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The serving side of state transfer: sends entries to members that lack them (§5.2), or
- * pages of a checkpoint where the log begins later (§5.1), a bounded message at a time.
- * Pages are at hand as they travel, so an answer costs no more than sending it.
+ * The serving side of state transfer. It sends entries to members that lack them (§5.2),
+ * or pages of a checkpoint if those entries have been truncated (§5.1), one size-limited
+ * message at a time. Pages are held in their wire format, so a response costs no more
+ * than sending it.
  */
 public final class StateServer {
 
@@ -41,10 +42,10 @@ public final class StateServer {
 	}
 
 	/**
-	 * Answer another member that asks for a part of the log. If that is no longer here,
-	 * it is told of the checkpoint that has it; so is one that has nothing at all, which
-	 * then need not execute again what the group has executed, nor, after a repair, come
-	 * to another state again.
+	 * Handle another member's request for log entries. If they have been truncated, the
+	 * member is directed to the checkpoint that covers them. So is a member with an empty
+	 * log, which then need not replay the whole log, and cannot diverge again by
+	 * replaying it after a repair.
 	 */
 	public void on(GetState message) {
 		Log log = this.state.log();
@@ -63,7 +64,7 @@ public final class StateServer {
 	}
 
 	/**
-	 * Answer another member that asks for pages.
+	 * Handle another member's request for pages.
 	 */
 	public void on(GetPages message) {
 		int from = message.header().from();
@@ -84,8 +85,8 @@ public final class StateServer {
 	}
 
 	/**
-	 * The header that names the view whose log this replica has. During a view change it
-	 * is not yet that of the view.
+	 * Return a header with the view whose log this replica holds. During a view change,
+	 * that is not yet the current view.
 	 */
 	private Header headerOfLog() {
 		return new Header(this.state.groupId(), this.state.epoch(), this.state.lastNormalView(), this.state.self(),
@@ -93,8 +94,8 @@ public final class StateServer {
 	}
 
 	/**
-	 * As many of the pages as fit into a message, from the first one on. One that is
-	 * larger than that goes out in parts.
+	 * Build a response with as many of the requested pages as fit into one message, in
+	 * order. A page that is larger than a message is sent in parts.
 	 */
 	private NewPages answer(Checkpoint checkpoint, GetPages question) {
 		List<byte[]> pages = new ArrayList<>();

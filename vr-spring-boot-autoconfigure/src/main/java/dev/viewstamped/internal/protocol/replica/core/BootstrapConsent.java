@@ -6,17 +6,18 @@ import java.util.Set;
 import dev.viewstamped.internal.protocol.message.GetEpoch;
 
 /**
- * Decides whether this replica may take part in forming a new group. It first waits for
- * those who may know of a group, and only time in which it runs counts.
+ * Decides whether this replica may take part in bootstrapping a new group. The replica
+ * first listens for peers that may know of an existing group. Time during which the
+ * replica is paused does not count towards this listening phase.
  */
 public final class BootstrapConsent {
 
-	/** Any of them can tell where the group is. */
+	/** A few are enough, because any one of them can report the group's location. */
 	private static final int MAX_STRANGERS = 8;
 
 	private final ReplicaState state;
 
-	/** Those who have dialled this replica without being members, as far as it knows. */
+	/** IDs of replicas that connected to this one but are not known to be members. */
 	private final Set<Integer> strangers = new LinkedHashSet<>();
 
 	private long askedNanos;
@@ -34,15 +35,15 @@ public final class BootstrapConsent {
 	}
 
 	/**
-	 * Not if the operator says so, not if this member has had a state that it has lost,
-	 * and not if it has heard of a group.
+	 * Return whether bootstrap is allowed. It is not allowed if the operator disabled it,
+	 * if this member lost its previous state, or if an existing group was discovered.
 	 */
 	public boolean isAllowed() {
 		return this.state.options().mayForm() && !this.knowsOfGroup && this.state.durability().whyStateLost() == null;
 	}
 
 	/**
-	 * There is a group, in a later epoch than the one that this replica knows.
+	 * Record that a group exists in a later epoch than the one this replica knows.
 	 */
 	public void groupFound() {
 		this.knowsOfGroup = true;
@@ -62,7 +63,8 @@ public final class BootstrapConsent {
 	}
 
 	/**
-	 * Those who have replaced this member still dial it, and say nothing by themselves.
+	 * Ask the unknown peers for their epoch. Members that replaced this one still connect
+	 * to it, but send nothing unless they are asked.
 	 */
 	private void ask() {
 		this.askedNanos = this.state.nowNanos();
@@ -74,8 +76,8 @@ public final class BootstrapConsent {
 	}
 
 	/**
-	 * A replica that is not among the members has dialled this one, and gets time to tell
-	 * where the group is.
+	 * Handle a connection from a replica that is not a known member. This restarts the
+	 * listening phase so that the peer has time to report the group's location.
 	 */
 	public void onStranger(int memberId) {
 		if (this.strangers.size() < MAX_STRANGERS) {

@@ -9,14 +9,14 @@ import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards against clock skew: clamps the time that the primary stamps on log entries
- * (§4.4) to bounds derived from the wall clocks of a quorum. The primary's own clock
- * counts between them, so that one clock that is wrong, by whatever it is, takes the
- * group's time nowhere. Not in the paper, which trusts the primary's clock.
+ * Guards against clock skew by clamping the primary's timestamps on log entries (§4.4) to
+ * bounds derived from the wall clocks of a quorum. Within those bounds, the primary uses
+ * its own clock. A single wrong clock therefore cannot shift the group's time, however
+ * large its error. Not in the paper, which trusts the primary's clock.
  * <p>
- * What a member's clock shows now is known from its latest answer to a ping, by how much
- * of this replica's monotonic time has passed: no less than since the answer came, and no
- * more than since the ping was sent.
+ * A member's current time is estimated from its latest response to a ping, plus the
+ * monotonic time that has elapsed on this replica. The elapsed time is at least the time
+ * since the response arrived, and at most the time since the ping was sent.
  */
 public final class ClockBounds {
 
@@ -24,13 +24,22 @@ public final class ClockBounds {
 
 	private final ReplicaState state;
 
-	/** For which the bounds were found; {@code null} if there is a newer reading. */
+	/**
+	 * The configuration for which the bounds were computed, or {@code null} if a newer
+	 * reading has arrived.
+	 */
 	private @Nullable Configuration configuration;
 
-	/** What a quorum of the others has reached, less the monotonic clock. */
+	/**
+	 * The lower bound: the time that a quorum of the other members has reached, as an
+	 * offset from the monotonic clock.
+	 */
 	private long earliestNanos;
 
-	/** What a quorum has reached once this replica has, less the monotonic clock. */
+	/**
+	 * The upper bound: the time that enough other members may have reached to form a
+	 * quorum with this replica, as an offset from the monotonic clock.
+	 */
 	private long latestNanos;
 
 	ClockBounds(ReplicaState state) {
@@ -45,8 +54,8 @@ public final class ClockBounds {
 	}
 
 	/**
-	 * A member consents to the group that this replica has proposed: so the first command
-	 * has a bound already.
+	 * Record the clock of a member that consents to the group that this replica proposed,
+	 * so that the timestamp of the first command is bounded too.
 	 */
 	public void on(Consent consent, long proposedNanos) {
 		read(consent.header().from(), consent.wallClockNanos() - this.state.time().monotonicNanos(),
@@ -61,16 +70,16 @@ public final class ClockBounds {
 	}
 
 	/**
-	 * This replica's wall clock, as far as a quorum agrees.
-	 * @return nanoseconds of the Unix epoch; 0 while the clocks of too few are known
+	 * Return this replica's wall clock, clamped to the bounds derived from a quorum.
+	 * @return nanoseconds since the Unix epoch, or 0 if too few clocks are known
 	 */
 	public long wallClockNanos() {
 		return bounded(this.state.time().wallClockNanos());
 	}
 
 	/**
-	 * What has to be added to this replica's wall clock for a quorum to agree.
-	 * @return nanoseconds; 0 while the clocks of too few are known
+	 * Return the offset that brings this replica's wall clock within the bounds.
+	 * @return the offset in nanoseconds, or 0 if too few clocks are known
 	 */
 	public long correctionNanos() {
 		long own = this.state.time().wallClockNanos();
@@ -92,9 +101,9 @@ public final class ClockBounds {
 	}
 
 	/**
-	 * How far the wall clock of another member is ahead of what a quorum agrees on.
-	 * @return nanoseconds, negative if it is behind; 0 if that is unknown or no more than
-	 * the clocks of one group may differ by
+	 * Return how far another member's wall clock is ahead of the quorum's time.
+	 * @return the skew in nanoseconds (negative if the clock is behind), or 0 if the skew
+	 * is unknown or within the tolerance
 	 */
 	long aheadNanos(int memberId) {
 		Peer peer = this.state.peer(memberId);
@@ -105,12 +114,16 @@ public final class ClockBounds {
 		long agreed = time - this.state.time().inputNanos();
 		long aheadNanos = peer.earliestClockNanos - agreed;
 		long behindNanos = agreed - peer.latestClockNanos;
-		// What is agreed on may differ from each clock of the quorum by the tolerance
+		// The agreed time may itself differ from each clock in the quorum by the
+		// tolerance
 		return (aheadNanos > 2 * toleranceNanos()) ? aheadNanos
 				: (behindNanos > 2 * toleranceNanos()) ? -behindNanos : 0;
 	}
 
-	/** Clocks that are kept by a time service differ by far less. */
+	/**
+	 * Return the tolerated skew. Clocks that are synchronized by a time service differ by
+	 * far less.
+	 */
 	private long toleranceNanos() {
 		return this.state.timing().viewChangeTimeoutNanos();
 	}

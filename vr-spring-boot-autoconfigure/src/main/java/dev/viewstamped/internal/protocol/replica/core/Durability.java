@@ -15,30 +15,32 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Write-ahead logging in durable mode: passes a replica's log entries and view state to
- * storage, and holds back outgoing messages until the state they depend on is on disk. In
- * the paper (§4) promises live in the memory of a quorum; here a replica comes back with
- * them. All that changes the log or the promises is told to the storage in the order in
- * which it happens, and a crash keeps a prefix of that. So a message that waits until all
- * that was told before it is durable is, to the others, a message that was slow.
+ * Implements write-ahead logging in durable mode. Passes a replica's log entries and view
+ * state to storage, and holds back outgoing messages until the state that they depend on
+ * is on disk. In the paper (§4), this state survives only in the memory of a quorum.
+ * Here, a replica restores it after a restart. All changes to the log and the persistent
+ * state reach the storage in order, and a crash preserves a prefix of them. To other
+ * replicas, a message that waits for all earlier writes is therefore just a slow message.
  * <p>
- * There are two kinds of waiting. What a quorum counts on waits for all that was told
- * before it: PREPAREOK, DOVIEWCHANGE, STARTVIEW, EPOCHSTARTED, the word that a view was
- * entered, and RECOVERYRESPONSE, whose promise is the crash vector. What tells a view's
- * log waits only until the disk holds that this replica became normal in the view:
- * PREPARE, COMMIT and NEWSTATE. Otherwise a primary that restarts could start the same
- * view again, with another log, and give a viewstamp away twice. Entries need not be
- * durable before they are sent: a primary that restarts never serves its view again.
+ * Messages wait in one of two ways. Messages that a quorum relies on wait until all
+ * earlier writes are durable. These are PREPAREOK, DOVIEWCHANGE, STARTVIEW, EPOCHSTARTED,
+ * the notification that a view was entered, and RECOVERYRESPONSE, which vouches for the
+ * crash vector. Messages that carry a view's log wait only until the disk records that
+ * this replica became normal in that view. These are PREPARE, COMMIT and NEWSTATE.
+ * Otherwise a restarted primary could start the same view again with a different log, and
+ * assign a viewstamp twice. Entries need not be durable before they are sent, because a
+ * restarted primary never resumes its view.
  * <p>
- * All else goes at once. Questions, votes to leave a view and commit-numbers promise
- * nothing. Incarnations that are told to a member that restarts without state need not be
- * durable: those of lives that were ever normal are, at a quorum, and a life that was
- * never normal has promised nothing. The confirmation of a view to its primary (§6.3)
- * says what the replica has not done: it has sent no DOVIEWCHANGE for a later view. Had
- * it sent one and crashed, that later view would have been durable before it was sent,
- * and the replica would be in it again; so the confirmation is true without waiting.
+ * All other messages are sent immediately. Requests, votes to leave a view and
+ * commit-numbers do not bind the sender. The incarnation numbers reported to a member
+ * that restarts without state need not be durable either. Every incarnation that was ever
+ * normal is already durable at a quorum, and no replica relies on an incarnation that was
+ * never normal. A view confirmation to the primary (§6.3) only states that the replica
+ * has sent no DOVIEWCHANGE for a later view. If the replica had sent one and then
+ * crashed, the later view would have been durable first, and the replica would have
+ * restarted in that view. The confirmation is therefore true without waiting.
  * <p>
- * In memory mode nothing waits.
+ * In memory mode, no message waits.
  */
 public final class Durability {
 
@@ -56,19 +58,22 @@ public final class Durability {
 
 	private @Nullable PersistentState written;
 
-	/** Whether something was handed over since the last flush. */
+	/** Whether any write was submitted since the last flush. */
 	private boolean unflushed;
 
 	private long storedSequence;
 
-	/** The flush that makes durable which view the replica is and was normal in. */
+	/** Sequence number of the flush that persists the view and the last normal view. */
 	private long viewSequence;
 
 	private long durableOpNumber;
 
 	private long toldCommitNumber;
 
-	/** The version of the protocol that the log has come to. It stays if entries go. */
+	/**
+	 * The highest protocol version that the log has reached. It does not decrease when
+	 * entries are discarded.
+	 */
 	private int protocol = Versions.OLDEST_PROTOCOL;
 
 	Durability(ReplicaState state, Network network, Storage storage) {
@@ -80,14 +85,14 @@ public final class Durability {
 	}
 
 	/**
-	 * How long the disk has had something to do and has done nothing.
+	 * Return how long the disk has had pending work without making progress.
 	 */
 	public long stalledNanos() {
 		return this.pending.stalledNanos();
 	}
 
 	/**
-	 * The replica did not run for a while.
+	 * Reset the stall timer after the replica was paused.
 	 */
 	public void onGap() {
 		this.pending.restart();
@@ -98,22 +103,23 @@ public final class Durability {
 	}
 
 	/**
-	 * Op-number up to which the log would be there after a crash, in the view in which
-	 * the replica is normal. In memory mode the whole log counts.
+	 * Return the op-number up to which the log of the current normal view would survive a
+	 * crash. In memory mode, this is the end of the log.
 	 */
 	public long durableOpNumber() {
 		return (this.durable) ? this.durableOpNumber : this.state.log().opNumber();
 	}
 
 	/**
-	 * What was found in place of the state that this member has had, if it has lost it.
+	 * Return what was found instead of this member's previous state, or {@code null} if
+	 * no state was lost.
 	 */
 	public @Nullable String whyStateLost() {
 		return this.storage.whyStateLost();
 	}
 
 	/**
-	 * Whether an entry counts only once it is on disk.
+	 * Return whether an entry counts towards a quorum only once it is on disk.
 	 */
 	public boolean isDurable() {
 		return this.durable;
@@ -126,8 +132,8 @@ public final class Durability {
 		this.state.log().append(entry);
 		if (this.durable) {
 			if (entry.operation() == Operation.UPGRADE) {
-				// First, or an earlier release could find an entry that it takes for
-				// damage
+				// Persist the version first, or an older release could mistake the entry
+				// for corruption
 				reach(List.of(entry));
 				promise();
 			}
@@ -138,9 +144,9 @@ public final class Durability {
 	}
 
 	/**
-	 * The end of the log was replaced, and with it maybe the view.
-	 * @param keep the last op-number that stayed
-	 * @param suffix the entries after it
+	 * Persist a replacement of the log's tail, together with any change of view.
+	 * @param keep the last op-number that was retained
+	 * @param suffix the entries after that op-number
 	 */
 	public void replace(long keep, List<Entry> suffix) {
 		if (this.durable) {
@@ -151,9 +157,9 @@ public final class Durability {
 	}
 
 	/**
-	 * Log and state were replaced, and with them maybe the view.
-	 * @param checkpoint the state
-	 * @param suffix the log after it
+	 * Persist a replacement of the log and the state, together with any change of view.
+	 * @param checkpoint the new state
+	 * @param suffix the entries after the checkpoint
 	 */
 	public void install(Checkpoint checkpoint, List<Entry> suffix) {
 		if (this.durable) {
@@ -164,14 +170,14 @@ public final class Durability {
 	}
 
 	/**
-	 * A checkpoint of the present state was taken.
+	 * Pass a new checkpoint of the current state to the storage.
 	 */
 	public void checkpoint(Checkpoint checkpoint) {
 		this.storage.checkpoint(checkpoint);
 	}
 
 	/**
-	 * The replica has taken up what its disk holds.
+	 * Record that the replica has resumed from the state on its disk.
 	 */
 	public void resumed(PersistentState promises) {
 		this.written = promises;
@@ -181,7 +187,7 @@ public final class Durability {
 	}
 
 	/**
-	 * Have the promises written if they have changed.
+	 * Write the persistent state if it has changed.
 	 */
 	public void promise() {
 		if (this.durable && haveChanged()) {
@@ -191,7 +197,7 @@ public final class Durability {
 	}
 
 	/**
-	 * Send a message as soon as what it promises is durable.
+	 * Send a message as soon as the state that it depends on is durable.
 	 */
 	void send(int memberId, PeerMessage message) {
 		Awaited awaited = (this.durable && this.state.status() != Status.RECOVERING) ? awaited(message)
@@ -209,15 +215,16 @@ public final class Durability {
 	}
 
 	/**
-	 * Have made durable what was handed over since the last flush.
-	 * @return whether it is durable already: the storage took it with what it wrote for
-	 * the flush before, and does not tell again
+	 * Request a flush of all writes submitted since the last flush.
+	 * @return whether the writes are already durable because the storage included them in
+	 * the previous flush, in which case it sends no further notification
 	 */
 	public boolean flush() {
 		if (!this.durable || this.state.status() == Status.STOPPED) {
 			return false;
 		}
-		// Not earlier: the number is one of the log that the storage has been told
+		// Written only now, because it must refer to the log that the storage has
+		// received
 		if (this.state.commitNumber() > this.toldCommitNumber) {
 			this.toldCommitNumber = this.state.commitNumber();
 			this.storage.commit(this.toldCommitNumber);
@@ -239,7 +246,7 @@ public final class Durability {
 	}
 
 	/**
-	 * All that was handed over until a flush is durable.
+	 * Record that all writes up to the given flush are durable.
 	 */
 	public void stored(long sequence) {
 		this.storedSequence = Math.max(this.storedSequence, sequence);
@@ -256,7 +263,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Note what the log comes to with entries that follow what was executed.
+	 * Raise the protocol version to account for the applied state and for the given
+	 * entries that follow it.
 	 */
 	private void reach(List<Entry> entries) {
 		this.protocol = Math.max(this.protocol, this.state.participants().executedMembership().versions().protocol());
@@ -302,7 +310,7 @@ public final class Durability {
 	}
 
 	/**
-	 * What the disk must have before a message may leave.
+	 * The writes that must be on disk before a message may be sent.
 	 */
 	private enum Awaited {
 

@@ -11,20 +11,22 @@ import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
- * Failure detector: tells which other members this one hears, and measures round-trip
- * times. Not in the paper, which leaves it to the primary's messages; but every member
- * must know whether it is in contact with a quorum.
+ * Tracks which other members this replica is in contact with, and measures round-trip
+ * times. Not in the paper, which relies on the primary's messages alone. Here, every
+ * member must know whether it is in contact with a quorum.
  */
 public final class FailureDetector {
 
 	private static final long NEVER = Peer.NEVER;
 
 	/**
-	 * This replica may stand still for one without noticing.
+	 * Two timeouts, because this replica may be paused for one timeout without noticing.
 	 */
 	private static final int SILENT_TIMEOUTS = 2;
 
-	/** For how long a member that is recovering may be busy with another member. */
+	/**
+	 * How many timeouts a recovering member may spend fetching state from another member.
+	 */
 	private static final int RECOVERY_TIMEOUTS = 60;
 
 	private final ReplicaState state;
@@ -62,15 +64,15 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Another member lives, although it cannot be in contact: it is about to begin, or in
-	 * an earlier epoch.
+	 * Record that another member is alive but cannot count as in contact, because it is
+	 * about to start or is in an earlier epoch.
 	 */
 	public void heardAlive(int memberId) {
 		peer(memberId).aliveNanos = this.state.nowNanos();
 	}
 
 	/**
-	 * Whatever was heard is outdated.
+	 * Discard all contact information as outdated.
 	 */
 	public void forget() {
 		this.state.peers().stream().filter(Peer::isMonitored).forEach((peer) -> {
@@ -81,7 +83,8 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * The application of this replica is about to stop: let the others know at once.
+	 * Record that this replica's application is about to stop, and notify the others at
+	 * the next tick.
 	 */
 	public void stopping() {
 		this.selfStopping = true;
@@ -89,37 +92,37 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Whether another member said last that it is about to stop.
+	 * Return whether another member's latest ping reported that it is about to stop.
 	 */
 	public boolean isStopping(int memberId) {
 		return peer(memberId).stopping;
 	}
 
 	/**
-	 * What another member runs, as it said last.
+	 * Return the build that another member last reported.
 	 */
 	public Build build(int memberId) {
 		return peer(memberId).build;
 	}
 
 	/**
-	 * Whether another member is in contact and has said of late what it runs. One that
-	 * was started anew may run something else than before.
+	 * Return whether another member is in contact and recently reported its build. A
+	 * restarted member may run a different build than before.
 	 */
 	public boolean isBuildKnown(int memberId) {
 		return isInContact(memberId) && isRecent(peer(memberId).pingNanos, 1);
 	}
 
 	/**
-	 * Whether any other member runs another release of the application, as far as known.
+	 * Return whether any other member is known to run a different application release.
 	 */
 	boolean othersRunAnotherRelease() {
 		return this.othersRunAnother;
 	}
 
 	/**
-	 * Another member says what it runs, in whatever epoch it is: one that was started
-	 * anew may be behind.
+	 * Record the build reported in a ping from any epoch. A restarted member may still be
+	 * in an earlier epoch.
 	 */
 	public void learnBuild(Ping ping) {
 		Peer peer = peer(ping.header().from());
@@ -136,8 +139,9 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return the state quota of the group: the smallest one among its members. A member
-	 * that is down counts with its latest heartbeat, because it has to recover the state.
+	 * Return the state quota of the group, which is the smallest among its members. A
+	 * member that is down still counts, with the quota from its latest heartbeat, because
+	 * it will have to recover the state.
 	 */
 	public long stateQuotaBytes() {
 		long smallest = this.state.limits().stateQuotaBytes();
@@ -176,39 +180,41 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Whether another member takes part and was heard within the view-change timeout.
+	 * Return whether another member is participating and has sent a message within the
+	 * view-change timeout.
 	 */
 	public boolean isInContact(int memberId) {
 		return isRecent(peer(memberId).heardNanos, 1);
 	}
 
 	/**
-	 * Whether another member is presumably recovering. It sends nothing to this replica
-	 * while it fetches the state from another one.
+	 * Return whether another member is presumably recovering. A recovering member sends
+	 * nothing to this replica while it fetches the state from another one.
 	 */
 	public boolean isRecovering(int memberId) {
 		return isRecent(peer(memberId).blankNanos, RECOVERY_TIMEOUTS);
 	}
 
 	/**
-	 * For how long another member has said nothing while this replica listened. Not being
-	 * in contact is no sign of that: the member may have come, or this replica may have
-	 * stood still, a moment ago.
+	 * Return how long another member has been silent while this replica was listening. A
+	 * lack of contact does not imply silence, because the member may have just joined or
+	 * this replica may have just been paused.
 	 */
 	public long silentNanos(int memberId) {
 		return this.state.nowNanos() - peer(memberId).aliveNanos;
 	}
 
 	/**
-	 * Whether another member has said nothing for so long that it must be gone.
+	 * Return whether another member has been silent for long enough to be considered
+	 * down.
 	 */
 	public boolean isSilent(int memberId) {
 		return silentNanos(memberId) > SILENT_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**
-	 * Members that take part and were heard within the view-change timeout, this one
-	 * included if it is a member.
+	 * Return the number of participating members that sent a message within the
+	 * view-change timeout, including this replica if it is a member.
 	 */
 	public int reachable() {
 		int reachable = this.state.isMember() ? 1 : 0;
@@ -221,7 +227,7 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Other members that said of late that they have no state.
+	 * Return the other members that recently reported having no state.
 	 */
 	public List<Integer> blank() {
 		List<Integer> blank = new ArrayList<>();

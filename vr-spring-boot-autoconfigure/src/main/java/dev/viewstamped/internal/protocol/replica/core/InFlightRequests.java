@@ -23,23 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InFlightRequests {
 
-	/** A backup has marks only, for what a client has in flight. */
+	/**
+	 * Limits the table on a backup, which holds only marks for a client's in-flight
+	 * requests.
+	 */
 	private static final int MOST_SLOTS_OF_MARKS = 4096;
 
-	/** By the op-number that opened the session, which is unique in the group. */
+	/** Keyed by the op-number that opened the session, which is unique in the group. */
 	private final Map<Long, RequestNumbers> sessions = new HashMap<>();
 
 	private final Set<UUID> registering = new HashSet<>();
 
 	private long payloadBytes;
 
-	/** Most requests are of the session of the one before. */
+	/** Caches the last lookup, because consecutive requests usually share a session. */
 	private long lastSession;
 
 	private @Nullable RequestNumbers last;
 
 	/**
-	 * Whether the log has the request, or has word that its client is finished with it.
+	 * Return whether the log contains the request, or an acknowledgement that its client
+	 * has finished with it.
 	 */
 	public boolean isKnown(long session, long requestNumber) {
 		RequestNumbers numbers = find(session);
@@ -47,7 +51,7 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * Bytes that the entries carry, known at the primary only.
+	 * Return the total payload size of the entries. Valid only at the primary.
 	 */
 	public long payloadBytes() {
 		return this.payloadBytes;
@@ -72,7 +76,7 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * A backup replies to the command.
+	 * Mark a command as one that a backup replies to.
 	 */
 	public void leaveToBackup(long session, long requestNumber, long acknowledged) {
 		RequestNumbers numbers = numbers(session);
@@ -88,7 +92,8 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * The primary replies to the command: whoever asks again may be elsewhere.
+	 * Make the primary reply to the command after all. A client that retries may now be
+	 * connected to a different replica.
 	 */
 	public void takeBack(long session, long requestNumber) {
 		RequestNumbers numbers = find(session);
@@ -98,7 +103,7 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * An entry was applied. From now on the client table knows the request.
+	 * Remove the request of an applied entry. The client table tracks it from now on.
 	 */
 	void applied(Entry entry) {
 		this.payloadBytes -= HeapSize.ofArray(entry.payload().length);
@@ -114,7 +119,7 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * A session is over: no request of it is taken any more.
+	 * Remove an evicted session. Its requests are no longer accepted.
 	 */
 	void evicted(long session) {
 		this.sessions.remove(session);
@@ -122,7 +127,7 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * Make it anew from the entries of a log after an op-number.
+	 * Rebuild the index from the log entries after the given op-number.
 	 */
 	void rebuild(Log log, long appliedNumber) {
 		this.sessions.clear();

@@ -25,13 +25,13 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies committed log entries to the state machine in order, on every replica (§4.1
+ * Applies committed log entries to the state machine in order on every replica (§4.1
  * steps 5 and 7), updates the client table and replies to clients. The reply comes from
- * the primary, or from the backup that answers in its place.
+ * the primary, or from the backup that it was delegated to.
  */
 public final class LogApplier {
 
-	/** After so long the loop has to see to its other work. */
+	/** The time after which applying entries yields to the event loop's other work. */
 	public static final long MAX_NANOS = 20_000_000;
 
 	private static final byte[] NOTHING = {};
@@ -53,7 +53,9 @@ public final class LogApplier {
 	private long firstCommitNumber = Long.MAX_VALUE;
 
 	/**
-	 * @param whenExecuted told of each entry after it was executed
+	 * Create an applier.
+	 *
+	 * @param whenExecuted called after each entry is applied
 	 */
 	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> whenExecuted) {
 		this.state = state;
@@ -69,15 +71,17 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Whether this life has executed what was committed when it recovered. Until then its
-	 * state is one that the member had left behind long before it restarted.
+	 * Return whether this incarnation has applied all entries that were committed when it
+	 * recovered. Until then, its state may be much older than the member's state before
+	 * the restart.
 	 */
 	public boolean hasCaughtUp() {
 		return this.executedNumber >= this.firstCommitNumber;
 	}
 
 	/**
-	 * What was committed when this life first became normal; the largest number before.
+	 * Return the commit-number at which this incarnation first became normal, or
+	 * {@code Long.MAX_VALUE} if it has not been normal yet.
 	 */
 	public long firstCommitNumber() {
 		return this.firstCommitNumber;
@@ -92,7 +96,8 @@ public final class LogApplier {
 	}
 
 	/**
-	 * The replica became normal: its log was replaced after what is committed.
+	 * Rebuild the in-flight requests when the replica becomes normal, because the
+	 * uncommitted tail of its log may have been replaced.
 	 */
 	public void becameNormal() {
 		if (this.firstCommitNumber == Long.MAX_VALUE) {
@@ -102,10 +107,10 @@ public final class LogApplier {
 	}
 
 	/**
-	 * The state became that of a checkpoint, in place of executing what led to it.
-	 * @param opNumber the last op-number in it
+	 * Adopt the state of a checkpoint instead of applying the entries that it covers.
+	 * @param opNumber the last op-number that the checkpoint covers
 	 * @param clients the client table
-	 * @param membership who takes part then
+	 * @param membership the membership as of the checkpoint
 	 */
 	public void install(long opNumber, ClientTableSnapshot clients, Membership membership) {
 		this.executedNumber = opNumber;
@@ -115,14 +120,13 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Execute committed entries, until it has taken so long that the loop has to see to
-	 * its other work.
-	 * @param budget how many at most
-	 * @return whether there are more
+	 * Apply committed entries, stopping early if the event loop needs to do other work.
+	 * @param budget the maximum number of entries to apply
+	 * @return whether committed entries remain
 	 */
 	public boolean execute(int budget) {
 		if (this.state.commitNumber() > this.executedNumber) {
-			// The others can go on meanwhile
+			// Let the other replicas make progress in the meantime
 			this.state.network().flush();
 		}
 		int left = budget;
@@ -147,8 +151,8 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Answer a query from the state as it is now.
-	 * @return {@code null} if that stopped the replica
+	 * Run a query against the current state.
+	 * @return the result, or {@code null} if a failure stopped the replica
 	 */
 	public @Nullable HandlerResult query(byte[] query) {
 		try {
@@ -169,14 +173,14 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Whether the service can read all that is in a command that it knows.
+	 * Return whether the service can decode every part of a known command.
 	 */
 	public boolean readsAll(byte[] command) {
 		return this.stateMachine.readsAll(command);
 	}
 
 	/**
-	 * Whether the service has a handler for a query.
+	 * Return whether the service has a handler for a query.
 	 */
 	public boolean answers(byte[] query) {
 		return this.stateMachine.answers(query);
@@ -193,7 +197,7 @@ public final class LogApplier {
 	private void request(Entry entry) {
 		byte[] result = null;
 		if (entry.operation() == Operation.COMMAND) {
-			// Later entries build on this one, whatever has become of its session
+			// Later entries depend on this one, so apply it even if its session is gone
 			result = apply(entry);
 			if (result == null) {
 				return;
@@ -215,7 +219,7 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Who takes part after the entry that was executed last.
+	 * Return the membership as of the last applied entry.
 	 */
 	public Membership executedMembership() {
 		return (this.executedNumber == 0) ? Membership.first(firstConfiguration())
@@ -223,7 +227,7 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Who takes part once the whole log is executed.
+	 * Return the membership that will result once the whole log is applied.
 	 */
 	public Membership lastMembership() {
 		Membership membership = executedMembership();
@@ -234,9 +238,9 @@ public final class LogApplier {
 	}
 
 	/**
-	 * The configuration before the first entry: a replica that came to the group in a
-	 * later epoch learns it from the reconfiguration that ended it. One that was replaced
-	 * may not have that entry, but has been there from the beginning.
+	 * Return the configuration before the first entry. A replica that joined in a later
+	 * epoch reads it from the reconfiguration that ended the first epoch. A replaced
+	 * replica may lack that entry, but was a member from the start.
 	 */
 	private Configuration firstConfiguration() {
 		for (long op = 1; this.state.epoch() > 0 && op <= this.state.log().opNumber(); op++) {
@@ -267,7 +271,8 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Who takes part after an entry. No up-call to the service (§7.1).
+	 * Return the membership after an entry. This involves no up-call to the service
+	 * (§7.1).
 	 */
 	public static Membership membershipAfter(Membership before, Entry entry) {
 		if (entry.operation() == Operation.ADMIT) {
@@ -317,14 +322,14 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Send a stored reply, also to a request that came again.
+	 * Send a cached reply, either to the original request or to a retry.
 	 */
 	public void reply(UUID client, CachedReply stored) {
 		reply(client, stored.requestNumber(), stored.viewstamp(), stored.outcome(), stored.result());
 	}
 
 	/**
-	 * Tell a client that registers again of the session that it has.
+	 * Send the existing session to a client that registers again.
 	 */
 	public void replyRegistered(ClientTableEntry session) {
 		reply(session.client(), 0, session.opened(), Outcome.EXECUTED, NOTHING);

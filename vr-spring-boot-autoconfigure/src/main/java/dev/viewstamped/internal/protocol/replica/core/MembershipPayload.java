@@ -18,12 +18,11 @@ import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
  * Payloads of the log entries that change the membership (§7), and their effect when they
- * are executed: a function of the membership before and of the entry, and of nothing
- * else.
+ * are applied. The effect depends only on the previous membership and the entry.
  */
 public final class MembershipPayload {
 
-	/** Client of the entries that a primary makes itself. */
+	/** The client ID of entries that the primary creates itself. */
 	public static final UUID PRIMARY = Header.NO_GROUP;
 
 	public static final int MAX_STANDBYS = 16;
@@ -34,18 +33,18 @@ public final class MembershipPayload {
 	}
 
 	/**
-	 * A newcomer becomes a standby.
+	 * Admits a new process as a standby.
 	 *
-	 * @param address where it is reached
-	 * @param boot identity of its process
-	 * @param displaced id of the standby that goes if all places are taken; -1 if none
-	 * does
+	 * @param address the address of the process
+	 * @param boot the process ID
+	 * @param displaced the ID of the standby to remove if the maximum number of standbys
+	 * is reached, or -1 for none
 	 */
 	public record Admission(String address, UUID boot, int displaced) {
 
 		/**
-		 * What the entry makes of the membership. A further process at the address of a
-		 * standby is a further life of it.
+		 * Return the membership after this entry. A new process at the address of an
+		 * existing standby becomes the next incarnation of that standby.
 		 */
 		Membership applyTo(Membership before) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
@@ -90,12 +89,13 @@ public final class MembershipPayload {
 	}
 
 	/**
-	 * The epoch ends, and another one begins.
+	 * Ends the current epoch and starts the next.
 	 *
 	 * @param next the members of the new epoch
-	 * @param incarnations the life of each of them that may enter it without recovery
-	 * @param replaced the members of the epoch that ends, with their addresses: in epoch
-	 * 0 these are not a part of the replicated state
+	 * @param incarnations the incarnation of each member that may enter the epoch without
+	 * recovery
+	 * @param replaced the members of the ending epoch, including their addresses, which
+	 * are not part of the replicated state in epoch 0
 	 */
 	public record Change(Configuration next, List<Long> incarnations, Configuration replaced) {
 
@@ -104,8 +104,8 @@ public final class MembershipPayload {
 		}
 
 		/**
-		 * What the entry makes of the membership.
-		 * @param viewstamp identity of the entry
+		 * Return the membership after this entry.
+		 * @param viewstamp the viewstamp of the entry
 		 */
 		Membership applyTo(Membership before, Viewstamp viewstamp) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
@@ -135,14 +135,14 @@ public final class MembershipPayload {
 	}
 
 	/**
-	 * The group goes on to newer versions.
+	 * Upgrades the group to newer versions.
 	 *
-	 * @param versions what all its members can do
+	 * @param versions the versions that all members support
 	 */
 	public record NewVersions(Versions versions) {
 
 		/**
-		 * What the entry makes of the membership. Nothing ever goes back.
+		 * Return the membership after this entry. Versions never decrease.
 		 */
 		Membership applyTo(Membership before) {
 			return before.withVersions(before.versions().union(this.versions));

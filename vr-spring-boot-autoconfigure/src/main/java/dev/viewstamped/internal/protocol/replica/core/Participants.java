@@ -17,26 +17,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the group's membership as this replica knows it (§7), and broadcasts messages to
- * members and standbys. It also knows the members of the previous epoch, and of a later
- * one whose log is being fetched.
+ * members and standbys. Also tracks the members of the previous epoch, and of any later
+ * epoch whose log is being fetched.
  */
 public final class Participants {
 
 	private final ReplicaState state;
 
-	/** How the epoch in force began, as known then. */
+	/** The membership at the start of the current epoch, as known at that time. */
 	private Membership epochBegin;
 
-	/** What the executed entries have led to. */
+	/** The membership as of the last applied entry. */
 	private Membership executedMembership;
 
-	/** The later one of both. */
+	/** The more recent of the two memberships above. */
 	private Membership current;
 
-	/** A later epoch that the log is being fetched for. */
+	/** The membership of a later epoch whose log is being fetched. */
 	private @Nullable Membership moving;
 
-	/** The latest epoch that was said to be checked, to a replica that is out. */
+	/**
+	 * The latest epoch for which a member reported CHECKEPOCH as applied. Used by a
+	 * replica that does not participate in the epoch.
+	 */
 	private long heardChecked;
 
 	private List<Member> others = List.of();
@@ -57,7 +60,9 @@ public final class Participants {
 	private int protocol;
 
 	/**
-	 * @param begin how the epoch in force began
+	 * Create an instance.
+	 *
+	 * @param begin the membership at the start of the current epoch
 	 */
 	Participants(ReplicaState state, Membership begin) {
 		this.state = state;
@@ -68,8 +73,9 @@ public final class Participants {
 	}
 
 	/**
-	 * Who takes part, as far as this replica knows: what was executed or, while that is
-	 * behind, how the epoch in force began. Its versions never go back.
+	 * Return the latest known membership. This is the applied membership or, while that
+	 * lags, the membership at the start of the current epoch. Its versions never
+	 * decrease.
 	 */
 	public Membership membership() {
 		return this.current;
@@ -84,14 +90,16 @@ public final class Participants {
 	}
 
 	/**
-	 * Who takes part after the entry that was executed last: what checkpoints have.
+	 * Return the membership as of the last applied entry. Checkpoints store this
+	 * membership.
 	 */
 	public Membership executedMembership() {
 		return this.executedMembership;
 	}
 
 	/**
-	 * An entry that changes the membership was executed, or a checkpoint was taken over.
+	 * Update the applied membership after a membership entry was applied or a checkpoint
+	 * was installed.
 	 */
 	public void executed(Membership membership) {
 		this.executedMembership = withAddresses(membership);
@@ -99,8 +107,8 @@ public final class Participants {
 	}
 
 	/**
-	 * A later epoch was heard of that the log is to be fetched for.
-	 * @param membership who takes part in it; {@code null} if none is any more
+	 * Set the later epoch whose log this replica is going to fetch.
+	 * @param membership the membership of that epoch, or {@code null} to clear it
 	 */
 	void moveTo(@Nullable Membership membership) {
 		this.moving = membership;
@@ -108,7 +116,7 @@ public final class Participants {
 	}
 
 	/**
-	 * Whether the log of a later epoch is being fetched.
+	 * Return whether the log of a later epoch is being fetched.
 	 */
 	boolean isMoving() {
 		return this.moving != null;
@@ -144,8 +152,9 @@ public final class Participants {
 	}
 
 	/**
-	 * The replicas to exchange messages with, by ascending id: members, those of the
-	 * epoch before, and standbys, also of an epoch that the log is being fetched for.
+	 * Return the peers to exchange messages with, in ascending order of ID. These are the
+	 * members, the previous epoch's members and the standbys, including those of an epoch
+	 * whose log is being fetched.
 	 */
 	public List<Member> others() {
 		if (this.othersOf != membership()) {
@@ -172,7 +181,7 @@ public final class Participants {
 	}
 
 	/**
-	 * Who may have what is fetched.
+	 * Return the replicas that may have the state that is being fetched.
 	 */
 	public List<Member> sources() {
 		others();
@@ -180,8 +189,8 @@ public final class Participants {
 	}
 
 	/**
-	 * The primary of a view of the epoch that is fetched or, if none is, of the one in
-	 * force.
+	 * Return the primary of the given view, in the epoch whose log is being fetched or
+	 * else in the current epoch.
 	 */
 	public int primaryToAsk(long ofView) {
 		Membership later = this.moving;
@@ -189,8 +198,8 @@ public final class Participants {
 	}
 
 	/**
-	 * Whether a replica was a member in the configuration before the one in force and is
-	 * none any more.
+	 * Return whether a replica was a member of the previous configuration but is not a
+	 * member of the current one.
 	 */
 	public boolean isReplaced(int memberId) {
 		Configuration old = membership().oldConfiguration();
@@ -198,22 +207,23 @@ public final class Participants {
 	}
 
 	/**
-	 * A member has said that CHECKEPOCH was executed in the epoch in force.
+	 * Record a member's report that CHECKEPOCH was applied in the current epoch.
 	 */
 	public void heardChecked() {
 		this.heardChecked = this.state.epoch();
 	}
 
 	/**
-	 * Whether CHECKEPOCH (§7.3) was executed in the epoch in force, as far as this
-	 * replica knows.
+	 * Return whether CHECKEPOCH (§7.3) is known to have been applied in the current
+	 * epoch.
 	 */
 	public boolean isChecked() {
 		return Math.max(this.heardChecked, membership().checkedEpoch()) >= this.state.epoch();
 	}
 
 	/**
-	 * The epoch in force began so, as was told with it or by the disk.
+	 * Set the membership at the start of the current epoch, as announced with the epoch
+	 * or read from disk.
 	 */
 	public void begin(Membership begin) {
 		this.epochBegin = begin;
@@ -222,8 +232,8 @@ public final class Participants {
 	}
 
 	/**
-	 * Whether the log ends with the reconfiguration that ends the epoch in force: nothing
-	 * may follow it in this epoch.
+	 * Return whether the log ends with the reconfiguration that ends the current epoch.
+	 * No entry may follow it in this epoch.
 	 */
 	public boolean endsEpoch() {
 		if (this.state.log().opNumber() < this.state.log().firstOpNumber()) {
@@ -234,8 +244,8 @@ public final class Participants {
 	}
 
 	/**
-	 * This standby has no place in the group any more: a later process has it, or nobody
-	 * counts on it.
+	 * Record that this standby was dropped from the group, because a newer process took
+	 * over its ID or because the group no longer tracks it.
 	 */
 	public void losePlace() {
 		this.placeLost = true;
@@ -245,7 +255,7 @@ public final class Participants {
 		return this.placeLost;
 	}
 
-	/** A checkpoint of the first epoch has no addresses. */
+	/** Fill in the addresses, which a checkpoint from the first epoch omits. */
 	private Membership withAddresses(Membership membership) {
 		boolean own = membership.epoch() == 0 && this.state.configuration().epoch() == 0;
 		return (!own) ? membership
@@ -254,7 +264,10 @@ public final class Participants {
 						membership.versions());
 	}
 
-	/** Of the same id, the address of the latest configuration counts. */
+	/**
+	 * Add the members by ID. If an ID occurs twice, the address in the later
+	 * configuration wins.
+	 */
 	private static void addMembers(@Nullable Membership membership, Map<Integer, Member> byId) {
 		if (membership != null) {
 			Configuration old = membership.oldConfiguration();
@@ -274,7 +287,7 @@ public final class Participants {
 	}
 
 	/**
-	 * Send to all other members.
+	 * Send a message to all other members.
 	 */
 	public void broadcast(PeerMessage message) {
 		for (Member member : this.state.configuration().members()) {
@@ -285,7 +298,8 @@ public final class Participants {
 	}
 
 	/**
-	 * Send to all who follow the log: the other members, and the standbys.
+	 * Send a message to all replicas that follow the log: the other members and the
+	 * standbys.
 	 */
 	public void broadcastToFollowers(PeerMessage message) {
 		broadcast(message);

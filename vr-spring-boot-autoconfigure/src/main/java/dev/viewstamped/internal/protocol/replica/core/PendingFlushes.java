@@ -13,13 +13,13 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
- * Queue of unfinished disk flushes and the outgoing messages that wait for them, with a
- * watchdog that stops the replica if the disk hangs. Messages to a member keep their
+ * Queue of pending disk flushes and the outgoing messages that wait for them, with a
+ * watchdog that stops the replica if the disk hangs. Messages to the same member stay in
  * order.
  * <p>
- * A disk that fails says so; one that hangs says nothing, and what waits for it would
- * become more and more: then the replica stops. A whole state that is written in place of
- * another one may take as long as it takes.
+ * A failed disk reports an error, but a hung disk does not, so the backlog would grow
+ * without bound. The replica stops instead. Installing a complete state has no time
+ * limit.
  */
 final class PendingFlushes {
 
@@ -39,13 +39,13 @@ final class PendingFlushes {
 
 	private final Deque<Flush> flushes = new ArrayDeque<>();
 
-	/** The flush that is yet to be made. */
+	/** The next flush, which has not been requested yet. */
 	private Flush next = new Flush();
 
 	/** Messages that wait until the view is durable. */
 	private final List<Held> waitingForView = new ArrayList<>();
 
-	/** When the disk was done with something last, or was given something to do. */
+	/** When the disk last completed a flush, or received one while idle. */
 	private long progressNanos;
 
 	PendingFlushes(ReplicaState state, Network network) {
@@ -59,7 +59,8 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * The log was replaced: what was flushed of the one before says nothing of this one.
+	 * Record that the log was replaced. Pending flushes of the old log do not make the
+	 * new log durable.
 	 */
 	void replaced(boolean wholeState) {
 		this.flushes.forEach((flush) -> flush.opNumber = 0);
@@ -67,8 +68,8 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Hold a message until all that was handed over is stored.
-	 * @param unflushed whether some of that is not flushed yet
+	 * Hold a message until all submitted writes are durable.
+	 * @param unflushed whether any write was submitted since the last flush
 	 */
 	void hold(int memberId, PeerMessage message, boolean unflushed) {
 		Flush last = unflushed ? this.next : this.flushes.peekLast();
@@ -96,9 +97,9 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * A flush is made.
-	 * @param sequence its number
-	 * @param opNumber the log's end
+	 * Record that a flush was requested.
+	 * @param sequence the sequence number of the flush
+	 * @param opNumber the last op-number in the log
 	 */
 	void flushed(long sequence, long opNumber) {
 		if (this.flushes.isEmpty()) {
@@ -111,9 +112,9 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Flushes are stored: send what waits for no more.
-	 * @param sequence the number of the last one
-	 * @return op-number up to which the log is known to be stored by them
+	 * Complete flushes and send the messages that were waiting for them.
+	 * @param sequence the sequence number of the last completed flush
+	 * @return the op-number up to which these flushes made the log durable
 	 */
 	long stored(long sequence) {
 		long opNumber = 0;
@@ -133,8 +134,8 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Of acknowledgements that become due together the last one says it all, and nobody
-	 * waits for those of a view that was left.
+	 * Return whether an acknowledgement can be dropped, because the next one that is due
+	 * supersedes it or because the replica has left its view.
 	 */
 	private boolean isUseless(Held held, List<Held> after) {
 		return held.message() instanceof PrepareOk prepareOk
@@ -148,15 +149,15 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Count the time from now on as if the disk had just done something: the replica did
-	 * not run, and has not heard of it.
+	 * Restart the stall timer. The replica was paused, so it may not have received the
+	 * disk's latest notifications yet.
 	 */
 	void restart() {
 		this.progressNanos = this.state.nowNanos();
 	}
 
 	/**
-	 * How long the disk has had something to do and has done nothing.
+	 * Return how long the disk has had pending work without making progress.
 	 */
 	long stalledNanos() {
 		boolean isWaitedFor = !this.flushes.isEmpty() && this.flushes.stream().noneMatch((flush) -> flush.wholeState);
@@ -164,7 +165,7 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Stop the replica if it cannot go on waiting.
+	 * Stop the replica if the disk has stalled for too long or the backlog is too large.
 	 */
 	void tick() {
 		long stalledNanos = stalledNanos();
@@ -175,13 +176,13 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * What is flushed at once.
+	 * The writes that are flushed together.
 	 */
 	private static final class Flush {
 
 		private long sequence;
 
-		/** The log's end; 0 if another log has taken its place. */
+		/** The last op-number in the log, or 0 if the log has since been replaced. */
 		private long opNumber;
 
 		private long bytes;
@@ -193,7 +194,7 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * A message that waits.
+	 * A message that is held back.
 	 */
 	private record Held(int memberId, PeerMessage message) {
 

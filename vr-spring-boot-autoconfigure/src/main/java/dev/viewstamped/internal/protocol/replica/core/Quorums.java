@@ -3,32 +3,33 @@ package dev.viewstamped.internal.protocol.replica.core;
 import java.util.Arrays;
 
 /**
- * Sizes of quorums, computed from the size of the group: any two quorums of a group have
- * a member in common, for even sizes too.
+ * Quorum sizes, computed from the size of the group. Any two quorums of a group
+ * intersect, even if the group's size is even.
  *
- * @param size number of members: the paper's K
+ * @param size the number of members (K in the paper)
  */
 public record Quorums(int size) {
 
 	/**
-	 * How many members must agree to commit, to change the view and to confirm it.
+	 * Return how many members must agree to commit an entry, change the view or confirm
+	 * it.
 	 */
 	public int needed() {
 		return this.size / 2 + 1;
 	}
 
 	/**
-	 * How many others must answer a member that recovers: as many as have a member in
-	 * common with each quorum. That is half of the members where their number is even,
-	 * and so less than a quorum.
+	 * Return how many other members must respond to a recovering member, which is enough
+	 * to intersect every quorum. If the group's size is even, this is half of the members
+	 * and therefore less than a quorum.
 	 */
 	public int neededOthersToRecover() {
 		return Math.min(this.size - needed() + 1, this.size - 1);
 	}
 
 	/**
-	 * The greatest value that a quorum has reached.
-	 * @param values what each member has reached; the array is reordered
+	 * Return the greatest value that a quorum has reached.
+	 * @param values the value that each member has reached (sorted in place)
 	 */
 	public long reachedByQuorum(long[] values) {
 		Arrays.sort(values);

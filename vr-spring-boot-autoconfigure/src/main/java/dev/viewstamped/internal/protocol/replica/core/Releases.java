@@ -7,16 +7,19 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
 
 /**
- * Compares the application releases that the members run, to tell during a rolling
- * upgrade whether another member is newer than this one. The newest executes the
- * commands: it knows those of the release before, which does not know its own. Not in the
+ * Compares the members' application releases to determine whether another member is newer
+ * than this one during a rolling upgrade. The newest release should execute the commands,
+ * because it understands the previous release's commands but not vice versa. Not in the
  * paper, where all replicas run the same code.
  */
 public final class Releases {
 
 	private static final Pattern VERSION = Pattern.compile("\\d+([.-].*[^-])?");
 
-	/** Java's versions have numbers of up to nine digits, and a time has more. */
+	/**
+	 * Java's module versions allow numbers of up to nine digits, but a timestamp has
+	 * more.
+	 */
 	private static final Pattern LONG_NUMBER = Pattern.compile("\\d{9}(?=\\d)");
 
 	private final ReplicaState state;
@@ -30,16 +33,16 @@ public final class Releases {
 
 	/**
 	 * Compare the releases of two members.
-	 * @return more than 0 if that of the first one is newer, less if that of the other
-	 * one is; 0 if neither is, or nobody can tell
+	 * @return a positive value if the first is newer, a negative value if the second is
+	 * newer, or 0 if they are equal or not comparable
 	 */
 	public int compare(int memberId, int other) {
 		return compare(of(memberId), of(other));
 	}
 
 	/**
-	 * Compare releases like versions of Java's modules: by numbers, and a pre-release
-	 * comes before its release. What follows a plus is the time of the build.
+	 * Compare releases like Java module versions: numerically, with a pre-release before
+	 * its release. The part after a plus sign is the build time.
 	 */
 	private static int compare(String release, String other) {
 		String[] first = release.split("\\+", 2);
@@ -56,22 +59,26 @@ public final class Releases {
 		return Version.parse(LONG_NUMBER.matcher(text).replaceAll("$0."));
 	}
 
-	/** The hash of a commit may begin with a digit too. */
+	/**
+	 * Return whether a string is a version number rather than a commit hash, which may
+	 * also start with a digit.
+	 */
 	private static boolean isVersion(String text) {
 		return VERSION.matcher(text).matches();
 	}
 
 	/**
-	 * Whether another member knows more commands and queries than this one, or may: one
-	 * that has no state yet has not said what it runs.
+	 * Return whether another member knows, or may know, more commands and queries than
+	 * this one. A member without state has not reported its release yet.
 	 */
 	public boolean mayBeNewerElsewhere() {
 		return isNewerElsewhere() || !this.liveness.blank().isEmpty();
 	}
 
 	/**
-	 * Whether another member, which stays, runs a newer release than this one. Asked with
-	 * each command, so it takes no time while all run the same.
+	 * Return whether another member runs a newer release and is not about to stop. This
+	 * is called for every command, so it has a fast path for when all members run the
+	 * same release.
 	 */
 	public boolean isNewerElsewhere() {
 		if (!this.liveness.othersRunAnotherRelease()) {
@@ -88,7 +95,7 @@ public final class Releases {
 	}
 
 	/**
-	 * The release that a member runs, as it said last.
+	 * Return the release that a member last reported.
 	 */
 	public String of(int memberId) {
 		Build build = (memberId == this.state.self()) ? this.state.options().upgrades().build()

@@ -124,7 +124,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * The monotonic clock when the input came that is being handled.
+	 * Return the monotonic time at which the current input arrived.
 	 */
 	public long nowNanos() {
 		return this.nowNanos;
@@ -138,7 +138,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A message has come: take the time at which that was noticed, which costs nothing.
+	 * Advance the current time to when the latest message was noticed. This avoids the
+	 * cost of reading the clock.
 	 */
 	public void messageCame() {
 		this.nowNanos = Math.max(this.nowNanos, this.time.inputNanos());
@@ -149,7 +150,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * A duration lengthened by up to a quarter, so that members do not act in step.
+	 * Lengthen a duration by a random amount of up to 25%, so that members do not act in
+	 * lockstep.
 	 */
 	public long withJitter(long nanos) {
 		return nanos + this.random.nextLong(Math.max(1, nanos / 4));
@@ -196,14 +198,14 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * The configuration in force.
+	 * Return the current configuration.
 	 */
 	public Configuration configuration() {
 		return this.configuration;
 	}
 
 	/**
-	 * Quorums of the configuration in force.
+	 * Return the quorum sizes of the current configuration.
 	 */
 	public Quorums quorums() {
 		return this.quorums;
@@ -222,22 +224,22 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Whether this replica is in an epoch in which it takes no part: it was replaced, or
-	 * is not the life that the epoch began with.
+	 * Return whether this replica is in an epoch in which it does not participate,
+	 * because it was replaced or is not the incarnation that the epoch started with.
 	 */
 	public boolean isOut() {
 		return !this.participants.isMoving() && (this.status == Status.TRANSITIONING || this.status == Status.RETIRED);
 	}
 
 	/**
-	 * Whether this replica is a member in the configuration in force.
+	 * Return whether this replica is a member of the current configuration.
 	 */
 	public boolean isMember() {
 		return isMember(this.self);
 	}
 
 	/**
-	 * Whether another replica is a member in the configuration in force.
+	 * Return whether the given replica is a member of the current configuration.
 	 */
 	public boolean isMember(int memberId) {
 		return this.configuration.contains(memberId);
@@ -268,14 +270,14 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Whether this replica follows the group without a vote (§7.5).
+	 * Return whether this replica follows the group without a vote (§7.5).
 	 */
 	public boolean isStandby() {
 		return !isMember() && this.status.hasLog();
 	}
 
 	/**
-	 * The member that is primary in this replica's view.
+	 * Return the ID of the primary of this replica's view.
 	 */
 	public int primary() {
 		return this.configuration.primary(this.view);
@@ -336,7 +338,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Learn that entries are committed. Never goes back and never passes the log.
+	 * Advance the commit-number. It never decreases and never passes the end of the log.
 	 */
 	public void commit(long knownCommitNumber) {
 		long reached = Math.min(knownCommitNumber, this.log.opNumber());

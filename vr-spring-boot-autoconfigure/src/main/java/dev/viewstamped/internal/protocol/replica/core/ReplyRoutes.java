@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.replica.port.Network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's routing table for replies: sends each over the connection, or through the
- * forwarding replica, from which its client was last heard.
+ * A replica's routing table for replies. Sends each reply over the connection, or through
+ * the forwarding replica, from which the client's latest message arrived.
  */
 public final class ReplyRoutes {
 
@@ -33,7 +33,7 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * The origin that stands for another member that forwards.
+	 * Return the origin that represents a forwarding member.
 	 */
 	public static long ofMember(int memberId) {
 		return -1L - memberId;
@@ -44,14 +44,14 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * The member that such an origin stands for.
+	 * Return the forwarding member that an origin represents.
 	 */
 	public static int member(long origin) {
 		return (int) (-1L - origin);
 	}
 
 	/**
-	 * A client was heard from an origin.
+	 * Record the origin of a client's latest message.
 	 */
 	public void learn(UUID client, long origin) {
 		if (origin == this.lastOrigin && client.equals(this.lastClient)) {
@@ -66,7 +66,7 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * No answer can reach the origin any more.
+	 * Remove the routes to an origin that is no longer reachable.
 	 */
 	public void forget(long origin) {
 		this.origins.values().removeIf((known) -> known == origin);
@@ -74,8 +74,8 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * Send a message to its client, if it is known where the client is. A backup that
-	 * does not know has it from the primary, which does.
+	 * Send a message to its client if a route is known. A backup without a route sends
+	 * the message through the primary, which has one.
 	 */
 	void reply(ClientMessage message) {
 		Long origin = this.origins.get(message.client());
@@ -88,8 +88,9 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * Tell the clients at this replica of the view that it has become normal in, so that
-	 * they need not wait to send again what an earlier primary has left unanswered.
+	 * Notify the clients connected to this replica of the view in which it has become
+	 * normal. They can then immediately retry any requests that an earlier primary left
+	 * unanswered.
 	 */
 	public void announcePrimary() {
 		this.origins.forEach((client, origin) -> {
@@ -101,7 +102,8 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * Hand an answer that came from another member on to its client here.
+	 * Deliver a response from another member to a client that is connected to this
+	 * replica.
 	 */
 	public void deliver(ClientMessage message) {
 		Long origin = this.origins.get(message.client());

@@ -1,21 +1,24 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 /**
- * Replica-side set of one session's in-flight request numbers, for duplicate detection. A
- * hash table without chains: the numbers that are in it lie close together, so the table
- * grows until each has a slot of its own. A number can have a mark.
+ * Replica-side set of one session's in-flight request numbers, used to detect duplicates.
+ * This is a hash table without chaining. The numbers are close together, so the table
+ * simply grows until each number has its own slot. A number can be marked.
  */
 final class RequestNumbers {
 
 	private static final int INITIAL_SLOTS = 8;
 
-	/** Number n is in slot n modulo the length; negative if it is marked; 0 for none. */
+	/**
+	 * Number n is stored in slot n modulo the length, negated if it is marked. An empty
+	 * slot holds 0.
+	 */
 	private long[] slots = new long[INITIAL_SLOTS];
 
 	private long acknowledged;
 
 	/**
-	 * Whether the client has said that it is finished with a request.
+	 * Return whether the client has acknowledged that it has finished with a request.
 	 */
 	boolean isAcknowledged(long requestNumber) {
 		return requestNumber <= this.acknowledged;
@@ -36,8 +39,9 @@ final class RequestNumbers {
 	}
 
 	/**
-	 * Add a number with a mark, which may take the place of another number if the table
-	 * would grow beyond a bound: for whom marks are all that matters.
+	 * Add a marked number. If the table would grow beyond the limit, the number
+	 * overwrites another one, so this is only for callers that need nothing but the
+	 * marks.
 	 */
 	void addMarked(long requestNumber, int mostSlots) {
 		while (this.slots.length < mostSlots && this.slots[slot(requestNumber)] != 0 && !contains(requestNumber)) {
@@ -47,7 +51,7 @@ final class RequestNumbers {
 	}
 
 	/**
-	 * Add a number without a mark.
+	 * Add an unmarked number.
 	 */
 	void add(long requestNumber) {
 		while (this.slots[slot(requestNumber)] != 0 && !contains(requestNumber)) {
@@ -63,10 +67,10 @@ final class RequestNumbers {
 	}
 
 	/**
-	 * The client is finished with all requests up to a number.
+	 * Record that the client has finished with all requests up to the given number.
 	 */
 	void acknowledge(long requestNumber) {
-		// Clients choose numbers, up to the largest there is: sums of them overflow
+		// Clients may choose numbers up to Long.MAX_VALUE, so an addition could overflow
 		if (requestNumber - this.acknowledged <= this.slots.length) {
 			while (this.acknowledged < requestNumber) {
 				remove(++this.acknowledged);

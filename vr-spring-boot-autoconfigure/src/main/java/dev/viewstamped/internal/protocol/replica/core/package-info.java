@@ -1,5 +1,6 @@
 /**
- * The state of a replica (VR Revisited §4, figure 2), and what all sub-protocols share.
+ * The state of a replica (VR Revisited §4, figure 2) and the components that all
+ * sub-protocols share.
  */
 @NullMarked
 package dev.viewstamped.internal.protocol.replica.core;

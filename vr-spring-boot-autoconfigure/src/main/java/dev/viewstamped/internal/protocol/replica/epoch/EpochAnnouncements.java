@@ -16,16 +16,16 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends STARTEPOCH and EPOCHSTARTED after a reconfiguration (§7.1, §7.2), repeating the
- * news to replicas that are still in an earlier epoch.
+ * Sends STARTEPOCH and EPOCHSTARTED after a reconfiguration (§7.1, §7.2), and repeats the
+ * announcement to replicas that are still in an earlier epoch.
  */
 final class EpochAnnouncements {
 
 	private final ReplicaState state;
 
 	/**
-	 * The log up to the begin of the epoch in force; {@code null} in the first one, and
-	 * in a life that came into the epoch later.
+	 * The history of the log up to the start of the current epoch. This is {@code null}
+	 * in the first epoch, and in an incarnation that joined the epoch after it started.
 	 */
 	private @Nullable History begin;
 
@@ -37,8 +37,8 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * The replica is in another epoch.
-	 * @param history the log up to its begin
+	 * Record that this replica has entered a new epoch.
+	 * @param history the history of the log up to the start of the epoch
 	 */
 	void entered(History history) {
 		this.begin = history;
@@ -47,7 +47,7 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Tell all who are not known to be in the epoch.
+	 * Notify all replicas that are not known to be in the current epoch.
 	 */
 	void announce() {
 		for (Member other : this.state.participants().others()) {
@@ -58,8 +58,7 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Tell a replica that turned out to be in an earlier epoch, unless it was told just
-	 * now.
+	 * Notify a replica that is in an earlier epoch, unless it was notified very recently.
 	 */
 	void tell(int memberId) {
 		History history = begin();
@@ -75,7 +74,9 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Any life in the epoch may be the only one that a member from before it finds.
+	 * Return the history up to the start of the epoch. Every incarnation must be able to
+	 * provide it, because it may be the only one that a member from an earlier epoch can
+	 * reach.
 	 */
 	private @Nullable History begin() {
 		if (this.begin != null || this.state.epoch() == 0) {
@@ -88,10 +89,10 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Tell those again who have to know and may not.
-	 * @param waits whether this replica waits for members to begin the epoch
-	 * @param started members that are known to have begun it
-	 * @param checked whether the epoch is checked
+	 * Repeat the announcement to replicas that need it and may have missed it.
+	 * @param waits whether this replica is waiting for members to start the epoch
+	 * @param started the members that are known to have started the epoch
+	 * @param checked whether CHECKEPOCH has been applied
 	 */
 	void repeat(boolean waits, Set<Integer> started, boolean checked) {
 		if (this.state.nowNanos() - this.repeatedNanos < 2 * this.state.timing().heartbeatIntervalNanos()) {
@@ -110,7 +111,7 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Tell those who were replaced that this member has begun the epoch.
+	 * Notify the replaced replicas that this member has started the epoch.
 	 */
 	void sayStartedToReplaced(boolean checked) {
 		Configuration old = this.state.participants().membership().oldConfiguration();

@@ -25,16 +25,18 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a replica to the new epoch once a reconfiguration is committed (§7): it catches
- * up and adopts the new configuration, or retires if it was removed. A reconfiguration
- * takes effect when it is executed, which is when it is known to be committed and all
- * before it is executed. A replica that hears of an epoch before it has that entry
- * fetches the log up to it aside, and takes log, epoch and view 0 in one step; until then
- * it forgets nothing of its own epoch, and takes no part in either.
+ * Moves a replica to the new epoch once a reconfiguration is committed (§7). The replica
+ * catches up and adopts the new configuration, or retires if it was removed. A
+ * reconfiguration takes effect when it is applied, that is, once it is known to be
+ * committed and all earlier entries are applied. A replica that learns of an epoch before
+ * it has that entry fetches the log up to the entry into a buffer. It then adopts the
+ * log, the epoch and view 0 in one step. Until then it retains all state from its own
+ * epoch, and participates in neither epoch.
  * <p>
- * The paper lets any process of a new member begin the epoch. Here it is only the life
- * that the reconfiguration names: another one, which may have forgotten that it was in
- * view 0 before, recovers from the others. It keeps what it has until they have as much.
+ * The paper lets any process of a new member start the epoch. Here, only the incarnation
+ * that the reconfiguration names may do so. Any other incarnation may have forgotten that
+ * it was already in view 0, so it recovers from the other members. It retains its state
+ * until they have caught up with it.
  */
 public final class Epochs {
 
@@ -50,10 +52,10 @@ public final class Epochs {
 
 	private final EpochAnnouncements announcements;
 
-	/** A later epoch that this replica fetches the log for. */
+	/** The announcement of a later epoch whose log this replica is fetching. */
 	private @Nullable StartEpoch next;
 
-	/** The lives of members that have said that the epoch in force has started there. */
+	/** The incarnation of each member that reported having started the current epoch. */
 	private final Map<Integer, Long> started = new HashMap<>();
 
 	private @Nullable GroupLocation relocation;
@@ -78,14 +80,15 @@ public final class Epochs {
 	}
 
 	/**
-	 * Where the group is, if this life cannot go on there and another one could.
+	 * Return the group's location if this incarnation cannot continue there but a new one
+	 * could, otherwise {@code null}.
 	 */
 	public @Nullable GroupLocation relocation() {
 		return this.relocation;
 	}
 
 	/**
-	 * The later epoch that this replica fetches the log for; -1 if it does not.
+	 * Return the later epoch whose log this replica is fetching, or -1 if there is none.
 	 */
 	public long nextEpoch() {
 		StartEpoch current = this.next;
@@ -93,8 +96,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * How many members are known to have begun the epoch in force, to a replica that
-	 * waits for them.
+	 * Return how many members are known to have started the current epoch. Meaningful
+	 * only on a replica that is waiting for them.
 	 */
 	public int startedMembers() {
 		this.started.entrySet().removeIf((entry) -> entry.getValue() < this.state.crashVector().get(entry.getKey()));
@@ -102,7 +105,7 @@ public final class Epochs {
 	}
 
 	/**
-	 * An entry was executed, or a checkpoint taken over.
+	 * Handle an applied entry or an installed checkpoint.
 	 */
 	public void executed(Operation operation) {
 		Membership executed = this.state.participants().executedMembership();
@@ -115,7 +118,7 @@ public final class Epochs {
 	}
 
 	/**
-	 * The replica has become normal in a view.
+	 * Called when the replica becomes normal in a view.
 	 */
 	public void enteredView() {
 		StartEpoch current = this.next;
@@ -131,8 +134,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * A later epoch has begun, or the sender wants to know whether this replica has begun
-	 * it.
+	 * Handle the announcement of a later epoch, or a request to confirm that this replica
+	 * has started the current one.
 	 */
 	public void on(StartEpoch message) {
 		Membership membership = message.membership();
@@ -161,9 +164,10 @@ public final class Epochs {
 	}
 
 	/**
-	 * Whether the history of the log that is being fetched begins later than what this
-	 * replica lacks, and another one does not: a member that has restarted may know no
-	 * more of it than where the epoch began, and then no entry could be told to be right.
+	 * Return whether the given history reaches back further than that of the current
+	 * target, which starts after the first entry that this replica lacks. A restarted
+	 * member may know only where the epoch started, and that is not enough to verify any
+	 * fetched entry.
 	 */
 	private boolean tellsMore(History history) {
 		LogTarget target = this.stateTransfer.target();
@@ -186,7 +190,7 @@ public final class Epochs {
 			return;
 		}
 		if (this.state.log().history().contains(start)) {
-			// What is executed then leads there
+			// Applying the committed entries moves this replica to the new epoch
 			this.state.commit(start.opNumber());
 		}
 		else if (isReplacedIn(membership)
@@ -204,7 +208,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * The log of a later view of the epoch that this replica fetches the log for.
+	 * Switch the transfer to the log of a later view in the epoch that this replica is
+	 * fetching.
 	 */
 	public void on(StartView message) {
 		StartEpoch current = this.next;
@@ -223,8 +228,9 @@ public final class Epochs {
 	}
 
 	/**
-	 * The epoch that this replica fetches the log for is in a view: what of the log is
-	 * still kept there may begin after the epoch did.
+	 * Handle a later view in the epoch that this replica is fetching. The log that its
+	 * members still retain may begin after the start of the epoch, so ask for that view's
+	 * log.
 	 */
 	public void heardOfView(long view) {
 		LogTarget target = this.stateTransfer.target();
@@ -234,8 +240,9 @@ public final class Epochs {
 	}
 
 	/**
-	 * Whoever had the log of the later view may be gone, and the view with it: the
-	 * epoch's begin is enough to take part in the change to the next one.
+	 * Fall back to fetching the log up to the start of the epoch if the transfer stalls.
+	 * The replicas that had the later view's log may be gone, along with that view. The
+	 * start of the epoch is enough to take part in the next view change.
 	 */
 	private void fallBack() {
 		StartEpoch current = this.next;
@@ -253,10 +260,11 @@ public final class Epochs {
 	}
 
 	/**
-	 * A replica has made a link that this one does not expect. It hears this one, which
-	 * does not hear it. If it was replaced long ago, it is told so. But a replica without
-	 * state, or one that misses a quorum of the members that it knows, may be the one
-	 * that knows too little: it wants to hear the other one, too.
+	 * Handle a connection from an unexpected replica. That replica receives this one's
+	 * messages, but this one does not receive its messages. If it was replaced long ago,
+	 * it is notified of the current epoch. However, if this replica has no state or
+	 * cannot reach a quorum of the members it knows, it may be the outdated one. In that
+	 * case it also starts listening to the peer.
 	 */
 	public void onStranger(Member stranger) {
 		int memberId = stranger.memberId();
@@ -282,7 +290,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * A message of a later epoch, other than those that tell of it.
+	 * Handle a message from a later epoch, other than an announcement, by asking the
+	 * sender for that epoch.
 	 */
 	public void heardOfLaterEpoch(int from, long epoch) {
 		boolean due = this.state.nowNanos() - this.askedNanos >= this.state.timing().heartbeatIntervalNanos() / 4;
@@ -304,7 +313,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * Go to an epoch whose log up to its begin is this replica's, or take leave in it.
+	 * Enter an epoch, either as a participant whose log is complete up to the start of
+	 * the epoch, or as a replica that is leaving.
 	 */
 	private void goTo(Membership membership, History begin) {
 		boolean replaced = isReplacedIn(membership);
@@ -338,7 +348,10 @@ public final class Epochs {
 		}
 	}
 
-	/** Enough of the new members have the state for this replica to give up its copy. */
+	/**
+	 * Retire or recover once enough of the new members have the state that this replica
+	 * can discard its own.
+	 */
 	private void considerRest() {
 		if (this.state.status() != Status.TRANSITIONING || !this.state.isOut()) {
 			return;
@@ -361,7 +374,10 @@ public final class Epochs {
 		return this.state.isMember() && this.state.status().hasLog();
 	}
 
-	/** A replica that is out stays out: its id is not used again. */
+	/**
+	 * Return whether this replica was replaced. A replaced replica never returns, because
+	 * IDs are not reused.
+	 */
 	private boolean isReplacedIn(Membership membership) {
 		return !membership.configuration().contains(this.state.self()) && (this.state.isMember() || this.state.isOut());
 	}

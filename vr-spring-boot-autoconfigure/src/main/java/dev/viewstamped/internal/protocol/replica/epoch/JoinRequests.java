@@ -21,10 +21,10 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replica side of joining a group: answers discovery requests (§7.4) and, at the primary,
- * admits new processes as non-voting standbys (§7.5). Who is a standby is decided in the
- * log, so that all replicas give it the same id. What cannot be done now is not answered:
- * the process asks again.
+ * The replica side of joining a group. Responds to discovery requests (§7.4) and, at the
+ * primary, admits new processes as non-voting standbys (§7.5). Admission goes through the
+ * log, so all replicas assign the same ID to a standby. A request that cannot be handled
+ * yet gets no response, and the joining process retries.
  */
 public final class JoinRequests {
 
@@ -57,15 +57,15 @@ public final class JoinRequests {
 	}
 
 	/**
-	 * Whether a text can be the address of a member.
+	 * Return whether a string is a valid member address.
 	 */
 	static boolean isAddress(String text) {
 		return text.length() <= MembershipPayload.MAX_ADDRESS_CHARS && ADDRESS.matcher(text).matches();
 	}
 
 	/**
-	 * Say where the group is. A replica that has no state knows no better than its
-	 * settings.
+	 * Respond with the group's location. A replica without state does not respond,
+	 * because it knows only its own settings.
 	 */
 	public void on(long origin, LocateGroup message) {
 		if (this.state.hasGroup() && this.state.status() != Status.RECOVERING) {
@@ -85,7 +85,7 @@ public final class JoinRequests {
 				admit(origin, message);
 			}
 			else {
-				// If too much waits, the process asks again
+				// If the queue is full, the request is dropped and the process retries
 				this.admission.await(message.boot(), 0, () -> on(origin, message));
 			}
 		}
@@ -115,11 +115,12 @@ public final class JoinRequests {
 		}
 		if (before != null) {
 			if (!before.boot().equals(message.replaced())) {
-				// A request that came late, or a process that has yet to hear of this one
+				// A delayed request, or a process that does not know about the existing
+				// standby yet
 				this.requests.reply(origin, new GroupFound(message.client(), location()));
 			}
 			else if (this.liveness.isSilent(before.memberId())) {
-				// The silence was that of the earlier process
+				// Reset the silence, which belonged to the previous process
 				this.liveness.heardAlive(before.memberId());
 				propose(message, -1);
 			}
@@ -138,7 +139,10 @@ public final class JoinRequests {
 					.encode(this.state.participants().membership().versions().protocol()));
 	}
 
-	/** The standby that has been silent for longest, if any is. */
+	/**
+	 * Return the standby that has been silent the longest, or {@code null} if none is
+	 * silent.
+	 */
 	private @Nullable Standby mostSilent(Membership membership) {
 		Standby silent = null;
 		for (Standby standby : membership.standbys()) {

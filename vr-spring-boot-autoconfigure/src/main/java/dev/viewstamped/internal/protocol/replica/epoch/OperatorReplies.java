@@ -22,7 +22,9 @@ public final class OperatorReplies {
 	private final Supplier<GroupChange> change;
 
 	/**
-	 * @param change tells how far the latest change is
+	 * Create an instance.
+	 *
+	 * @param change supplies the progress of the latest membership change
 	 */
 	public OperatorReplies(ReplyRoutes routes, Supplier<GroupChange> change) {
 		this.routes = routes;
@@ -30,7 +32,7 @@ public final class OperatorReplies {
 	}
 
 	/**
-	 * A request, and where its answer goes.
+	 * A request and the origin to reply to.
 	 */
 	record Asked(long origin, OperatorRequest request) {
 
@@ -42,8 +44,8 @@ public final class OperatorReplies {
 	}
 
 	/**
-	 * Have a request wait, in place of an earlier transmission of it, and of the oldest
-	 * one if there are too many.
+	 * Add a request to a waiting list. It replaces an earlier transmission of the same
+	 * request, or the oldest request if the list is full.
 	 */
 	void add(List<Asked> waiting, Asked asked) {
 		waiting.removeIf(asked::isSame);

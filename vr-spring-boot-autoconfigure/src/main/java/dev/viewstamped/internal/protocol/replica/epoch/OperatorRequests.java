@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 
 /**
- * Handles administrative requests (reconfiguration, hand-over, upgrade): a backup
- * forwards them to the primary, which carries them out.
+ * Handles administrative requests (reconfiguration, leadership transfer, upgrade). A
+ * backup forwards them to the primary, which carries them out.
  */
 public final class OperatorRequests {
 
@@ -31,7 +31,7 @@ public final class OperatorRequests {
 
 	private final OperatorReplies replies;
 
-	/** Those who have asked for the hand-over that is under way. */
+	/** Requests that are waiting for the leadership transfer in progress. */
 	private final List<OperatorReplies.Asked> waiting = new ArrayList<>();
 
 	public OperatorRequests(ReplicaState state, ClientRequests requests, NormalCase normalCase,
@@ -71,7 +71,8 @@ public final class OperatorRequests {
 	}
 
 	/**
-	 * Give the role of the primary away, if this replica has it and somebody can take it.
+	 * Transfer leadership if this replica is the primary and another member can take
+	 * over.
 	 */
 	public void handOver() {
 		this.handOver.begin();
@@ -90,7 +91,8 @@ public final class OperatorRequests {
 	}
 
 	/**
-	 * No answer can reach the origin any more. What was asked is done.
+	 * Drop the waiting requests of an origin that is no longer reachable. The requested
+	 * operations continue.
 	 */
 	public void forget(long origin) {
 		this.reconfiguration.forget(origin);
@@ -99,7 +101,8 @@ public final class OperatorRequests {
 	}
 
 	/**
-	 * Go on with what takes a while. To be called before what is committed is executed.
+	 * Advance the long-running operations. Must be called before committed entries are
+	 * applied.
 	 */
 	public void proceed() {
 		this.handOver.proceed();

@@ -18,11 +18,11 @@ import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconfiguration at the primary (§7.1): checks the members that an operator asks for,
- * waits until new ones have nearly all of the state (§7.5), and then appends the change
- * as the last entry of the epoch. The change takes effect when it is executed, never
- * earlier. A change is fenced by the epoch that it expects, so asking twice for the same
- * one is asking once.
+ * Carries out a reconfiguration at the primary (§7.1). Validates the members that an
+ * operator requests, waits until the new ones have nearly caught up (§7.5), and then
+ * appends the change as the last entry of the epoch. The change takes effect when it is
+ * applied, never earlier. Each request is fenced by the epoch that it expects, so
+ * repeating a request is idempotent.
  */
 public final class Reconfiguration {
 
@@ -46,7 +46,7 @@ public final class Reconfiguration {
 
 	private @Nullable WarmUp warmUp;
 
-	/** Where this replica was primary when it began to wait. */
+	/** The epoch and view in which this primary started waiting. */
 	private long epoch;
 
 	private long view;
@@ -64,15 +64,15 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * The new members that are waited for.
-	 * @return {@code null} if none are
+	 * Return the warm-up of the new members.
+	 * @return the warm-up, or {@code null} if none is in progress
 	 */
 	public @Nullable WarmUp warmUp() {
 		return this.warmUp;
 	}
 
 	/**
-	 * Whether the process at an address is to become a member.
+	 * Return whether the process at an address is about to become a member.
 	 */
 	public boolean isAwaited(String address) {
 		WarmUp current = this.warmUp;
@@ -80,7 +80,7 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * A request that came to the primary.
+	 * Handle a reconfiguration request at the primary.
 	 */
 	void on(OperatorReplies.Asked asked) {
 		OperatorRequest request = asked.request();
@@ -104,7 +104,7 @@ public final class Reconfiguration {
 		}
 		if (this.warmUp == null && !this.state.participants().endsEpoch()) {
 			if (this.handOver.isUnderWay()) {
-				// The transfer ends by itself, and clients retry on this outcome
+				// The transfer ends on its own, and clients retry on this outcome
 				this.replies.send(asked, Outcome.NO_PRIMARY,
 						"Member " + this.state.self() + " is transferring the leadership. Retry the request.", 0);
 				return;
@@ -137,7 +137,10 @@ public final class Reconfiguration {
 				0);
 	}
 
-	/** The same change is no other one: whoever asks again waits for it too. */
+	/**
+	 * Describe the conflicting change that is in progress, if any. A repeated request for
+	 * the same change does not conflict, and waits for that change too.
+	 */
 	private @Nullable String whyUnderWay(TargetMembers group) {
 		WarmUp current = this.warmUp;
 		if (current != null) {
@@ -160,7 +163,10 @@ public final class Reconfiguration {
 		return null;
 	}
 
-	/** A standby that is silent is waited for; a quorum that is not there is not. */
+	/**
+	 * Return why the new group could not serve, if all its standbys are in contact. The
+	 * primary waits for a silent standby, but not for a missing quorum.
+	 */
 	private @Nullable String whyUnavailable(TargetMembers group) {
 		return group.newcomers().stream().allMatch((standby) -> this.liveness.isInContact(standby.memberId()))
 				? group.whyUnavailable() : null;
@@ -175,15 +181,17 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * No answer can reach the origin any more. The change goes on.
+	 * Drop the waiting requests of an origin that is no longer reachable. The change
+	 * continues.
 	 */
 	void forget(long origin) {
 		this.waiting.removeIf((asked) -> asked.origin() == origin);
 	}
 
 	/**
-	 * Go on with a change, and tell those who wait. To be called before what is committed
-	 * is executed: afterwards this replica is in another epoch, and may be no member.
+	 * Advance the change and reply to waiting requests. Must be called before committed
+	 * entries are applied, because afterwards this replica is in another epoch and may no
+	 * longer be a member.
 	 */
 	void proceed() {
 		WarmUp current = this.warmUp;
@@ -224,7 +232,10 @@ public final class Reconfiguration {
 		}
 	}
 
-	/** Who is a standby must not change between here and there. */
+	/**
+	 * Return whether the reconfiguration can be appended now. The set of standbys must
+	 * not change between the applied state and the new entry.
+	 */
 	private boolean mayAppend() {
 		return !this.normalCase.isSilent() && !this.handOver.isUnderWay() && !this.admission.isRunning()
 				&& !this.admission.awaitsUpgrade() && this.normalCase.hasRoom()

@@ -9,16 +9,17 @@ import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lifecycle of a non-voting standby (§7.5): starts this replica as one, and detects when
- * the group has dropped it, so that it can rejoin. A standby begins without a log, asks
- * for that of the view that the members are normal in, and from then on appends and
- * executes like a backup, so that it lacks hardly anything when it becomes a member. As
- * nobody counts on what it says, it has nothing to recover.
+ * Lifecycle of a non-voting standby (§7.5). Starts this replica as a standby, and detects
+ * when the group has dropped it so that it can rejoin. A standby starts with an empty log
+ * and fetches the log of the view in which the members are normal. It then appends and
+ * applies entries like a backup, so it is nearly up to date when it becomes a member. No
+ * quorum relies on a standby, so it has nothing to recover.
  */
 public final class StandbyLifecycle {
 
 	/**
-	 * A group that is silent for so long may have gone elsewhere, or have forgotten this.
+	 * After this many timeouts of silence, the group may have moved or dropped this
+	 * standby.
 	 */
 	static final int SILENT_TIMEOUTS = 30;
 
@@ -28,7 +29,7 @@ public final class StandbyLifecycle {
 
 	private final FailureDetector liveness;
 
-	/** When a member was in contact last. */
+	/** When a member was last in contact. */
 	private long heardNanos;
 
 	public StandbyLifecycle(ReplicaState state, Transitions transitions, FailureDetector liveness) {
@@ -39,7 +40,7 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * Begin to follow the group, if that is what this replica was created for.
+	 * Start following the group if this replica was created as a standby.
 	 */
 	public void start() {
 		GroupLocation located = this.state.options().located();
@@ -50,9 +51,8 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * The membership after an entry that was executed. A standby that made room for
-	 * another one has no place any more, and neither has one whose address belongs to a
-	 * later process.
+	 * Check the membership after an entry was applied. This standby has been dropped if
+	 * another standby displaced it, or if its address now belongs to a newer process.
 	 */
 	public void executed(Membership membership) {
 		if (!this.state.isStandby()) {
@@ -78,16 +78,16 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * The replica did not run for a while.
+	 * Reset the silence timer after the replica was paused.
 	 */
 	public void onGap() {
 		this.heardNanos = this.state.nowNanos();
 	}
 
 	/**
-	 * Where the group is that this standby has no place in any more: its process may ask
-	 * for another one.
-	 * @return {@code null} while it has one
+	 * Return the location of the group that dropped this standby, so that its process can
+	 * ask to join again.
+	 * @return the location, or {@code null} if the standby has not been dropped
 	 */
 	public @Nullable GroupLocation relocation() {
 		return this.state.participants().hasLostPlace()

@@ -19,7 +19,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target configuration of a requested reconfiguration (§7.1): validates the member
+ * The target configuration of a requested reconfiguration (§7.1). Validates the member
  * addresses at the primary, and builds the payload of the log entry.
  */
 public final class TargetMembers {
@@ -48,22 +48,22 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Whether these are the members of a configuration, in whatever order.
+	 * Return whether these are the members of the given configuration, in any order.
 	 */
 	boolean isOf(Configuration configuration) {
 		return new HashSet<>(this.addresses).equals(addresses(configuration));
 	}
 
 	/**
-	 * Whether the same members are asked for, in whatever order.
+	 * Return whether the given addresses name the same members, in any order.
 	 */
 	boolean isSame(List<String> others) {
 		return new HashSet<>(this.addresses).equals(new HashSet<>(others));
 	}
 
 	/**
-	 * Why there cannot be such a group, however long one waits.
-	 * @return {@code null} if nothing is against it
+	 * Return why this configuration is invalid for a reason that waiting cannot fix.
+	 * @return the reason, or {@code null} if the configuration is valid
 	 */
 	@Nullable String whyImpossible() {
 		if (this.addresses.size() < MIN_MEMBERS) {
@@ -114,8 +114,8 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Why the new group could not serve now: a quorum of it must be in contact.
-	 * @return {@code null} if it could
+	 * Return why the new group could not serve now. A quorum of it must be in contact.
+	 * @return the reason, or {@code null} if the group could serve
 	 */
 	@Nullable String whyUnavailable() {
 		List<String> silent = new ArrayList<>();
@@ -133,7 +133,7 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * The standbys that are to become members.
+	 * Return the standbys that are to be promoted to members.
 	 */
 	List<Standby> newcomers() {
 		Membership membership = this.state.participants().membership();
@@ -147,8 +147,8 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * The entry that makes this the group. Of each member it names the life that is known
-	 * here: only that one may begin the epoch without recovery.
+	 * Create the payload of the reconfiguration. It names the latest known incarnation of
+	 * each member, and only that incarnation may start the epoch without recovery.
 	 */
 	MembershipPayload.Change change() {
 		Configuration before = this.state.participants().membership().configuration();
@@ -167,7 +167,7 @@ public final class TargetMembers {
 		return (standby != null) ? Math.max(known, standby.incarnation()) : known;
 	}
 
-	/** Id of the member or standby at an address; -1 if there is none. */
+	/** Return the ID of the member or standby at an address, or -1 if there is none. */
 	private int idOf(String address) {
 		Membership membership = this.state.participants().membership();
 		for (Member member : membership.configuration().members()) {

@@ -19,15 +19,15 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finalizes a rolling upgrade at the primary: raises the group's protocol and application
- * versions through the log once all replicas support them. Until then every copy can be
- * replaced by the old release again, as all that is written is what that one can read.
- * Afterwards it cannot. So the primary waits until all members and standbys have been
- * able to do more for a while, and then appends an entry that says so. It takes effect
- * where it is executed. Not in the paper.
+ * Finalizes a rolling upgrade at the primary by raising the group's protocol and
+ * application versions through the log. Until then, every replica can be rolled back,
+ * because the old release can read everything that is written. Afterwards, a rollback is
+ * impossible. The primary therefore waits until all members and standbys have supported
+ * the newer versions for the soak time before it appends the entry. The entry takes
+ * effect when it is applied. Not in the paper.
  * <p>
  * A new group has nothing to roll back to. Its first entry sets the versions that all its
- * founders support, and requests wait for that entry.
+ * initial members support, and requests wait for that entry.
  */
 public final class Upgrade {
 
@@ -45,20 +45,20 @@ public final class Upgrade {
 
 	private final OperatorReplies replies;
 
-	/** Operators who do not want to wait. */
+	/** Requests from operators to upgrade without waiting for the soak time. */
 	private final List<OperatorReplies.Asked> waiting = new ArrayList<>();
 
-	/** What all have been able to do for some time. */
+	/** The versions that all replicas have supported since the soak time started. */
 	private Versions possible = Versions.FIRST;
 
 	private long sinceNanos;
 
-	/** Where this replica was primary then. */
+	/** The epoch and view in which this primary started the soak time. */
 	private long epoch = -1;
 
 	private long view;
 
-	/** Whether nothing but a place in the log is waited for. */
+	/** Whether the upgrade is only waiting for its entry to be appended. */
 	private boolean due;
 
 	/** The versions for the first entry of a new group, until it is appended. */
@@ -76,9 +76,9 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Look at what the others can do. Whoever goes back to an older release or is away,
-	 * be it to start anew, and each new primary, begins the time anew: a release that
-	 * does not stay up is one that operators want to go back from.
+	 * Check which versions the other replicas support. The soak time restarts when the
+	 * primary changes, and whenever a replica is rolled back or is absent, even just for
+	 * a restart. Operators will want to roll back a release that does not stay up.
 	 */
 	public void tick() {
 		this.due = false;
@@ -101,9 +101,9 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Start a view. If the log is empty, the primary holds requests back until the
-	 * versions of the founders are in effect.
-	 * @param foundingVersions the newest versions that all founders support
+	 * Start a view. If the log is empty, the primary holds back requests until the
+	 * versions of the initial members are in effect.
+	 * @param foundingVersions the newest versions that all initial members support
 	 */
 	public void enteredView(Versions foundingVersions) {
 		this.founding = null;
@@ -114,8 +114,8 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Append the first entry of a new group. It waits for the clocks of a quorum, because
-	 * its timestamp is the lower bound of all fencing tokens.
+	 * Append the first entry of a new group once the clocks of a quorum are known. Its
+	 * timestamp is the lower bound of all fencing tokens.
 	 */
 	private void appendFoundingVersions() {
 		Versions versions = this.founding;
@@ -131,13 +131,13 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Go on if nothing is against it, and tell those who have asked for it. To be called
-	 * before what is committed is executed.
+	 * Append the upgrade if it is due and possible, and reply to waiting requests. Must
+	 * be called before committed entries are applied.
 	 */
 	void proceed() {
 		appendFoundingVersions();
 		if (this.due && mayAppend()) {
-			// There may be a standby more than at the last tick
+			// A standby may have been added since the last tick
 			tick();
 		}
 		if (this.due && mayAppend()) {
@@ -150,7 +150,8 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Nothing may be on its way that changes who reads the log.
+	 * Return whether the upgrade can be appended now. No entry that changes the members
+	 * or standbys may be in flight.
 	 */
 	private boolean mayAppend() {
 		return this.state.isPrimary() && this.requests.takesMore() && !this.admission.isRunning()
@@ -160,7 +161,7 @@ public final class Upgrade {
 	}
 
 	/**
-	 * An operator wants the group to go on at once.
+	 * Handle an operator's request to upgrade immediately.
 	 */
 	void on(OperatorReplies.Asked asked) {
 		tick();
@@ -175,8 +176,9 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Why it would be of no use to ask the primary of this backup.
-	 * @return {@code null} if the primary understands the request
+	 * Return why it would be pointless to forward an upgrade request to this backup's
+	 * primary.
+	 * @return the reason, or {@code null} if the primary understands the request
 	 */
 	@Nullable String whyPrimaryCannot() {
 		int primary = this.state.primary();
@@ -221,7 +223,8 @@ public final class Upgrade {
 	}
 
 	/**
-	 * No answer can reach the origin any more. The upgrade goes on.
+	 * Drop the waiting requests of an origin that is no longer reachable. The upgrade
+	 * continues.
 	 */
 	void forget(long origin) {
 		this.waiting.removeIf((asked) -> asked.origin() == origin);
@@ -235,7 +238,10 @@ public final class Upgrade {
 		return this.state.participants().membership();
 	}
 
-	/** How long the primary still waits; {@link UpgradeOptions#NEVER} for an operator. */
+	/**
+	 * Return the remaining soak time, or {@link UpgradeOptions#NEVER} if only an operator
+	 * can start the upgrade.
+	 */
 	private long leftNanos() {
 		long soakNanos = this.state.options().upgrades().soakNanos();
 		return (soakNanos == UpgradeOptions.NEVER) ? UpgradeOptions.NEVER

@@ -14,8 +14,8 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Survey of the versions that all members and standbys support, which tells how far the
- * group can upgrade and who is holding it back.
+ * Survey of the versions that all members and standbys support. Shows how far the group
+ * can upgrade and which replicas are holding it back.
  */
 final class VersionSurvey {
 
@@ -38,7 +38,7 @@ final class VersionSurvey {
 		for (Member member : membership.configuration().members()) {
 			add(member, false);
 		}
-		// After so long a standby that hears nobody has given its place up
+		// A standby that has had no contact for this long has resigned
 		long goneNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
 		for (Standby standby : membership.standbys()) {
 			if (standby.memberId() == state.self() || liveness.silentNanos(standby.memberId()) <= goneNanos) {
@@ -58,23 +58,25 @@ final class VersionSurvey {
 	}
 
 	/**
-	 * What all can do, as they said last.
+	 * Return the newest versions that all replicas support, according to their latest
+	 * reports.
 	 */
 	Versions common() {
 		return this.common;
 	}
 
 	/**
-	 * Those that have not said of late what they can do.
-	 * @return {@code null} if there are none
+	 * Describe the replicas that have not recently reported their supported versions.
+	 * @return the description, or {@code null} if there are none
 	 */
 	@Nullable String silent() {
 		return names((copy) -> !copy.isHeard());
 	}
 
 	/**
-	 * Those that are about to stop, perhaps to come back with an older release.
-	 * @return {@code null} if there are none
+	 * Describe the replicas that are about to stop and might return with an older
+	 * release.
+	 * @return the description, or {@code null} if there are none
 	 */
 	@Nullable String stopping() {
 		return names(Copy::isStopping);
@@ -91,8 +93,8 @@ final class VersionSurvey {
 	}
 
 	/**
-	 * Those that can do less than others.
-	 * @return {@code null} if there are none
+	 * Describe the replicas that support only older versions than the others.
+	 * @return the description, or {@code null} if there are none
 	 */
 	@Nullable String behind() {
 		if (this.common.cover(this.newest)) {
@@ -106,19 +108,19 @@ final class VersionSurvey {
 	}
 
 	/**
-	 * A process that reads the log.
+	 * A member or standby.
 	 *
-	 * @param process its id and address
-	 * @param isStandby whether it has no vote
-	 * @param isHeard whether it has said of late what it can do
-	 * @param isStopping whether it said last that it is about to stop
-	 * @param newest what it can do, as it said last
+	 * @param process its ID and address
+	 * @param isStandby whether it is a standby
+	 * @param isHeard whether it recently reported its supported versions
+	 * @param isStopping whether its latest ping reported that it is about to stop
+	 * @param newest the newest versions that it last reported
 	 */
 	private record Copy(Member process, boolean isStandby, boolean isHeard, boolean isStopping, Versions newest) {
 
 		/**
-		 * What operators call it. Made when it is asked for: builds are compared all the
-		 * time.
+		 * Return a name for operators. It is built on demand because surveys are
+		 * frequent.
 		 */
 		String name() {
 			return this.isStandby ? "the standby at " + this.process.address()

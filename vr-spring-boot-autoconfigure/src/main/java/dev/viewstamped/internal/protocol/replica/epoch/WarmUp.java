@@ -11,13 +11,13 @@ import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Catch-up phase of a reconfiguration (§7.5): the primary waits until the standbys to be
- * promoted are nearly up to date, so that the group hardly pauses. It gives up when that
- * makes no progress.
+ * Catch-up phase of a reconfiguration (§7.5). The primary waits until the standbys to be
+ * promoted are nearly up to date, so that the group barely pauses. It aborts the
+ * reconfiguration if they make no progress.
  */
 public final class WarmUp {
 
-	/** A standby may have been admitted only just now. */
+	/** Grace period for a standby that may have only just been admitted. */
 	private static final int SILENT_TIMEOUTS = 2;
 
 	private static final int STALLED_TIMEOUTS = 45;
@@ -50,15 +50,15 @@ public final class WarmUp {
 	}
 
 	/**
-	 * Whether a standby has nearly all of the state.
+	 * Return whether a standby has nearly caught up.
 	 */
 	boolean isWarm(Standby standby) {
 		return this.liveness.isInContact(standby.memberId()) && this.normalCase.lag(standby.memberId()) <= smallLag();
 	}
 
 	/**
-	 * What is waited for.
-	 * @return {@code null} if for nothing any more
+	 * Describe the standbys that the primary is waiting for.
+	 * @return the description, or {@code null} if the warm-up is complete
 	 */
 	public @Nullable String waitingFor() {
 		List<String> waits = new ArrayList<>();
@@ -75,8 +75,8 @@ public final class WarmUp {
 	}
 
 	/**
-	 * Why waiting is of no use any more.
-	 * @return {@code null} while it may be
+	 * Return why the warm-up should be aborted.
+	 * @return the reason, or {@code null} if it may still succeed
 	 */
 	@Nullable String whyGivenUp() {
 		String impossible = this.group.whyImpossible();
@@ -113,7 +113,10 @@ public final class WarmUp {
 		return null;
 	}
 
-	/** As much as may be on its way to a backup that keeps up. */
+	/**
+	 * Return the tolerated lag, which is the number of entries that may be in flight to
+	 * an up-to-date backup.
+	 */
 	private long smallLag() {
 		return this.state.limits().maxRequestsInFlight();
 	}

@@ -13,13 +13,13 @@ final class ArrayPool {
 	private final Deque<byte[]> arrays = new ArrayDeque<>();
 
 	/**
-	 * Take an array, whatever it contains.
-	 * @param length how long it must be at least; it is not much longer
+	 * Take an array with arbitrary contents.
+	 * @param length the minimum length, which the array does not greatly exceed
 	 * @return the array
 	 */
 	byte[] take(int length) {
 		byte[] spare = this.arrays.pollLast();
-		// One that does not fit is let go, for the next ones will not fit either
+		// Drop an array of the wrong size, because it will not fit later requests either
 		if (spare != null && spare.length >= length && spare.length <= 2 * length + STEP_BYTES) {
 			return spare;
 		}
@@ -27,7 +27,7 @@ final class ArrayPool {
 	}
 
 	/**
-	 * Give back an array that nobody uses any more.
+	 * Return an array that is no longer in use to the pool.
 	 * @param array the array
 	 */
 	void give(byte[] array) {
@@ -35,8 +35,8 @@ final class ArrayPool {
 	}
 
 	/**
-	 * Let some go, the oldest first.
-	 * @param most how many may stay
+	 * Drop pooled arrays, oldest first.
+	 * @param most the maximum number to retain
 	 */
 	void shrinkTo(int most) {
 		while (this.arrays.size() > most) {

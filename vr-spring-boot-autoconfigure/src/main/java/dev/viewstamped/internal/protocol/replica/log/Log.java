@@ -9,14 +9,15 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
 
 /**
- * A replica's in-memory operation log (§4): entries by op-number, without a gap. Those up
- * to its base are in a checkpoint (§5.1) and were truncated.
+ * A replica's in-memory operation log (§4), with entries indexed by consecutive
+ * op-numbers. Entries up to the base are covered by a checkpoint (§5.1) and have been
+ * truncated.
  */
 public final class Log {
 
 	private final LogChunks chunks = new LogChunks();
 
-	/** The runs that are over, of the base's history too. */
+	/** The completed runs, including those in the base's history. */
 	private final List<History.Run> finishedRuns = new ArrayList<>();
 
 	private LogBase base = LogBase.ZERO;
@@ -26,14 +27,15 @@ public final class Log {
 	private Viewstamp lastViewstamp = Viewstamp.ZERO;
 
 	/**
-	 * What is known of the entries that are no longer here.
+	 * Return the summary of the truncated entries.
 	 */
 	public LogBase base() {
 		return this.base;
 	}
 
 	/**
-	 * The first op-number that is here, or will be if there is none.
+	 * Return the op-number of the first retained entry, or of the next entry if the log
+	 * is empty.
 	 */
 	public long firstOpNumber() {
 		return this.base.opNumber() + 1;
@@ -48,7 +50,7 @@ public final class Log {
 	}
 
 	/**
-	 * Identity of the last entry.
+	 * Return the viewstamp of the last entry.
 	 */
 	public Viewstamp lastViewstamp() {
 		return this.lastViewstamp;
@@ -59,8 +61,8 @@ public final class Log {
 	}
 
 	/**
-	 * Replicated time of an entry.
-	 * @param opNumber the op-number; up to that of the base, what is told is the base's
+	 * Return the replicated time of an entry.
+	 * @param opNumber the op-number; a truncated entry yields the timestamp of the base
 	 */
 	public long timestampNanos(long opNumber) {
 		return (opNumber <= this.base.opNumber()) ? this.base.timestampNanos() : get(opNumber).timestampNanos();
@@ -75,16 +77,17 @@ public final class Log {
 	}
 
 	/**
-	 * The viewstamp at an op-number.
-	 * @param opNumber the op-number, from that at which {@link #history()} begins on
+	 * Return the viewstamp at an op-number.
+	 * @param opNumber the op-number, which must not precede the start of
+	 * {@link #history()}
 	 */
 	public Viewstamp viewstamp(long opNumber) {
 		return (opNumber <= this.base.opNumber()) ? this.base.history().viewstamp(opNumber) : get(opNumber).viewstamp();
 	}
 
 	/**
-	 * Whether an entry can be the next one: no log has entries whose op-number, view or
-	 * time is otherwise.
+	 * Return whether an entry can be appended. It must have the next op-number, the same
+	 * or a later view, and a later timestamp.
 	 */
 	public boolean isFollowedBy(Entry entry) {
 		Viewstamp last = this.lastViewstamp;
@@ -108,7 +111,7 @@ public final class Log {
 	}
 
 	/**
-	 * The viewstamps of the entries, those before the base included as far as they are
+	 * Return the history of the log, including truncated entries as far as they are
 	 * known.
 	 */
 	public History history() {
@@ -120,10 +123,11 @@ public final class Log {
 	}
 
 	/**
-	 * Entries from an op-number on.
-	 * @param fromOpNumber the first op-number; nothing is found if it is no longer here
-	 * @param maxEntries how many at most
-	 * @param maxBytes how many bytes of payload at most, if there is more than one entry
+	 * Return the entries starting at an op-number.
+	 * @param fromOpNumber the first op-number; the result is empty if that entry was
+	 * truncated
+	 * @param maxEntries the maximum number of entries
+	 * @param maxBytes the maximum total payload size, which a single entry may exceed
 	 */
 	public List<Entry> slice(long fromOpNumber, int maxEntries, int maxBytes) {
 		List<Entry> entries = new ArrayList<>();
@@ -144,8 +148,8 @@ public final class Log {
 
 	/**
 	 * Replace all entries after an op-number.
-	 * @param keep the last op-number to keep, at least that of the base
-	 * @param suffix what comes after it
+	 * @param keep the last op-number to retain, which must not precede the base
+	 * @param suffix the entries to append after it
 	 */
 	public void replaceAfter(long keep, Collection<Entry> suffix) {
 		if (keep < this.base.opNumber()) {
@@ -165,10 +169,11 @@ public final class Log {
 	}
 
 	/**
-	 * Drop the entries up to an op-number, which becomes that of the base. They must be
-	 * in a checkpoint that this replica keeps: it then can answer whoever lacks them, and
-	 * needs nobody's consent.
-	 * @param throughOpNumber the last op-number to drop; nothing happens if it is gone
+	 * Drop the entries up to an op-number, which becomes the new base. The entries must
+	 * be covered by a checkpoint that this replica retains. The replica can then still
+	 * serve any replica that lacks them, so it need not coordinate with the others.
+	 * @param throughOpNumber the last op-number to drop; ignored if it is already
+	 * truncated
 	 */
 	void truncate(long throughOpNumber) {
 		if (throughOpNumber <= this.base.opNumber()) {
@@ -182,11 +187,11 @@ public final class Log {
 	}
 
 	/**
-	 * Drop entries up to an op-number, but of these keep the latest ones for replicas
-	 * that lack few.
+	 * Drop entries up to an op-number, but retain the most recent of them for replicas
+	 * that lag only slightly.
 	 * @param throughOpNumber the last op-number that may be dropped
-	 * @param keptEntries how many of them to keep
-	 * @param keptBytes memory that these may take
+	 * @param keptEntries the maximum number of these entries to retain
+	 * @param keptBytes the maximum memory that the retained entries may use
 	 */
 	public void truncate(long throughOpNumber, long keptEntries, long keptBytes) {
 		long excessBytes = this.chunks.bytes(firstOpNumber(), throughOpNumber) - keptBytes;
@@ -199,7 +204,7 @@ public final class Log {
 	}
 
 	/**
-	 * Become an empty log after a base.
+	 * Reset to an empty log that starts after the given base.
 	 */
 	public void reset(LogBase newBase) {
 		this.chunks.clear(newBase.opNumber() + 1);

@@ -4,20 +4,20 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.History;
 
 /**
- * The point up to which a log was truncated: the viewstamp and timestamp of the last
- * discarded entry, and the view history up to it.
+ * The point up to which a log was truncated.
  *
- * @param viewstamp identity of the last one
- * @param timestampNanos its replicated time
- * @param history the viewstamps of them, not from the first one on if there were many
- * views
+ * @param viewstamp the viewstamp of the last discarded entry
+ * @param timestampNanos the replicated time of that entry
+ * @param history the history of the discarded entries, which omits the oldest ones if
+ * there were many views
  */
 public record LogBase(Viewstamp viewstamp, long timestampNanos, History history) {
 
 	static final LogBase ZERO = new LogBase(Viewstamp.ZERO, 0, History.EMPTY);
 
 	/**
-	 * How many views a base may tell of. What is before them is committed.
+	 * The maximum number of views in the history of a base. All earlier entries are
+	 * committed.
 	 */
 	public static final int MAX_RUNS = 1024;
 

@@ -11,40 +11,43 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * In-memory store of the log's entries as a list of fixed-size chunks, which makes
- * appending and truncating cheap. Op-numbers may be of any size.
+ * appending and truncating cheap. Op-numbers may be arbitrarily large.
  */
 final class LogChunks {
 
 	private static final int SIZE = 256;
 
-	/** How many chunks at the end are of entries that someone may soon ask for. */
+	/**
+	 * The number of trailing chunks that stay unpacked because their entries may be read
+	 * soon.
+	 */
 	private static final int UNPACKED_CHUNKS = 16;
 
 	private final List<Chunk> chunks = new ArrayList<>();
 
 	private final ArrayPool arrays = new ArrayPool();
 
-	/** Op-number that has the first slot of the first chunk. */
+	/** The op-number of the first slot in the first chunk. */
 	private long originOpNumber = 1;
 
 	private long bytes;
 
 	/**
-	 * Memory that the entries take.
+	 * Return the memory that all entries use.
 	 */
 	long bytes() {
 		return this.bytes;
 	}
 
 	/**
-	 * Memory that an entry takes.
+	 * Return the memory that an entry uses.
 	 */
 	long bytesOf(long opNumber) {
 		return chunk(opNumber).bytesOf(slot(opNumber));
 	}
 
 	/**
-	 * Memory that neighbouring entries take, which are here.
+	 * Return the memory that a range of retained entries uses.
 	 */
 	long bytes(long fromOpNumber, long throughOpNumber) {
 		long result = 0;
@@ -67,7 +70,7 @@ final class LogChunks {
 	}
 
 	/**
-	 * Put an entry after the last one.
+	 * Append an entry.
 	 */
 	void add(Entry entry) {
 		long opNumber = entry.opNumber();
@@ -108,7 +111,7 @@ final class LogChunks {
 
 	/**
 	 * Remove all entries.
-	 * @param nextOpNumber the next one to come
+	 * @param nextOpNumber the op-number of the next entry to be appended
 	 */
 	void clear(long nextOpNumber) {
 		this.chunks.clear();
@@ -136,8 +139,7 @@ final class LogChunks {
 	private static final class Chunk {
 
 		/**
-		 * An entry, its slot and the header of its payload's array, as a 64-bit JVM lays
-		 * them out.
+		 * The size of an entry, its slot and its payload's array header on a 64-bit JVM.
 		 */
 		private static final long BYTES_PER_ENTRY = 80 + 4 + 16;
 
@@ -151,7 +153,7 @@ final class LogChunks {
 		private long bytes;
 
 		/**
-		 * Memory that the entries take. What is packed takes less.
+		 * Return the memory that the entries use when unpacked. Packed entries use less.
 		 */
 		long bytes() {
 			return this.bytes;
@@ -180,8 +182,8 @@ final class LogChunks {
 		}
 
 		/**
-		 * Remove the first entry. If it is packed, its bytes stay for as long as the
-		 * chunk does.
+		 * Remove the first entry. The bytes of a packed entry are freed only with the
+		 * chunk.
 		 */
 		void removeFirst(int slot) {
 			this.bytes -= bytesOf(slot);
@@ -206,8 +208,8 @@ final class LogChunks {
 		}
 
 		/**
-		 * Hardly anybody will ask for the entries any more, and no more will come.
-		 * @param arrays where to take memory from
+		 * Pack the entries once the chunk is full and they are unlikely to be read again.
+		 * @param arrays the pool to allocate from
 		 */
 		void pack(ArrayPool arrays) {
 			boolean complete = this.packed == null && !Arrays.asList(this.entries).contains(null);
@@ -218,8 +220,8 @@ final class LogChunks {
 		}
 
 		/**
-		 * All entries are gone, and so will this chunk be.
-		 * @param arrays takes its memory
+		 * Release the memory of a chunk that is being discarded.
+		 * @param arrays the pool to return the memory to
 		 */
 		void release(ArrayPool arrays) {
 			if (this.packed != null) {

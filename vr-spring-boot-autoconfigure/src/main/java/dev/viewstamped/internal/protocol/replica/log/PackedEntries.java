@@ -11,8 +11,8 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Log entries serialized into one byte array, which spares the garbage collector
- * thousands of objects.
+ * Log entries serialized into one byte array, which saves the garbage collector from
+ * tracking thousands of objects.
  */
 final class PackedEntries {
 
@@ -21,7 +21,7 @@ final class PackedEntries {
 	 */
 	private static final int HEADER_BYTES = 64;
 
-	/** Larger arrays are a burden of another kind to a garbage collector. */
+	/** Larger arrays cause problems of their own for the garbage collector. */
 	private static final int MOST_BYTES = 500_000;
 
 	private final byte[] bytes;
@@ -51,9 +51,9 @@ final class PackedEntries {
 	}
 
 	/**
-	 * Whether entries should be packed.
-	 * @param count how many there are
-	 * @param payloadBytes what they carry
+	 * Return whether entries should be packed.
+	 * @param count the number of entries
+	 * @param payloadBytes their total payload size
 	 */
 	static boolean isWorthIt(int count, long payloadBytes) {
 		return count * HEADER_BYTES + payloadBytes <= MOST_BYTES;

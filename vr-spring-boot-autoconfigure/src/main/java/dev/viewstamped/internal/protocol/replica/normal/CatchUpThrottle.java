@@ -2,9 +2,10 @@ package dev.viewstamped.internal.protocol.replica.normal;
 
 /**
  * Limits the rate of large commands while a member needs a checkpoint to catch up. Not in
- * the paper. The source of the checkpoint keeps every page that is overwritten during the
- * transfer, and the member needs the log that follows. Unthrottled, large commands would
- * double the state on the heap and outrun the transfer each time.
+ * the paper. The source of the checkpoint retains every page that is overwritten during
+ * the transfer, and the member also needs the log after the checkpoint. Without
+ * throttling, large commands would double the state on the heap and outrun every
+ * transfer.
  * <p>
  * Small commands are never throttled, and the allowance is renewed periodically, so a
  * member that never catches up cannot stop the group.

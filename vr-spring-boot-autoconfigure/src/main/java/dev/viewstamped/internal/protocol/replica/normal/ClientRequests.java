@@ -22,8 +22,9 @@ import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the requests of clients (§4.1 step 2): a backup forwards them; the primary
- * answers repeated ones from the client table and appends new ones to the log.
+ * Handles client requests (§4.1 step 2). A backup forwards them to the primary. The
+ * primary replies to duplicates from the client table and appends new requests to the
+ * log.
  */
 public final class ClientRequests {
 
@@ -78,8 +79,9 @@ public final class ClientRequests {
 	}
 
 	/**
-	 * A request that another member has handed on.
-	 * @param answered whether that member answers it when it executes it
+	 * Handle a request that another member forwarded.
+	 * @param answered whether that member replies to the request when it applies the
+	 * entry
 	 */
 	public void onForwarded(long origin, Request request, boolean answered) {
 		on(new CommandSequencer.Arrival(origin, request, answered));
@@ -100,7 +102,7 @@ public final class ClientRequests {
 	}
 
 	/**
-	 * Whether this backup soon executes what the primary takes now, as far as it knows.
+	 * Return whether this backup expects to apply the primary's new entries promptly.
 	 */
 	private boolean keepsUp() {
 		long behind = this.state.commitNumber() - this.execution.executedNumber() + this.normalCase.ownLag();
@@ -108,7 +110,8 @@ public final class ClientRequests {
 	}
 
 	/**
-	 * What another member handed on is not handed on again: it might go round in circles.
+	 * Return whether a message can be forwarded to the primary. A message is never
+	 * forwarded twice, because it could loop.
 	 */
 	public boolean canForward(long origin) {
 		boolean knowsPrimary = this.state.isBackup() || (this.state.isOut() && !this.state.isMember());
@@ -129,9 +132,9 @@ public final class ClientRequests {
 	}
 
 	/**
-	 * Whether the primary gives anything a place in the log: not the last primary of an
-	 * epoch, since the reconfiguration is the epoch's last entry (§7.1), and not one that
-	 * is about to give its role away.
+	 * Return whether the primary accepts new entries. It does not if its log ends with a
+	 * reconfiguration, which must be the epoch's last entry (§7.1), or if it is about to
+	 * give up leadership.
 	 */
 	public boolean takesMore() {
 		return !this.normalCase.isSilent() && !this.state.participants().endsEpoch()
@@ -139,8 +142,10 @@ public final class ClientRequests {
 	}
 
 	/**
-	 * @return why the request is refused, {@code null} if it was answered, is in the log,
-	 * or got a place there
+	 * Reply to a request or append it to the log.
+	 *
+	 * @return the reason for refusing the request, or {@code null} if it was answered,
+	 * was already in the log, or was accepted
 	 */
 	private @Nullable Reason admitOrAnswer(CommandSequencer.Arrival arrival) {
 		long origin = arrival.origin();
@@ -158,9 +163,8 @@ public final class ClientRequests {
 		}
 		ClientTableEntry session = this.execution.clientTable().find(client, request.session());
 		if (session == null) {
-			// A session is the op-number that opened it. One that is not executed here
-			// may
-			// be open: the group may have left this primary behind
+			// A session ID is the op-number that opened it. If that op is not applied
+			// here, the session may still be open, because this primary may be stale
 			if (this.execution.executedNumber() < request.session()) {
 				return Reason.NO_PRIMARY;
 			}
@@ -191,11 +195,12 @@ public final class ClientRequests {
 				return Reason.TOO_LARGE;
 			}
 			if (!this.execution.knows(request.payload())) {
-				// The client asks again until a newer release is the primary
+				// The client retries until a member with a newer release is the primary
 				return this.releases.mayBeNewerElsewhere() ? Reason.NO_PRIMARY : Reason.UNKNOWN_COMMAND;
 			}
 			if (this.releases.isNewerElsewhere() && !this.execution.readsAll(request.payload())) {
-				// What a newer release has said must not get lost here
+				// Executing the command here would lose data that a newer release put in
+				// it
 				return Reason.NO_PRIMARY;
 			}
 		}

@@ -27,24 +27,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes client commands speculatively at the primary, one at a time, and appends their
- * effects, like other client requests, to the log (§4.1 step 2). A command is executed
- * before it is appended (§4.4), on the state to which the whole log leads, and its entry
- * comes right after that log: executing, appending and ordering are one step.
+ * effects to the log along with other client requests (§4.1 step 2). A command executes
+ * before it is appended (§4.4), against the state that the whole log produces, and its
+ * entry directly follows that log. Executing, appending and ordering are therefore one
+ * step.
  * <p>
- * A command that may take long runs on another thread. Until it has ended nothing is
- * appended, and requests wait here; all else goes on. What comes of it counts only if the
- * log still ends where it did, in the same view. A command that takes too long is given
- * up, and its entry says so. Time during which the whole process is paused hardly counts
- * towards that limit.
+ * A command that may be slow runs on another thread. Until it completes, nothing is
+ * appended and requests are queued here, while all other work continues. Its outcome
+ * counts only if the view and the end of the log are unchanged. A command that takes too
+ * long is aborted, and its entry records that. Pauses of the whole process barely count
+ * towards the time limit.
  */
 public final class CommandSequencer {
 
 	/**
-	 * For as many view-change time-outs clients ask again for what an earlier view left.
+	 * For how many view-change timeouts clients may still retry requests from an earlier
+	 * view.
 	 */
 	private static final int SUSPICIOUS_TIMEOUTS = 10;
 
-	/** Entries that may have to be applied before a command can see what they lead to. */
+	/**
+	 * The maximum backlog of committed but unapplied entries at which a command may
+	 * execute.
+	 */
 	private static final int MOST_BEHIND = 10_000;
 
 	/**
@@ -54,10 +59,10 @@ public final class CommandSequencer {
 	 */
 	private static final int MIN_TICKS_PER_TIMEOUT = 20;
 
-	/** From this size on, a command is large. */
+	/** The minimum size of a large command. */
 	static final int LARGE_COMMAND_BYTES = 64 * 1024;
 
-	/** The part of the bounds in bytes that large commands may use. */
+	/** The fraction of each byte limit that large commands may use. */
 	static final double LARGE_COMMANDS_PART = 0.8;
 
 	/** The period of the {@link CatchUpThrottle}, in view-change timeouts. */
@@ -79,7 +84,7 @@ public final class CommandSequencer {
 
 	private final CatchUpThrottle throttle;
 
-	/** What comes after the command that runs, in order. */
+	/** Queued requests, in order of arrival. */
 	private final Map<Object, Waiting> waiting = new LinkedHashMap<>();
 
 	private long waitingBytes;
@@ -96,7 +101,7 @@ public final class CommandSequencer {
 	/** When {@link #runningNanos} was last updated. */
 	private long measuredNanos;
 
-	/** Nothing gets a place before this entry is executed. */
+	/** The op-number of an upgrade entry. Nothing is appended until it is applied. */
 	private long awaitedNumber;
 
 	public CommandSequencer(ReplicaState state, StateMachine stateMachine, LogApplier execution, NormalCase normalCase,
@@ -113,23 +118,24 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Whether a command runs on another thread, so that nothing may be appended.
+	 * Return whether a command is running on another thread, in which case nothing may be
+	 * appended.
 	 */
 	public boolean isRunning() {
 		return this.running != null;
 	}
 
 	/**
-	 * Whether something that comes now has to wait for its turn.
+	 * Return whether a request that arrives now must be queued.
 	 */
 	public boolean mustWait() {
 		return isHeldUp() || (!this.resuming && !this.waiting.isEmpty());
 	}
 
 	/**
-	 * Whether no command can be executed now: one runs, or the group is about to go on to
-	 * newer versions, or the state is far behind the log, as it may be where a view
-	 * begins.
+	 * Return whether no command can execute now. This is the case while another command
+	 * is running, while an upgrade is pending, or while the applied state is far behind
+	 * the log, which can happen at the start of a view.
 	 */
 	private boolean isHeldUp() {
 		return isRunning() || awaitsUpgrade()
@@ -137,24 +143,23 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Give nothing a place in the log until an entry is executed that raises the versions
-	 * of the group. It may yet be dropped by a view change: a command that had seen the
-	 * new level would then be followed by others that see the old one.
+	 * Append nothing until the given upgrade entry is applied. A view change could still
+	 * discard that entry. A command that saw the new application level would then be
+	 * followed by commands that see the old one.
 	 */
 	public void awaitUpgrade(long opNumber) {
 		this.awaitedNumber = opNumber;
 	}
 
 	/**
-	 * Whether an entry that raises the versions of the group is in the log and not yet
-	 * executed.
+	 * Return whether an upgrade entry is in the log but not yet applied.
 	 */
 	public boolean awaitsUpgrade() {
 		return this.execution.executedNumber() < this.awaitedNumber;
 	}
 
 	/**
-	 * Whether a request is the command that runs.
+	 * Return whether a request is the currently running command.
 	 */
 	boolean isRunning(Arrival arrival) {
 		Running current = this.running;
@@ -162,18 +167,18 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Whether an earlier transmission of a request waits for its turn.
+	 * Return whether an earlier transmission of a request is queued.
 	 */
 	boolean isWaiting(Arrival arrival) {
 		return this.waiting.containsKey(arrival.key());
 	}
 
 	/**
-	 * Wait for a turn.
-	 * @param key what it is: sent again, it does not wait twice
-	 * @param bytes the memory that it takes
-	 * @param retry begins anew when it is its turn
-	 * @return {@code false} if too much waits already
+	 * Queue a request until it can be processed.
+	 * @param key identifies the request, so that a retransmission is not queued twice
+	 * @param bytes the memory that the request uses
+	 * @param retry processes the request again when its turn comes
+	 * @return {@code false} if the queue is full
 	 */
 	public boolean await(Object key, int bytes, Runnable retry) {
 		if (this.waiting.containsKey(key)) {
@@ -189,8 +194,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Let those that wait have their turn, up to the next one that runs on another
-	 * thread, or until the loop has to see to its other work.
+	 * Process queued requests until one of them runs on another thread or the event loop
+	 * needs to do other work.
 	 */
 	public void resume() {
 		long beginNanos = this.state.time().monotonicNanos();
@@ -207,17 +212,17 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Whether somebody waits whose turn it is.
+	 * Return whether a queued request can be processed now.
 	 */
 	public boolean canResume() {
 		return !this.waiting.isEmpty() && !isHeldUp();
 	}
 
 	/**
-	 * Whether a large command must be refused as busy. It gets only a part of each bound
-	 * in bytes, so that a flood of large commands leaves room for logins and lock
-	 * renewals.
-	 * @param logFull whether the log exceeds that part of its bound
+	 * Return whether a large command must be refused as busy. Large commands may use only
+	 * a fraction of each byte limit, so that a flood of them leaves capacity for logins
+	 * and lock renewals.
+	 * @param logFull whether the log exceeds that fraction of its limit
 	 */
 	boolean refusesLarge(int bytes, boolean logFull) {
 		double maxBytes = LARGE_COMMANDS_PART * this.state.options().maxUncommittedBytes();
@@ -241,7 +246,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Give a request a place in the log. Must not be called while a command runs.
+	 * Append a request to the log, executing it first if it is a command. Must not be
+	 * called while a command is running.
 	 */
 	void append(Arrival arrival) {
 		Request request = arrival.request();
@@ -292,7 +298,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Whether an earlier primary may be gone because of what clients send again now.
+	 * Return whether this primary took over recently, in which case a retried command may
+	 * be what crashed the previous primary.
 	 */
 	private boolean hasJustTakenOver() {
 		return this.state.view() > 0 && this.state.nowNanos() - this.enteredNanos < SUSPICIOUS_TIMEOUTS
@@ -319,7 +326,8 @@ public final class CommandSequencer {
 				request.operation(), request.client(), request.session(), request.requestNumber(),
 				request.acknowledged(), payload);
 		if (entry.operation() == Operation.COMMAND) {
-			// First: what this replica cannot take must not reach the others
+			// Do this first, so that an entry that this replica cannot process never
+			// reaches the others
 			this.stateMachine.appended(entry.opNumber(), payload);
 		}
 		this.state.durability().append(entry);
@@ -329,8 +337,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * The replica has become normal in a view: commands see what its log leads to, and
-	 * nothing else.
+	 * Rebuild the speculative state when the replica becomes normal in a view, so that
+	 * commands see exactly the state that the view's log produces.
 	 */
 	public void enteredView() {
 		giveUp();
@@ -370,7 +378,7 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Give up the command that runs, if there is one: nothing comes of it any more.
+	 * Abort the running command, if any, and discard its outcome.
 	 */
 	public void giveUp() {
 		if (this.running != null) {
@@ -385,30 +393,31 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * A command that runs on another thread, and where the log ended when it began.
+	 * A command that is running on another thread, and the end of the log when it
+	 * started.
 	 */
 	private record Running(Arrival arrival, long timestampNanos, long epoch, long view, Viewstamp after) {
 
 	}
 
 	/**
-	 * A request or question that has to wait for its turn.
+	 * A queued request.
 	 */
 	private record Waiting(int bytes, Runnable retry) {
 
 	}
 
 	/**
-	 * A request that has come to the primary.
+	 * A request that has arrived at the primary.
 	 *
-	 * @param origin where it came from
+	 * @param origin the origin of the request
 	 * @param request the request
-	 * @param answered whether the member that has handed it on replies when it applies it
+	 * @param answered whether the forwarding member replies when it applies the entry
 	 */
 	record Arrival(long origin, Request request, boolean answered) {
 
 		/**
-		 * What the request is, whoever sends it again.
+		 * Return a key that is the same for every transmission of the request.
 		 */
 		Object key() {
 			return new Key(this.request.client(), this.request.session(), this.request.requestNumber(),
@@ -416,7 +425,7 @@ public final class CommandSequencer {
 		}
 
 		/**
-		 * The request has its place in the log: settle who replies to it.
+		 * Decide which replica replies to the request, now that it is in the log.
 		 */
 		private void settleReply(Entry entry, InFlightRequests inFlight, NormalCase normalCase) {
 

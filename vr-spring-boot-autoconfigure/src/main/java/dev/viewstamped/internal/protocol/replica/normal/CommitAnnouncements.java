@@ -28,13 +28,13 @@ public final class CommitAnnouncements {
 
 	private long inheritedNumber;
 
-	/** Op-number up to which entries were sent in this view. */
+	/** The op-number up to which entries have been sent in this view. */
 	private long preparedNumber;
 
-	/** The most that was told in this view. */
+	/** The highest commit-number announced in this view. */
 	private long toldNumber;
 
-	/** The last op that a backup waits for. */
+	/** The highest op-number whose commit a backup is waiting for. */
 	private long awaitedNumber;
 
 	CommitAnnouncements(ReplicaState state, LogApplier execution) {
@@ -43,7 +43,7 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * The replica has become normal in a view.
+	 * Reset when the replica becomes normal in a view.
 	 */
 	void enteredView() {
 		this.inheritedNumber = this.state.log().opNumber();
@@ -58,45 +58,47 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * More entries are sent.
+	 * Record that more entries are being sent.
 	 */
 	void prepared(int entries) {
 		this.preparedNumber += entries;
 	}
 
 	/**
-	 * Op-number that a query must see which came until now: what is committed, what the
-	 * view began with, which an earlier primary may have acknowledged, and what backups
-	 * may have acknowledged before this primary knows.
+	 * Return the op-number that a query must see if it has arrived by now. This covers
+	 * the committed entries, the entries that the view inherited (an earlier primary may
+	 * have replied to them), and the entries that backups may have replied to without
+	 * this primary's knowledge.
 	 */
 	public long readIndex() {
 		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), this.toldNumber);
 	}
 
 	/**
-	 * A backup waits to hear that an op is committed.
+	 * Record that a backup is waiting to learn that an op is committed.
 	 */
 	void await(long opNumber) {
 		this.awaitedNumber = Math.max(this.awaitedNumber, opNumber);
 	}
 
 	/**
-	 * Whether there is something to tell.
+	 * Return whether there is a new commit-number to announce.
 	 */
 	boolean areThere() {
 		return mayTell() > this.toldNumber;
 	}
 
 	/**
-	 * Whether there is something to tell for which a backup waits.
+	 * Return whether there is a new commit-number to announce and a backup is waiting for
+	 * one.
 	 */
 	boolean areAwaited() {
 		return this.awaitedNumber > this.toldNumber && areThere();
 	}
 
 	/**
-	 * Tell all of them.
-	 * @return the commit-number for the message that goes out now
+	 * Record an announcement to all backups.
+	 * @return the commit-number for the outgoing message
 	 */
 	long tell() {
 		long number = mayTell();
@@ -125,8 +127,8 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Tell a backup that waits for an op. If the op is not committed, all hear of it as
-	 * soon as they may.
+	 * Return the commit-number for one backup that is waiting for an op. If the op is not
+	 * committed yet, it is announced to all backups as soon as possible.
 	 * @return the commit-number for the message to that backup
 	 */
 	public long tellOne(long opNumber) {
@@ -138,8 +140,10 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Little more than this primary has executed: the others answer what they execute, so
-	 * their clients would go on without it, and it would fall behind for good.
+	 * Return the highest commit-number that may be announced, which is only slightly
+	 * ahead of what this primary has applied. Backups reply to the entries that they
+	 * apply, so their clients would otherwise outpace the primary and it would never
+	 * catch up.
 	 */
 	private long mayTell() {
 		long done = Math.max(this.execution.executedNumber(), this.inheritedNumber);

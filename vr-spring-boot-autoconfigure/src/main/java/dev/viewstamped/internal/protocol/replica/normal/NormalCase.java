@@ -19,10 +19,10 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 
 /**
- * The normal-case protocol (§4.1): the primary sends batches of entries in Prepare
- * messages (§6.2), and commits those that a quorum has acknowledged. Lost messages are
- * made good by the backups, which learn from the next Prepare or Commit that they lack
- * something.
+ * The normal-case protocol (§4.1). The primary sends batches of entries in Prepare
+ * messages (§6.2), and commits the entries that a quorum has acknowledged. Backups
+ * recover from lost messages themselves: the next Prepare or Commit shows them that
+ * entries are missing.
  */
 public final class NormalCase {
 
@@ -40,10 +40,12 @@ public final class NormalCase {
 
 	private long lastHeardPrimaryNanos;
 
-	/** What this backup knows its primary to have. */
+	/** The highest op-number that this backup knows its primary to have. */
 	private long primaryOpNumber;
 
-	/** What is committed as soon as this backup has it on its disk. */
+	/**
+	 * The op-number up to which entries are committed once this backup has them on disk.
+	 */
 	private long committedOnceStored;
 
 	private boolean acknowledgementDue;
@@ -58,7 +60,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * The replica has become normal in a view.
+	 * Reset when the replica becomes normal in a view.
 	 */
 	public void enteredView() {
 		long now = this.state.nowNanos();
@@ -77,7 +79,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * What the others hear of commits while this replica is the primary.
+	 * Return the component that announces commits while this replica is the primary.
 	 */
 	public CommitAnnouncements announcements() {
 		return this.announcements;
@@ -88,16 +90,16 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Whether this backup has not heard its primary for too long. All backups find that
-	 * at the same time: their votes agree, and a quorum would wait for the most patient
-	 * one.
+	 * Return whether this backup has had no message from its primary for too long. There
+	 * is no jitter, because the backups' votes do not compete and a quorum would have to
+	 * wait for the slowest one.
 	 */
 	public boolean isPrimarySilent() {
 		return this.state.nowNanos() - this.lastHeardPrimaryNanos > this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**
-	 * Count the time from now on as if the primary had just been heard.
+	 * Restart the timeouts as if a message from the primary had just arrived.
 	 */
 	public void restartSilence() {
 		this.lastHeardPrimaryNanos = this.state.nowNanos();
@@ -105,14 +107,15 @@ public final class NormalCase {
 	}
 
 	/**
-	 * When a quorum acknowledged something last, or began to be waited for.
+	 * Return when a quorum last acknowledged an entry, or when the primary started
+	 * waiting for one.
 	 */
 	public long lastProgressNanos() {
 		return this.lastProgressNanos;
 	}
 
 	/**
-	 * How long the primary has waited for a quorum to acknowledge something.
+	 * Return how long the primary has been waiting for a quorum to acknowledge an entry.
 	 */
 	public long stalledNanos() {
 		return (this.state.log().opNumber() > this.state.commitNumber())
@@ -120,7 +123,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Say nothing more as the primary of this view, so that backups come to suspect it.
+	 * Stop sending messages as the primary of this view, so that the backups suspect it.
 	 */
 	public void fallSilent() {
 		this.silent = true;
@@ -131,7 +134,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Speak again as the primary of this view.
+	 * Resume sending messages as the primary of this view.
 	 */
 	public void speakAgain() {
 		this.silent = false;
@@ -140,22 +143,22 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Ops that this backup lacks, as far as it knows.
+	 * Return the number of ops that this backup is known to lack.
 	 */
 	public long ownLag() {
 		return Math.max(0, this.primaryOpNumber - this.state.log().opNumber());
 	}
 
 	/**
-	 * Ops that a member has not acknowledged, as far as the primary knows.
+	 * Return the number of ops that a member has not acknowledged to the primary.
 	 */
 	public long lag(int memberId) {
 		return this.state.log().opNumber() - acknowledged(memberId);
 	}
 
 	/**
-	 * Tell the members what is committed, if one of them waits for it and no Prepare has
-	 * told.
+	 * Announce the commit-number if a member is waiting for it and no Prepare has carried
+	 * it.
 	 */
 	public void announceCommit() {
 		if (this.state.isPrimary() && !this.silent && this.announcements.areAwaited()) {
@@ -168,7 +171,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Append an operation on the group itself, as its primary.
+	 * As the primary, append an operation that concerns the group itself.
 	 */
 	public void propose(Operation operation, byte[] payload) {
 		this.state.durability()
@@ -178,15 +181,16 @@ public final class NormalCase {
 	}
 
 	/**
-	 * The time that the primary predicts for the next entry (§4.4). A clock that a quorum
-	 * contradicts would take the group's time along, and it never goes back.
+	 * Return the time that the primary predicts for the next entry (§4.4). The clock is
+	 * bounded by those of a quorum, because a wrong clock would shift the group's time,
+	 * which never goes backwards.
 	 */
 	long nextTimestampNanos() {
 		return Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos());
 	}
 
 	/**
-	 * An entry was appended by this primary.
+	 * Called after this primary has appended an entry.
 	 */
 	void appended() {
 		this.state.check(this.state.isPrimary(), "only the primary appends new entries");
@@ -199,7 +203,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * The primary of this backup's view asks for entries to be appended.
+	 * Handle a Prepare from the primary of this backup's view.
 	 */
 	public void on(Prepare prepare) {
 		this.state.check(this.state.isBackup() && prepare.header().view() == this.state.view(),
@@ -227,7 +231,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * The primary of this backup's view tells what is committed.
+	 * Handle a Commit from the primary of this backup's view.
 	 */
 	public void on(Commit commit) {
 		this.state.check(this.state.isBackup() && commit.header().view() == this.state.view(),
@@ -260,7 +264,7 @@ public final class NormalCase {
 	}
 
 	/**
-	 * A backup has acknowledged entries of this primary's view.
+	 * Handle a backup's acknowledgement of entries in this primary's view.
 	 */
 	public void on(PrepareOk prepareOk) {
 		this.state.check(this.state.isPrimary() && prepareOk.header().view() == this.state.view(),
@@ -286,9 +290,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Append what follows this backup's log in its own view, where both logs are the same
-	 * as far as they go.
-	 * @return whether there was something to append
+	 * Append the given entries that extend this backup's log. They come from its own
+	 * view, in which one log is always a prefix of the other.
+	 * @return whether any entry was appended
 	 */
 	private boolean append(Viewstamp parent, List<Entry> entries) {
 		Log log = this.state.log();
@@ -296,7 +300,7 @@ public final class NormalCase {
 			this.stateTransfer.fillGap();
 			return false;
 		}
-		// What is before the base is committed, and so it is in the log of every later
+		// Entries before the base are committed, so they are in the log of every later
 		// view
 		boolean known = parent.opNumber() >= log.base().opNumber();
 		if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {
@@ -335,9 +339,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Commit what a quorum has. What others have acknowledged is durable there, and this
-	 * primary counts itself only as far as its own log is; so does a backup that is told
-	 * to count itself.
+	 * Commit the entries that a quorum has. Entries that other members have acknowledged
+	 * are durable on those members. The primary counts itself only for its own durable
+	 * entries, and so does a backup that must count itself.
 	 */
 	public void advanceCommit() {
 		if (this.state.isBackup()) {

@@ -4,49 +4,50 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Executor that runs slow work off the replica's event loop, and delivers the result back
- * on the loop. The work must be a function of values that nobody changes, so that its
+ * Executor that runs slow work off the replica's event loop and delivers the result on
+ * the loop. The work must depend only on values that are never modified, so that its
  * result does not depend on when it runs.
  */
 public interface BackgroundExecutor {
 
 	/**
-	 * Have work done. What one replica hands over is done in that order, one at a time.
-	 * @param work runs elsewhere
-	 * @param done takes the result, on the loop
-	 * @param failed takes what the work threw instead, on the loop
+	 * Submit work. The work of one replica runs sequentially, in the order of submission.
+	 * @param work the work to run off the event loop
+	 * @param done receives the result on the event loop
+	 * @param failed receives any exception on the event loop instead
 	 * @param <T> the type of the result
 	 */
 	<T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed);
 
 	/**
-	 * How much work is done at the same time: more than that only waits.
-	 * @return the number of threads, or what stands for them
+	 * Return how many tasks can run concurrently. Further tasks are queued.
+	 * @return the number of threads, or its equivalent
 	 */
 	default int parallelism() {
 		return 1;
 	}
 
 	/**
-	 * Where short work is done that another member waits for: not behind long work.
-	 * @return a background with an order of its own, or this one
+	 * Return the executor for short tasks that another member is waiting for, so that
+	 * they are not queued behind long ones.
+	 * @return an executor with its own ordering, or this executor
 	 */
 	default BackgroundExecutor forShortWork() {
 		return this;
 	}
 
 	/**
-	 * Where a command of the application runs that may take long. One that was given up
-	 * may go on for ever, and holds up no other.
-	 * @return a background without an order, or this one
+	 * Return the executor for application commands that may be slow. An aborted command
+	 * may run forever without blocking any other.
+	 * @return an unordered executor, or this executor
 	 */
 	default BackgroundExecutor forCommands() {
 		return forQueries();
 	}
 
 	/**
-	 * Where queries are answered, several at a time and in any order.
-	 * @return a background without an order, or this one
+	 * Return the executor for queries, which run concurrently and in any order.
+	 * @return an unordered executor, or this executor
 	 */
 	default BackgroundExecutor forQueries() {
 		return forShortWork();

@@ -5,24 +5,23 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's checkpoint statistics: op-number, digest and age of the latest checkpoint,
- * the number taken, the longest pause, and the divergences found.
+ * A replica's checkpoint statistics.
  *
- * @param opNumber op-number up to which the latest one holds the effects of the log, 0 if
- * there is none
- * @param digest digest of the latest one, {@code null} if there is none
- * @param ageNanos how long ago it was completed, or came from another member; 0 if there
- * is none
- * @param taken how many this process has taken
- * @param longestPauseNanos the longest time for which taking one has kept the loop from
- * its other work
- * @param divergences how often the state of another member was found to differ
+ * @param opNumber the last op-number that the latest checkpoint covers, or 0 if there is
+ * none
+ * @param digest the digest of the latest checkpoint, or {@code null} if there is none
+ * @param ageNanos the time since the latest checkpoint was completed or received from
+ * another member, or 0 if there is none
+ * @param taken the number of checkpoints that this process has taken
+ * @param longestPauseNanos the longest time for which taking a checkpoint blocked the
+ * event loop
+ * @param divergences the number of times that another member's state was found to differ
  */
 public record CheckpointReport(long opNumber, @Nullable Digest digest, long ageNanos, long taken,
 		long longestPauseNanos, long divergences) {
 
 	/**
-	 * Of a replica that has no checkpoint yet.
+	 * The report of a replica that has no checkpoint yet.
 	 */
 	public static final CheckpointReport NONE = new CheckpointReport(0, null, 0, 0, 0, 0);
 

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * The part of a replica's status report that covers reconfiguration, standbys and rolling
  * upgrades.
  *
- * @param formedGroup whether this process took part in forming the group, so that the
- * group began without state
- * @param change how far the latest change of the group is, as the replica knows it
- * @param oldConfiguration the members of the epoch before; {@code null} in epoch 0
- * @param standbys the replicas that follow without a vote
- * @param versions what the group has agreed that all its members do alike
- * @param upgrade which newer versions it could go on to, and what that waits for
+ * @param formedGroup whether this process took part in bootstrapping the group, which
+ * therefore started without state
+ * @param change the progress of the latest membership change, as known to this replica
+ * @param oldConfiguration the members of the previous epoch, or {@code null} in epoch 0
+ * @param standbys the replicas that follow the log without a vote
+ * @param versions the versions that the group has agreed on
+ * @param upgrade the newer versions that the group could upgrade to, and what the upgrade
+ * is waiting for
  */
 public record MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 		List<Standby> standbys, Versions versions, UpgradeReport upgrade) {

@@ -8,67 +8,70 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 
 /**
- * Port through which a replica sends messages to others and to clients. The network may
- * lose, delay, repeat and reorder them. No method blocks or throws.
+ * Port through which a replica sends messages to other replicas and to clients. The
+ * network may lose, delay, duplicate and reorder messages. No method blocks or throws.
  */
 public interface Network {
 
-	/** Origin of messages of the client in this process; those at links are positive. */
+	/**
+	 * The origin of messages from the client in this process. Origins of connections are
+	 * positive.
+	 */
 	long LOCAL_ORIGIN = 0;
 
 	/**
 	 * Send a message to another member.
-	 * @param memberId the member
+	 * @param memberId the ID of the member
 	 * @param message the message
 	 */
 	void send(int memberId, PeerMessage message);
 
 	/**
 	 * Send a message to a client.
-	 * @param origin where the client's message came from
+	 * @param origin the origin of the client's message
 	 * @param message the message
 	 */
 	void reply(long origin, ClientMessage message);
 
 	/**
-	 * A message that came from another replica is ignored. The protocol gets over that;
-	 * to whoever wonders why a group does not proceed, the reasons tell it.
+	 * Report that a message from another replica was ignored. The protocol tolerates
+	 * this, but the reasons help to diagnose a group that makes no progress.
 	 * @param message the message
-	 * @param reason why, as a clause that can follow a colon
+	 * @param reason the reason, as a clause that can follow a colon
 	 */
 	default void ignored(PeerMessage message, String reason) {
 	}
 
 	/**
-	 * Let what was sent go out now instead of with what follows: the replica is about to
-	 * do something that takes long.
+	 * Transmit buffered messages now instead of batching them with later ones. Called
+	 * before the replica starts a slow operation.
 	 */
 	default void flush() {
 	}
 
 	/**
-	 * The other replicas that messages are exchanged with from now on: the members of the
-	 * configuration and of the one before, and the standbys. Told at the start if they
-	 * are not those of the first configuration, and whenever they change.
-	 * @param others all of them but this one, by ascending id
-	 * @param former ids of those that are members of the configuration before only: once
-	 * they are gone, they are looked for rarely
+	 * Set the peers to exchange messages with: the members of the current and previous
+	 * configurations, and the standbys. Called at startup if they differ from the first
+	 * configuration, and whenever they change.
+	 * @param others all peers, excluding this replica, in ascending order of ID
+	 * @param former the IDs of peers that are members of the previous configuration only.
+	 * Once they are down, connection attempts to them are infrequent.
 	 */
 	default void exchangeWith(List<Member> others, Set<Integer> former) {
 	}
 
 	/**
-	 * The group has agreed on a version of the protocol: from now on, exchange messages
-	 * only with replicas that speak it. Told at the start, and whenever it changes.
-	 * @param protocol the version
+	 * Exchange messages only with replicas that support the protocol version that the
+	 * group has agreed on. Called at startup and whenever the version changes.
+	 * @param protocol the protocol version
 	 */
 	default void require(int protocol) {
 	}
 
 	/**
-	 * Also receive from a replica that is not among the others, for some seconds: it may
-	 * know of a group, and this one has no state or misses a quorum.
-	 * @param stranger the replica, which has made a link to this one
+	 * Accept messages from an unknown peer for a few seconds. Called when this replica
+	 * has no state or cannot reach a quorum, because the peer may know of a group.
+	 * @param stranger the peer that connected to this replica
 	 */
 	default void listenTo(Member stranger) {
 	}

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage of memory mode, which writes nothing: as in the paper, what must not be
- * forgotten is in the memory of the other members.
+ * The storage for memory mode, which writes nothing. As in the paper, the state survives
+ * only in the memory of the other members.
  */
 final class NoStorage implements Storage {
 

@@ -3,17 +3,18 @@ package dev.viewstamped.internal.protocol.replica.port;
 import dev.viewstamped.internal.protocol.model.Build;
 
 /**
- * Report on another member, as this replica sees it.
+ * Report on another member, as seen by this replica.
  *
- * @param memberId the member
- * @param lag ops that the member has not acknowledged; -1 if unknown, as it is anywhere
- * but at the primary
- * @param roundTripNanos time from a ping to its answer; -1 before the first answer
- * @param silentNanos time since the member was last heard; -1 if it never was
- * @param stopping whether it said last that its application is about to stop
- * @param clockAheadNanos how far its wall clock is ahead of those of a quorum, negative
- * if it is behind; 0 if that is little, or unknown
- * @param build what it runs, as it said last
+ * @param memberId the ID of the member
+ * @param lag the number of ops that the member has not acknowledged, or -1 if unknown
+ * (only the primary knows it)
+ * @param roundTripNanos the round-trip time of a ping, or -1 before the first response
+ * @param silentNanos the time since the member's last message, or -1 if there has been
+ * none
+ * @param stopping whether the member last reported that its application is about to stop
+ * @param clockAheadNanos how far the member's wall clock is ahead of those of a quorum
+ * (negative if it is behind), or 0 if the skew is small or unknown
+ * @param build the build that the member last reported
  */
 public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping,
 		long clockAheadNanos, Build build) {

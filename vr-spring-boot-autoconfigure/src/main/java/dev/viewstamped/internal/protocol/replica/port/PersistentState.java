@@ -7,28 +7,29 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 
 /**
- * The protocol metadata that a durable replica persists besides its log, like Raft's hard
- * state: view, last normal view, configuration and incarnation.
+ * The protocol metadata that a durable replica persists in addition to its log,
+ * comparable to Raft's hard state.
  *
- * @param groupId identity of the group
- * @param configuration the members, with the epoch
+ * @param groupId the group ID
+ * @param configuration the members and the epoch
  * @param view the view
  * @param lastNormalView the last view in which the status was normal
- * @param incarnation number of the replica's life
- * @param crashVector the lives that it knows
- * @param commitNumber op-number up to which entries are known to be committed: a hint, it
- * may be older than the rest
- * @param protocol the version of the protocol that the log has come to, agreed on or not:
- * no release that does not know it may go on from the disk
+ * @param incarnation the replica's incarnation number
+ * @param crashVector the latest known incarnation of every member
+ * @param commitNumber the op-number up to which entries are known to be committed. This
+ * is a hint and may be older than the other values.
+ * @param protocol the highest protocol version that the log has reached, whether or not
+ * the group has agreed on it. A release that does not support this version must not
+ * resume from the disk.
  */
 public record PersistentState(UUID groupId, Configuration configuration, long view, long lastNormalView,
 		long incarnation, CrashVector crashVector, long commitNumber, int protocol) {
 
 	/**
-	 * Whether they are of the life that a group counts on.
-	 * @param location where the group is
-	 * @param memberId the id there, of a member or of a standby
-	 * @return {@code true} if a process may go on from them
+	 * Return whether this state belongs to the incarnation that a group expects.
+	 * @param location the location of the group
+	 * @param memberId the ID of a member or standby in that group
+	 * @return {@code true} if a process may resume from this state
 	 */
 	public boolean isOfIncarnationIn(GroupLocation location, int memberId) {
 		return this.groupId.equals(location.groupId())

@@ -1,11 +1,11 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * Report on the quorum: how many members are in contact, and how many are needed.
+ * Report on how many members are in contact and how many are needed for a quorum.
  *
- * @param needed how many members make a quorum
- * @param reachable how many members, the replica included, take part in the group and
- * were heard within the view-change timeout
+ * @param needed the quorum size
+ * @param reachable the number of participating members that sent a message within the
+ * view-change timeout, including this replica
  */
 public record QuorumReport(int needed, int reachable) {
 

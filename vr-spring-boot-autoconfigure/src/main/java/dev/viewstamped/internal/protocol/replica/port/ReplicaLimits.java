@@ -1,20 +1,21 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * Limits of a replica: of requests, batches, sessions and results.
+ * A replica's limits on requests, batches, sessions and results.
  *
- * @param maxRequestsInFlight uncommitted entries that a primary takes before it is busy
- * @param maxBatch entries in one Prepare
- * @param maxBatchBytes payload bytes in one Prepare or NewState, if it has more than one
- * entry
- * @param clientWindow requests in flight per session
- * @param maxSessions sessions in the client table
- * @param maxReplyBytes bytes of results that the client table keeps
- * @param minSessionIdleNanos replicated time for which a session must have been idle
- * before another client may take its place
- * @param maxCommandBytes size of the largest command
+ * @param maxRequestsInFlight the number of uncommitted entries at which the primary
+ * reports that it is busy
+ * @param maxBatch the maximum number of entries in one Prepare
+ * @param maxBatchBytes the maximum payload size of a Prepare or NewState that has more
+ * than one entry
+ * @param clientWindow the maximum number of in-flight requests per session
+ * @param maxSessions the maximum number of sessions in the client table
+ * @param maxReplyBytes the maximum size of the results that the client table retains
+ * @param minSessionIdleNanos the replicated time for which a session must be idle before
+ * it can be evicted for another client
+ * @param maxCommandBytes the maximum size of a command
  * @param commandTimeoutNanos how long a command may run on another thread
- * @param stateQuotaBytes the largest state that this replica can hold
+ * @param stateQuotaBytes the maximum size of the state that this replica can hold
  */
 public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchBytes, int clientWindow, int maxSessions,
 		long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos,
@@ -30,9 +31,9 @@ public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchB
 	}
 
 	/**
-	 * Return these limits with a state quota.
-	 * @param bytes the largest state that this replica can hold
-	 * @return the limits
+	 * Return a copy of these limits with a state quota.
+	 * @param bytes the maximum size of the state that this replica can hold
+	 * @return the new limits
 	 */
 	public ReplicaLimits withStateQuota(long bytes) {
 		return new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, this.clientWindow,

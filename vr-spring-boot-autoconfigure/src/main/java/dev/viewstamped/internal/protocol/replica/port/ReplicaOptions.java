@@ -7,29 +7,33 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a replica.
+ * The settings of a replica.
  *
- * @param memberId its member id
- * @param boot identity of this process: random, 128 bits, new with each start
- * @param configuration the configuration that it begins with: the first one, or that of
- * the group that was located
- * @param mayForm whether it takes part in forming a new group when no member has state
- * @param formationDelayNanos how long the members of a new group wait first for replicas
- * that know of one; longer than these take to dial them
- * @param located where the group was found to be before this life began, so that it
- * recovers as a member of that group, or follows it as a standby; {@code null} to form a
- * group or recover with the members of the first configuration
- * @param timing how long it waits
- * @param limits how much it takes
- * @param checkpoints settings of checkpoints and of the log's length
- * @param upgrades what it runs, and when the group goes on to newer versions
- * @param advice what it tells operators to do
+ * @param memberId the member ID
+ * @param boot the process ID, a random 128-bit value that changes with each start
+ * @param configuration the initial configuration, which is either the first one or that
+ * of the located group
+ * @param mayForm whether the replica may bootstrap a new group if no member has state
+ * @param formationDelayNanos how long the replica listens for peers that know of an
+ * existing group before it bootstraps. Must exceed the time that those peers need to
+ * connect.
+ * @param located the group location discovered before this incarnation started. The
+ * replica recovers as a member of that group or follows it as a standby. If {@code null},
+ * it bootstraps or recovers with the members of the first configuration.
+ * @param timing the intervals and timeouts
+ * @param limits the limits
+ * @param checkpoints the settings for checkpoints and log retention
+ * @param upgrades the replica's build and the upgrade policy
+ * @param advice the source of instructions for operators
  */
 public record ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm,
 		long formationDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
 		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice) {
 
-	/** So that the rest of the log may have the other parts. */
+	/**
+	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
+	 * committed ones.
+	 */
 	private static final int UNCOMMITTED_PART_OF_LOG = 4;
 
 	public ReplicaOptions {
@@ -40,8 +44,8 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * Settings of a replica that forms a group, or recovers, with the members of its
-	 * configuration, and does no more than the oldest build can.
+	 * Create settings for a replica that bootstraps or recovers with the members of its
+	 * configuration, and supports only the versions of the oldest build.
 	 */
 	public ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm, ReplicaTiming timing,
 			ReplicaLimits limits, CheckpointOptions checkpoints) {
@@ -50,12 +54,12 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * Settings of a life in a group that was located, which never takes part in forming a
-	 * new one.
-	 * @param location where the group is
-	 * @param id the id there, of a member or of a standby
-	 * @param newBoot identity of that life
-	 * @return the settings
+	 * Return settings for an incarnation in a located group. That incarnation never
+	 * bootstraps a new group.
+	 * @param location the location of the group
+	 * @param id the ID of the member or standby in that group
+	 * @param newBoot the process ID of the new incarnation
+	 * @return the new settings
 	 */
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newBoot) {
 		return new ReplicaOptions(id, newBoot, location.membership().configuration(), false, this.formationDelayNanos,
@@ -63,10 +67,10 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * Settings of a further life of the replica in the same process, which has given up
-	 * the state that it had: it takes no part in forming a new group.
-	 * @param newBoot identity of that life
-	 * @return the settings
+	 * Return settings for the next incarnation of this replica in the same process, after
+	 * it has discarded its state. That incarnation never bootstraps a new group.
+	 * @param newBoot the process ID of the new incarnation
+	 * @return the new settings
 	 */
 	public ReplicaOptions ofNextIncarnation(UUID newBoot) {
 		return new ReplicaOptions(this.memberId, newBoot, this.configuration, false, this.formationDelayNanos,
@@ -74,9 +78,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * These settings with another delay before a new group is formed.
-	 * @param delayNanos how long to wait
-	 * @return the settings
+	 * Return a copy of these settings with a different bootstrap delay.
+	 * @param delayNanos how long to wait before bootstrapping
+	 * @return the new settings
 	 */
 	public ReplicaOptions withFormationDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, delayNanos, this.located,
@@ -84,9 +88,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * These settings of a replica that does more than the oldest build can.
-	 * @param newUpgrades what it runs, and when the group goes on to newer versions
-	 * @return the settings
+	 * Return a copy of these settings with different upgrade options.
+	 * @param newUpgrades the replica's build and the upgrade policy
+	 * @return the new settings
 	 */
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, this.formationDelayNanos,
@@ -94,9 +98,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * These settings with instructions for operators.
-	 * @param newAdvice has the instructions
-	 * @return the settings
+	 * Return a copy of these settings with different instructions for operators.
+	 * @param newAdvice the source of the instructions
+	 * @return the new settings
 	 */
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, this.formationDelayNanos,
@@ -104,9 +108,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	}
 
 	/**
-	 * Memory that entries may take before they are committed, and so may requests that
-	 * wait for a place in the log.
-	 * @return bytes
+	 * Return the memory limit for uncommitted entries. The same limit applies to requests
+	 * that are waiting to be appended.
+	 * @return the limit in bytes
 	 */
 	public long maxUncommittedBytes() {
 		return this.checkpoints.maxLogBytes() / UNCOMMITTED_PART_OF_LOG;

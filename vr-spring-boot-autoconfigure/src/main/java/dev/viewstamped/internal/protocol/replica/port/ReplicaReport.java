@@ -10,23 +10,23 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report on the status of a replica, for operators, health and metrics.
+ * Report on the status of a replica, for operators, health checks and metrics.
  *
- * @param groupId identity of the group; {@code Header.NO_GROUP} while there is none
- * @param memberId the replica's member id
- * @param role its role
- * @param status its status
- * @param view its view
- * @param primary member id of the primary, -1 while unknown
- * @param opNumber op-number of its last log entry
- * @param commitNumber op-number of the last entry that it knows to be committed
- * @param executedNumber op-number of the last entry that it has executed
+ * @param groupId the group ID, or {@code Header.NO_GROUP} if there is no group yet
+ * @param memberId the replica's member ID
+ * @param role the replica's role
+ * @param status the replica's status
+ * @param view the replica's view
+ * @param primary the member ID of the primary, or -1 if unknown
+ * @param opNumber the op-number of the last log entry
+ * @param commitNumber the op-number of the last entry known to be committed
+ * @param executedNumber the op-number of the last applied entry
  * @param configuration the members
- * @param quorum its contact with them
- * @param condition what keeps it from serving, if anything
+ * @param quorum the replica's contact with the members
+ * @param condition the condition that prevents the replica from serving, if any
  * @param peers the other members
- * @param figures what it has done and keeps
- * @param membership how the group has come to its members
+ * @param figures the replica's statistics
+ * @param membership the status of reconfigurations, standbys and upgrades
  */
 public record ReplicaReport(UUID groupId, int memberId, Role role, Status status, long view, int primary, long opNumber,
 		long commitNumber, long executedNumber, Configuration configuration, QuorumReport quorum,
@@ -35,7 +35,7 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	private static final int UNKNOWN = -1;
 
 	/**
-	 * A report of a replica of a group that has never changed.
+	 * Create a report for a replica whose group has never been reconfigured.
 	 */
 	public ReplicaReport(UUID groupId, int memberId, Role role, Status status, long view, int primary, long opNumber,
 			long commitNumber, long executedNumber, Configuration configuration, QuorumReport quorum,
@@ -48,9 +48,9 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	}
 
 	/**
-	 * This report with another configuration.
-	 * @param other the members
-	 * @return the report
+	 * Return a copy of this report with a different configuration.
+	 * @param other the new configuration
+	 * @return the new report
 	 */
 	public ReplicaReport withConfiguration(Configuration other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
@@ -59,9 +59,9 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	}
 
 	/**
-	 * This report with another condition.
-	 * @param other what keeps the replica from serving
-	 * @return the report
+	 * Return a copy of this report with a different condition.
+	 * @param other the condition that prevents the replica from serving
+	 * @return the new report
 	 */
 	public ReplicaReport withCondition(Condition other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
@@ -70,11 +70,12 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	}
 
 	/**
-	 * This report once the replica takes no part in its group any more.
-	 * @param newStatus its status since then
-	 * @param reachable how many members it is in contact with
-	 * @param why what keeps it from serving
-	 * @return the report
+	 * Return a copy of this report for a replica that no longer participates in its
+	 * group.
+	 * @param newStatus the new status
+	 * @param reachable the number of members in contact
+	 * @param why the condition that prevents the replica from serving
+	 * @return the new report
 	 */
 	public ReplicaReport outOfGroup(Status newStatus, int reachable, Condition why) {
 		return new ReplicaReport(this.groupId, this.memberId, Role.NONE, newStatus, this.view, UNKNOWN, this.opNumber,
@@ -84,9 +85,9 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	}
 
 	/**
-	 * Whether the replica is normal, has executed what it recovered, and is in contact
-	 * with a quorum.
-	 * @return {@code true} if it can serve
+	 * Return whether the replica is normal, has applied the entries that it recovered,
+	 * and is in contact with a quorum.
+	 * @return {@code true} if the replica can serve
 	 */
 	public boolean available() {
 		boolean recovering = this.condition != null && this.condition.code() == Code.RECOVERING;

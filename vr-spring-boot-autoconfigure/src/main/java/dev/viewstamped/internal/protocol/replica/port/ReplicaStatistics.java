@@ -6,17 +6,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Statistics of a replica since it was created.
  *
- * @param viewChanges how many views it has entered
- * @param pendingRequests log entries that are not committed yet
- * @param sessions open client sessions
- * @param firstOpNumber op-number of the first log entry that it keeps, or will keep
- * @param logBytes memory that the log takes
- * @param checkpoints its checkpoints
- * @param transfer the checkpoint that it fetches from the others, if any
- * @param transferredPages pages, or parts of large ones, that came from the others
- * @param transferredBytes bytes of them
- * @param clockCorrectionNanos what has to be added to its wall clock to get the time of
- * the group
+ * @param viewChanges the number of views that the replica has entered
+ * @param pendingRequests the number of uncommitted log entries
+ * @param sessions the number of open client sessions
+ * @param firstOpNumber the op-number of the first retained log entry, or of the next
+ * entry if the log is empty
+ * @param logBytes the memory that the log uses
+ * @param checkpoints the checkpoint statistics
+ * @param transfer the checkpoint transfer in progress, if any
+ * @param transferredPages the number of pages, or parts of large pages, received from
+ * other replicas
+ * @param transferredBytes the total size of those pages
+ * @param clockCorrectionNanos the offset from the replica's wall clock to the group's
+ * time
  * @param quota the size of the applied state, and its quota
  */
 public record ReplicaStatistics(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
@@ -24,14 +26,14 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 		long clockCorrectionNanos, StateQuota quota) {
 
 	/**
-	 * Those of a replica that has done nothing yet.
+	 * The statistics of a replica that has done nothing yet.
 	 */
 	public static final ReplicaStatistics NONE = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
 			0, StateQuota.NONE);
 
 	/**
-	 * These figures once nothing is under way any more.
-	 * @return the same without pending requests and transfer
+	 * Return a copy of these statistics with no work in progress.
+	 * @return the statistics without pending requests or a transfer
 	 */
 	public ReplicaStatistics atRest() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,

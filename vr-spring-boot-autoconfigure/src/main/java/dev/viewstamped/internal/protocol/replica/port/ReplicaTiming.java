@@ -1,18 +1,18 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * Intervals and time-outs of a replica.
+ * The intervals and timeouts of a replica.
  *
- * @param heartbeatIntervalNanos how often an idle primary says that it lives
- * @param viewChangeTimeoutNanos silence of the primary after which it is suspected
- * @param leases whether the primary answers reads on a lease, and backups grant it one
+ * @param heartbeatIntervalNanos how often an idle primary sends a heartbeat
+ * @param viewChangeTimeoutNanos how long the primary may be silent before it is suspected
+ * @param leases whether the primary serves lease reads and backups grant it leases
  */
 public record ReplicaTiming(long heartbeatIntervalNanos, long viewChangeTimeoutNanos, boolean leases) {
 
 	/**
-	 * How long a lease is: short enough to have ended when the silence of a primary makes
-	 * its backups leave its view, so that nobody waits for it.
-	 * @return nanoseconds; 0 without leases
+	 * Return the lease duration. It is short enough to expire before the backups leave
+	 * the view of a silent primary, so the view change does not wait for it.
+	 * @return the duration in nanoseconds, or 0 if leases are disabled
 	 */
 	public long leaseNanos() {
 		return this.leases ? this.viewChangeTimeoutNanos / 2 : 0;

@@ -16,7 +16,7 @@ public enum Role {
 	BACKUP,
 
 	/**
-	 * Neither: not in status normal.
+	 * Neither primary nor backup, because the status is not normal.
 	 */
 	NONE
 

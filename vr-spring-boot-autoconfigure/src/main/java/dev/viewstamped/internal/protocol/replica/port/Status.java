@@ -8,7 +8,7 @@ import java.util.Locale;
 public enum Status {
 
 	/**
-	 * Handles requests or prepares.
+	 * Handles requests or Prepare messages.
 	 */
 	NORMAL,
 
@@ -18,7 +18,7 @@ public enum Status {
 	VIEW_CHANGE,
 
 	/**
-	 * Has no state, or not yet all of it.
+	 * Has no state, or only part of it.
 	 */
 	RECOVERING,
 
@@ -33,20 +33,20 @@ public enum Status {
 	RETIRED,
 
 	/**
-	 * Stopped by a fault or by the operator; serves nothing.
+	 * Was stopped by a fault or by the operator, and serves no requests.
 	 */
 	STOPPED;
 
 	/**
-	 * Whether the replica has a log and is in a view, or on its way to one.
+	 * Return whether the replica has a log and is either normal or in a view change.
 	 */
 	public boolean hasLog() {
 		return this == NORMAL || this == VIEW_CHANGE;
 	}
 
 	/**
-	 * The status as operators read it.
-	 * @return lower case, with hyphens
+	 * Return the status as it is shown to operators.
+	 * @return the name in lower case, with hyphens
 	 */
 	public String label() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -9,95 +9,96 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port to the durable storage of a replica. Calls take no time: what is handed over is
- * written elsewhere, in the order of the calls, and is durable once the replica is told
- * so by {@link Replica#onStored(long)}. A crash keeps a prefix of the calls, each of them
- * whole or not at all. If the disk fails, {@link Replica#stop(Condition)} is called and
- * no call has an effect any more.
+ * Port to the durable storage of a replica. Calls do not block. Writes happen
+ * asynchronously, in the order of the calls, and are durable once
+ * {@link Replica#onStored(long)} reports them. A crash preserves a prefix of the calls,
+ * and each call is atomic. If the disk fails, {@link Replica#stop(Condition)} is called
+ * and further calls have no effect.
  */
 public interface Storage {
 
 	/**
-	 * Keeps nothing: memory mode.
+	 * The storage for memory mode, which persists nothing.
 	 */
 	Storage NONE = new NoStorage();
 
 	/**
-	 * Whether anything is kept. If not, no other method does anything.
+	 * Return whether this storage persists anything. If it does not, all other methods do
+	 * nothing.
 	 * @return {@code true} in durable mode
 	 */
 	boolean isDurable();
 
 	/**
-	 * What an earlier process has left, made durable if it was not. Called once, before
-	 * any other method but {@link #isDurable()}; may take time. If it returns
-	 * {@code null}, the first call that writes starts over: whatever is there goes then.
-	 * @return what was found; {@code null} if there is nothing, or what is there cannot
-	 * be trusted (§4.3: the replica then has to recover from the others)
+	 * Load the state that an earlier process left, and make it durable if it is not
+	 * already. Called once, before any other method except {@link #isDurable()}, and may
+	 * block. If it returns {@code null}, the first write discards any existing data.
+	 * @return the stored state, or {@code null} if there is none or it cannot be trusted,
+	 * in which case the replica must recover from the others (§4.3)
 	 */
 	@Nullable StoredState load();
 
 	/**
-	 * Whether an earlier process has left something that cannot be trusted, and nothing
-	 * has replaced it yet: the member is not a new one, and must not form a group. Known
-	 * once the state is read.
-	 * @return if the member has lost its state a sentence that says where it was and what
-	 * was found, without the full stop, and otherwise {@code null}
+	 * Return why the state that an earlier process left cannot be trusted, as long as no
+	 * new state has replaced it. Such a member is not new and must not bootstrap a group.
+	 * The result is available once the state has been read.
+	 * @return a sentence without a final period that says where the state was and what
+	 * was found, or {@code null} if no state was lost
 	 */
 	default @Nullable String whyStateLost() {
 		return null;
 	}
 
 	/**
-	 * An entry was appended to the log.
+	 * Append an entry to the stored log.
 	 * @param entry the entry
 	 */
 	void append(Entry entry);
 
 	/**
-	 * The promises have changed, and nothing else.
-	 * @param promises all of them
+	 * Write the persistent state without changing the log.
+	 * @param promises the complete persistent state
 	 */
 	void promise(PersistentState promises);
 
 	/**
-	 * The end of the log was replaced together with the promises: both or none.
-	 * @param keep the last op-number that stays
-	 * @param suffix the entries after it
-	 * @param promises all of them
+	 * Atomically replace the tail of the log and the persistent state.
+	 * @param keep the last op-number to retain
+	 * @param suffix the entries after that op-number
+	 * @param promises the complete persistent state
 	 */
 	void replace(long keep, List<Entry> suffix, PersistentState promises);
 
 	/**
-	 * Log and state were replaced together with the promises: all or nothing.
-	 * @param checkpoint the state
-	 * @param suffix the log after the checkpoint
-	 * @param promises all of them
+	 * Atomically replace the log, the application state and the persistent state.
+	 * @param checkpoint the new application state
+	 * @param suffix the entries after the checkpoint
+	 * @param promises the complete persistent state
 	 */
 	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises);
 
 	/**
-	 * A checkpoint of the present state was taken. The storage decides whether it is
-	 * worth writing; once it is written, it needs no more of the log before the one
-	 * written earlier.
+	 * Offer a new checkpoint of the current state. The storage decides whether it is
+	 * worth writing. Once it is written, the storage no longer needs the log before the
+	 * previously written checkpoint.
 	 * @param checkpoint the checkpoint
 	 */
 	void checkpoint(Checkpoint checkpoint);
 
 	/**
-	 * Tell how far entries are known to be committed. Written with what is written next,
-	 * so it need not be flushed; never written before what was handed over earlier, as it
-	 * is a number of the log that this has led to.
-	 * @param commitNumber the op-number
+	 * Record the commit-number. It is written with the next write, so it needs no flush.
+	 * It is never written ahead of earlier calls, because it refers to the log that they
+	 * produced.
+	 * @param commitNumber the commit-number
 	 */
 	void commit(long commitNumber);
 
 	/**
-	 * Have all that was handed over made durable. It may be already, if it was written
-	 * together with what was handed over before the last flush: then the replica may have
-	 * been told so earlier than this method returns, and is not told again.
-	 * @return a number for {@link Replica#onStored(long)}; the one of the flush before if
-	 * nothing was handed over since; 0 if nothing ever was
+	 * Request that all submitted writes be made durable. They may be durable already if
+	 * they were written together with the previous flush. In that case the replica may
+	 * have been notified before this method returns, and is not notified again.
+	 * @return a sequence number for {@link Replica#onStored(long)}. This is the number of
+	 * the previous flush if no write was submitted since, or 0 if none ever was.
 	 */
 	long flush();
 

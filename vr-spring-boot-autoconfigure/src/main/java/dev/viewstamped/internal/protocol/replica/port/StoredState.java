@@ -8,12 +8,11 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a durable replica loads from disk on restart: protocol metadata, the latest
- * checkpoint and the log entries after it.
+ * The state that a durable replica loads from disk when it restarts.
  *
- * @param promises what it had promised
- * @param checkpoint the latest checkpoint that can be read, {@code null} if there is none
- * @param entries the log after the checkpoint, without a gap
+ * @param promises the protocol metadata
+ * @param checkpoint the latest readable checkpoint, or {@code null} if there is none
+ * @param entries the consecutive log entries after the checkpoint
  */
 public record StoredState(PersistentState promises, @Nullable Checkpoint checkpoint, List<Entry> entries) {
 

@@ -6,23 +6,25 @@ package dev.viewstamped.internal.protocol.replica.port;
 public interface Time {
 
 	/**
-	 * A clock that never goes back, for time-outs.
-	 * @return nanoseconds of an arbitrary origin
+	 * Read the monotonic clock, which is used for timeouts.
+	 * @return nanoseconds since an arbitrary origin
 	 */
 	long monotonicNanos();
 
 	/**
-	 * When the input at hand was taken, for what happens so often that reading the clock
-	 * would cost a good part of it. Belongs to the thread that hands inputs over.
-	 * @return nanoseconds of the monotonic clock, no earlier than the input came
+	 * Return when the current input was picked up. Use this on hot paths, where reading
+	 * the clock would be a significant cost. Only the thread that delivers the inputs may
+	 * call it.
+	 * @return the monotonic time in nanoseconds, no earlier than the arrival of the input
 	 */
 	default long inputNanos() {
 		return monotonicNanos();
 	}
 
 	/**
-	 * The wall clock, from which the primary predicts time (§4.4). It may go back.
-	 * @return nanoseconds of the Unix epoch
+	 * Read the wall clock, from which the primary predicts the time (§4.4). It may go
+	 * backwards.
+	 * @return nanoseconds since the Unix epoch
 	 */
 	long wallClockNanos();
 

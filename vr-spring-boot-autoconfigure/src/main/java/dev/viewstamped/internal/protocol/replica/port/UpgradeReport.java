@@ -5,17 +5,20 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Status of a rolling upgrade: the versions that this replica and the whole group
- * support, and what the upgrade is waiting for.
+ * Status of a rolling upgrade.
  *
- * @param build what this replica runs
- * @param possible the newest that all members and standbys can do, as they said last
- * @param waitingFor what the group waits for before it goes on to newer versions;
- * {@code null} if no member can do more than is agreed
+ * @param build the build that this replica runs
+ * @param possible the newest versions that all members and standbys support, according to
+ * their latest reports
+ * @param waitingFor what the group is waiting for before it upgrades, or {@code null} if
+ * no member supports versions newer than the agreed ones
  */
 public record UpgradeReport(Build build, Versions possible, @Nullable String waitingFor) {
 
-	/** No member can do more than the oldest build. */
+	/**
+	 * The report for a group in which all members support only the versions of the oldest
+	 * build.
+	 */
 	public static final UpgradeReport NONE = new UpgradeReport(Build.OLDEST, Versions.FIRST, null);
 
 }

@@ -18,8 +18,9 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 
 /**
- * Answers the queries that clients send to this replica. What a query sees is fixed on
- * the loop, between two commands; what takes long is worked out elsewhere from that.
+ * Serves the queries that clients send to this replica. The event loop fixes the state
+ * that a query sees, between two commands. A slow query then runs against that state on
+ * another thread.
  */
 public final class ClientReads {
 
@@ -55,7 +56,7 @@ public final class ClientReads {
 	}
 
 	/**
-	 * The link of a client was closed.
+	 * Drop the queries of a client whose connection was closed.
 	 */
 	public void forget(long origin) {
 		this.reads.forget(origin);
@@ -81,7 +82,7 @@ public final class ClientReads {
 	}
 
 	/**
-	 * A client that waits for the answer to one query.
+	 * A query whose client is waiting for the result.
 	 */
 	private final class ClientRead implements PendingRead {
 
@@ -148,7 +149,10 @@ public final class ClientReads {
 			}
 		}
 
-		/** The answer must come before the client gives up. */
+		/**
+		 * Return how long to park the query. The result must arrive before the client
+		 * times out.
+		 */
 		private long waitMillis(HandlerResult answer) {
 			return Math.min(answer.waitMillis(), this.request.timeoutMillis() / 2);
 		}
@@ -159,7 +163,10 @@ public final class ClientReads {
 					new QueryInProgress(this.request.client(), this.request.queryNumber()));
 		}
 
-		/** Answers to stale queries never go back while the same replica gives them. */
+		/**
+		 * Stale queries are never forwarded, because their results are monotonic only as
+		 * long as the same replica serves them.
+		 */
 		@Override
 		public void leaveToPrimary() {
 			if (consistency() != Consistency.STALE && ClientReads.this.requests.canForward(this.origin)) {

@@ -5,16 +5,19 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
 /**
- * The lease that this replica has granted to a primary (§6.3.1): until it ends, the
- * replica helps no later view to begin. It may leave the primary's view meanwhile, and
- * say so, but its DoViewChange waits. A life of this member that is over may have granted
- * a lease, so each one begins as if it had.
+ * The lease that this replica has granted to a primary (§6.3.1). Until the lease expires,
+ * the replica does not help to start a later view. It may leave the primary's view and
+ * announce that, but it holds back its DoViewChange. An earlier incarnation of this
+ * member may have granted a lease, so every incarnation starts as if it had.
  */
 public final class LeaseGrant {
 
 	private final ReplicaState state;
 
-	/** Until when this life is bound by what an earlier one may have granted. */
+	/**
+	 * The time until which this incarnation is bound by any lease that an earlier one
+	 * granted.
+	 */
 	private long inheritedUntilNanos;
 
 	private boolean inheritedCounted;
@@ -23,7 +26,7 @@ public final class LeaseGrant {
 
 	private long untilNanos;
 
-	/** The header of the primary's message that asked for the lease. */
+	/** The header of the message in which the primary requested the lease. */
 	private Header holder;
 
 	public LeaseGrant(ReplicaState state) {
@@ -33,8 +36,9 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * The replica has become normal in a view. While its life was not known yet, others
-	 * may have counted on grants of the one before.
+	 * Restart the inherited lease when the replica first becomes normal. Until this
+	 * incarnation was known, other members may have relied on grants from the previous
+	 * one.
 	 */
 	public void becameNormal() {
 		if (!this.inheritedCounted) {
@@ -44,9 +48,10 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * Grant a lease to the primary of this replica's view. One that is longer than those
-	 * of this replica is not granted: a later life would not wait for its end.
-	 * @return whether it is granted
+	 * Grant a lease to the primary of this replica's view. A lease that is longer than
+	 * this replica's own lease duration is refused, because a later incarnation would not
+	 * wait for it to expire.
+	 * @return whether the lease was granted
 	 */
 	boolean give(ConfirmView message) {
 		if (message.leaseNanos() == 0 || message.leaseNanos() > this.state.timing().leaseNanos()) {
@@ -59,8 +64,8 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * A message came. If the holder says that it has left the view, it has given up its
-	 * lease.
+	 * Inspect the header of a message. If it shows that the holder has left the view, the
+	 * holder has released its lease.
 	 */
 	public void heard(Header header) {
 		boolean left = header.epoch() > this.holder.epoch()
@@ -71,7 +76,7 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * Whether this replica must not promise anything to a later view now.
+	 * Return whether a lease currently forbids this replica to help start a later view.
 	 */
 	public boolean binds() {
 		return (this.granted && this.state.nowNanos() < this.untilNanos)

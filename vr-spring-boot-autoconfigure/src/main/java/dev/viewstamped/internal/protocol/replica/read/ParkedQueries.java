@@ -11,9 +11,9 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
 /**
- * Long-polling queries that a replica has parked until the data they wait for changes.
- * They are answered when the service has news for them, or when they have waited for long
- * enough.
+ * Long-polling queries that a replica has parked until the data that they wait for
+ * changes. A query is answered when the service signals a change or when its wait times
+ * out.
  */
 final class ParkedQueries {
 
@@ -41,7 +41,7 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * Take out reads that are to end.
+	 * Remove and return the matching reads.
 	 */
 	List<PendingRead> take(Predicate<PendingRead> which) {
 		return end(this.held.stream().filter((each) -> which.test(each.read)).toList());
@@ -59,8 +59,8 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * End the wait of those whose time is over, and tell the others now and then that
-	 * they need not ask again.
+	 * Mark timed-out queries as due, and periodically notify the clients of the others
+	 * that they need not retry.
 	 */
 	void tick() {
 		long now = this.state.nowNanos();
@@ -77,7 +77,7 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * Answer those for whom there may be news. They may have to wait again.
+	 * Run the queries that are due. A query may be parked again.
 	 */
 	void flush() {
 		if (!this.due.isEmpty()) {
@@ -88,7 +88,7 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * A read, which listens for its news.
+	 * A parked read, which listens to its change signal.
 	 */
 	private final class Held implements Runnable {
 

@@ -4,47 +4,48 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 
 /**
- * A read queued at a replica until the state is fresh enough for its consistency level.
- * One of the last three methods is called, once; {@link #answer} may put it back into the
- * queue.
+ * A read that is queued at a replica until the state is fresh enough for its consistency
+ * level. Exactly one of the last three methods is called, once. {@link #answer} may queue
+ * the read again.
  */
 interface PendingRead {
 
 	Consistency consistency();
 
 	/**
-	 * Op-number that whoever reads has seen; 0 for none.
+	 * Return the latest op-number that the reader has seen, or 0 for none.
 	 */
 	long afterOpNumber();
 
 	/**
-	 * Whether it waits as long as the view lasts. Others are left to the primary after a
-	 * few heartbeats.
+	 * Return whether this read waits for as long as the view lasts. Other reads are
+	 * forwarded to the primary after a few heartbeats.
 	 */
 	boolean isPatient();
 
 	/**
-	 * Whether the answer goes to an origin.
+	 * Return whether this read came from the given origin.
 	 */
 	boolean isFrom(long origin);
 
 	/**
-	 * Say that the answer will come, so that nobody asks again.
+	 * Notify the client that the read is in progress, so that it does not retry.
 	 */
 	void giveSign();
 
 	/**
-	 * Answer from the state as it is now.
+	 * Serve the read from the current state.
 	 */
 	void answer();
 
 	/**
-	 * This replica does not have such a state soon.
+	 * Leave the read to the primary, because this replica will not have a fresh enough
+	 * state soon.
 	 */
 	void leaveToPrimary();
 
 	/**
-	 * There will be no answer.
+	 * Refuse the read.
 	 */
 	void refuse(Reason reason);
 

@@ -15,11 +15,11 @@ import dev.viewstamped.internal.protocol.replica.normal.CommitAnnouncements;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 
 /**
- * The primary's side of the read-index protocol (§6.3): confirms its view with a quorum,
- * then tells replicas which op-number they must execute before a linearizable read. The
- * primary knows that number if its view still stands, which a quorum has to confirm after
- * the question came. One round of ConfirmView is under way at a time; it is for all who
- * asked before it began, and also asks for a lease (§6.3.1).
+ * The primary's side of the read-index protocol (§6.3). Confirms the view with a quorum,
+ * then sends replicas the op-number that they must apply before a linearizable read. The
+ * primary knows that op-number as long as its view is current, which a quorum must
+ * confirm after the request arrived. One round of ConfirmView is in flight at a time. It
+ * serves all requests that arrived before it started, and also requests a lease (§6.3.1).
  */
 final class ReadIndexes {
 
@@ -33,10 +33,10 @@ final class ReadIndexes {
 
 	private final Consumer<ReadIndex> toSelf;
 
-	/** By member, the latest question that came after the last round began. */
+	/** The latest request from each member that arrived after the last round started. */
 	private final Map<Integer, GetReadIndex> arrived = new TreeMap<>();
 
-	/** By member, the question that the round under way is for. */
+	/** The request from each member that the current round serves. */
 	private final Map<Integer, GetReadIndex> asked = new TreeMap<>();
 
 	private final Set<Integer> confirmedBy = new HashSet<>();
@@ -45,7 +45,7 @@ final class ReadIndexes {
 
 	private boolean isUnderWay;
 
-	/** What was current when the round began. */
+	/** The read index when the round started. */
 	private long readIndex;
 
 	private long startedNanos;
@@ -53,7 +53,9 @@ final class ReadIndexes {
 	private long sentNanos;
 
 	/**
-	 * @param toSelf takes the answers to this replica's own questions
+	 * Create an instance.
+	 *
+	 * @param toSelf receives the responses to this replica's own requests
 	 */
 	ReadIndexes(ReplicaState state, NormalCase normalCase, ReadLease lease, Consumer<ReadIndex> toSelf) {
 		this.state = state;
@@ -64,24 +66,24 @@ final class ReadIndexes {
 	}
 
 	/**
-	 * Whether this replica knows, if its view still stands. Not once the log has a
-	 * reconfiguration: those who confirm the view cannot tell whether a later epoch has
-	 * begun without them.
+	 * Return whether this replica knows the read index, provided that its view is
+	 * current. It does not once its log ends with a reconfiguration, because the members
+	 * that confirm the view cannot know whether a later epoch has started without them.
 	 */
 	boolean areKnown() {
 		return this.state.isPrimary() && !this.state.participants().endsEpoch();
 	}
 
 	/**
-	 * The read index if no later view has begun.
+	 * Return the read index, which is valid if no later view has started.
 	 */
 	long current() {
 		return this.announcements.readIndex();
 	}
 
 	/**
-	 * Answer a member. A backup was in this view when it asked; so it confirms the view
-	 * as well as if it had been asked.
+	 * Handle a member's request for the read index. A backup was in this view when it
+	 * sent the request, so the request counts as its confirmation of the view.
 	 */
 	void on(GetReadIndex question) {
 		int from = question.header().from();
@@ -126,7 +128,7 @@ final class ReadIndexes {
 	}
 
 	/**
-	 * How long the primary has waited for a quorum to confirm its view.
+	 * Return how long the primary has been waiting for a quorum to confirm its view.
 	 */
 	long stalledNanos() {
 		return this.isUnderWay
@@ -134,7 +136,7 @@ final class ReadIndexes {
 	}
 
 	/**
-	 * The replica is not normal in its view any more, or ends its epoch.
+	 * Reset when the replica is no longer normal in its view, or ends its epoch.
 	 */
 	void leftView() {
 		this.lease.drop();
@@ -144,7 +146,7 @@ final class ReadIndexes {
 	}
 
 	/**
-	 * Repeat a round that was not answered, and ask for a lease in time.
+	 * Retransmit an unanswered round, and renew the lease before it expires.
 	 */
 	void tick() {
 		if (!this.state.isPrimary()) {

@@ -8,17 +8,18 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease of a primary (§6.3.1), during which no later view can begin, so that it may
- * answer reads without asking a quorum. It lasts from when the primary asked for it, less
- * what clocks may differ; backups count from when they were asked, which is later, and
- * longer.
+ * The lease of a primary (§6.3.1). No later view can start during the lease, so the
+ * primary may serve reads without contacting a quorum. The primary measures the lease
+ * from when it requested it, and subtracts an allowance for clock drift. Backups measure
+ * it from when they received the request, which is later, and add the allowance.
  * <p>
- * The monotonic clock may stand still while a virtual machine is suspended, and the wall
- * clock may be set; so the lease has ended when they disagree on how long it has lasted.
+ * The monotonic clock may stop while a virtual machine is suspended, and the wall clock
+ * may be adjusted. The lease therefore ends if the two clocks disagree on the elapsed
+ * time.
  */
 public final class ReadLease {
 
-	/** Clocks are taken to run at most by this part faster or slower than true time. */
+	/** Clocks are assumed to drift from real time by at most one part in this many. */
 	private static final int DRIFT_PART = 20;
 
 	private final ReplicaState state;
@@ -27,7 +28,7 @@ public final class ReadLease {
 
 	private final Set<Integer> grantedBy = new HashSet<>();
 
-	/** Whether grants to the latest question count. */
+	/** Whether grants in response to the latest request still count. */
 	private boolean asking;
 
 	private long askedNanos;
@@ -43,22 +44,22 @@ public final class ReadLease {
 	}
 
 	/**
-	 * For how long whoever grants a lease is bound, by its own clock.
+	 * Return how long a member that grants a lease is bound, by its own clock.
 	 */
 	static long grantedNanos(long leaseNanos) {
 		return leaseNanos + leaseNanos / DRIFT_PART;
 	}
 
 	/**
-	 * For how long a lease may be used, by the clock of its holder.
+	 * Return how long a lease may be used, by its holder's clock.
 	 */
 	private static long usableNanos(long leaseNanos) {
 		return leaseNanos - leaseNanos / DRIFT_PART;
 	}
 
 	/**
-	 * Members are asked for a lease now, for the first time in this round: one that is
-	 * asked again may have granted it at the first time.
+	 * Record the first request for a lease in a round. Retransmissions do not restart the
+	 * timer, because a member may have granted the first request.
 	 */
 	void ask() {
 		this.asking = this.lengthNanos > 0;
@@ -69,7 +70,7 @@ public final class ReadLease {
 	}
 
 	/**
-	 * A member has granted what it was asked for in the latest round.
+	 * Record a member's grant in the latest round.
 	 */
 	void granted(int memberId) {
 		this.grantedBy.add(memberId);
@@ -86,7 +87,7 @@ public final class ReadLease {
 	}
 
 	/**
-	 * Give the lease up, and count no grant of an earlier question.
+	 * Release the lease, and ignore any grants in response to earlier requests.
 	 */
 	void drop() {
 		this.term = null;
@@ -94,7 +95,8 @@ public final class ReadLease {
 	}
 
 	/**
-	 * Whether it is time to ask again, so that there is a lease when a read comes.
+	 * Return whether it is time to renew the lease, so that it is valid when a read
+	 * arrives.
 	 */
 	boolean isRenewalDue() {
 		long interval = Math.min(this.state.timing().heartbeatIntervalNanos(), this.lengthNanos / 3);
@@ -102,7 +104,8 @@ public final class ReadLease {
 	}
 
 	/**
-	 * Whether no later view can have begun until now, by clocks that are read now.
+	 * Read the clocks and return whether the lease is valid, in which case no later view
+	 * can have started yet.
 	 */
 	boolean isHeld() {
 		Term current = this.term;
@@ -111,8 +114,8 @@ public final class ReadLease {
 	}
 
 	/**
-	 * Look at the clocks, so that one that is set back now does not hide later that the
-	 * other one stands still.
+	 * Check the clocks regularly. Otherwise a wall clock that is set back now could later
+	 * mask a stop of the monotonic clock.
 	 */
 	void tick() {
 		if (!isHeld()) {

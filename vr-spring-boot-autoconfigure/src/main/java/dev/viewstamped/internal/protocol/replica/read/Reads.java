@@ -16,13 +16,12 @@ import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
 /**
- * Enforces read consistency at any replica (§6.3): queues each read until the state is
- * fresh enough, asking the primary for a read index where needed. Each has a read index:
- * the op up to which the replica must have executed to answer it. Stale and causal reads
- * bring theirs along (§6.3.2). For the others the replica asks the primary, with one
- * question at a time for all that have come since the last one; the primary asks itself.
- * An index holds for reads that came before the question, and for these it holds for
- * good.
+ * Enforces read consistency at any replica (§6.3). Queues each read until the replica has
+ * applied the log up to the read's index. Stale and causal reads carry their own read
+ * index (§6.3.2). For other reads, the replica requests the index from the primary, which
+ * may be this replica itself. One request is in flight at a time, and it covers all reads
+ * that arrived since the previous one. An index is valid only for reads that arrived
+ * before its request was sent, and for those it never expires.
  */
 public final class Reads {
 
@@ -47,14 +46,14 @@ public final class Reads {
 	private final ParkedQueries held;
 
 	/**
-	 * Number of the last question. The first is any, since answers to an earlier process
-	 * may yet come.
+	 * The number of the latest read-index request. It starts at a random value, because
+	 * responses to an earlier process may still arrive.
 	 */
 	private long question;
 
 	private boolean isAnswered = true;
 
-	/** Whether somebody waits for the next question. */
+	/** Whether a read is waiting for the next read-index request. */
 	private boolean isNextWanted;
 
 	private boolean onLease;
@@ -74,7 +73,8 @@ public final class Reads {
 
 	void on(PendingRead read) {
 		long readIndex = switch (read.consistency()) {
-			// A new life begins with a state that the member had left behind before
+			// A new incarnation starts from a state that is older than the one the member
+			// had before
 			case STALE, CAUSAL -> Math.max(read.afterOpNumber(), this.execution.firstCommitNumber());
 			case LEASE -> this.lease.isHeld() ? this.indexes.current() : UNKNOWN;
 			case LINEARIZABLE -> UNKNOWN;
@@ -95,9 +95,9 @@ public final class Reads {
 	}
 
 	/**
-	 * Answer a read later, when there is something to tell.
-	 * @param news of that
-	 * @param untilNanos when to answer it in any case
+	 * Park a read until the data that it waits for changes.
+	 * @param news signals the change
+	 * @param untilNanos when to serve the read even without a change
 	 */
 	void hold(PendingRead read, ChangeSignal news, long untilNanos) {
 		this.held.add(read, news, untilNanos);
@@ -107,7 +107,10 @@ public final class Reads {
 		return readIndex <= this.execution.executedNumber();
 	}
 
-	/** Whether this replica soon executes so much, or learns how much it has to. */
+	/**
+	 * Return whether this replica will soon reach the given read index, or can obtain the
+	 * index if it is unknown.
+	 */
 	private boolean mayWaitFor(long readIndex) {
 		if (this.state.isPrimary()) {
 			return this.indexes.areKnown();
@@ -149,28 +152,29 @@ public final class Reads {
 	}
 
 	/**
-	 * How long the primary has waited for a quorum to confirm its view.
+	 * Return how long the primary has been waiting for a quorum to confirm its view.
 	 */
 	public long stalledNanos() {
 		return this.indexes.stalledNanos();
 	}
 
 	/**
-	 * Whether this replica reads on a lease now.
+	 * Return whether this replica currently holds a valid read lease.
 	 */
 	public boolean hasLease() {
 		return this.lease.isHeld();
 	}
 
 	/**
-	 * The primary may not have run for a while, or gives its view up.
+	 * Release the lease, because the primary may have been paused or is stepping down.
 	 */
 	public void dropLease() {
 		this.lease.drop();
 	}
 
 	/**
-	 * The replica is not normal in its view any more, ends its epoch, or has stopped.
+	 * Refuse all waiting reads, because the replica is no longer normal in its view, is
+	 * ending its epoch, or has stopped.
 	 */
 	public void leftView() {
 		this.indexes.leftView();
@@ -181,14 +185,17 @@ public final class Reads {
 	}
 
 	/**
-	 * The link of a client was closed.
+	 * Drop the reads of a client whose connection was closed.
 	 */
 	void forget(long origin) {
 		take((each) -> each.read.isFrom(origin));
 		this.held.take((read) -> read.isFrom(origin));
 	}
 
-	/** They may ask again while they are told. */
+	/**
+	 * Remove the matching reads and return them as a separate list, because completing a
+	 * read may queue another.
+	 */
 	private List<PendingRead> take(Predicate<Waiting> which) {
 		List<PendingRead> taken = new ArrayList<>();
 		this.waiting.removeIf((each) -> which.test(each) && taken.add(each.read));
@@ -207,7 +214,8 @@ public final class Reads {
 	}
 
 	/**
-	 * Ask for those who have come, and answer those whose index is executed.
+	 * Request a read index for new reads, and serve the reads whose index has been
+	 * applied.
 	 */
 	public void flush() {
 		if (this.isNextWanted && this.isAnswered) {
@@ -237,7 +245,7 @@ public final class Reads {
 	}
 
 	/**
-	 * A read in the queue.
+	 * A queued read.
 	 */
 	private static final class Waiting {
 
@@ -245,7 +253,7 @@ public final class Reads {
 
 		private final long sinceNanos;
 
-		/** The first question that was asked after it came. */
+		/** The number of the first read-index request sent after the read arrived. */
 		private final long question;
 
 		private long readIndex;

@@ -16,14 +16,17 @@ import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 
 /**
- * Queue of queries that take too long for the event loop and run on other threads. Other
- * threads answer a few at a time, in the order in which they came. The others wait here,
- * where a query that is sent again does not count twice, one whose client has gone costs
- * nothing more, and one that cannot have its turn in time is refused early.
+ * Queue of queries that are too slow for the event loop. Other threads run them a few at
+ * a time, in order of arrival. The rest wait in this queue, which deduplicates retries,
+ * drops the queries of disconnected clients, and refuses a query early if it cannot run
+ * in time.
  */
 final class SlowQueries {
 
-	/** So much work is handed over that no thread has to wait for the loop. */
+	/**
+	 * How much work to submit in advance, so that no thread has to wait for the event
+	 * loop.
+	 */
 	private static final long AHEAD_NANOS = 10_000_000;
 
 	private static final int WEIGHT = 8;
@@ -42,7 +45,10 @@ final class SlowQueries {
 
 	private final Map<Key, SlowQuery> running = new LinkedHashMap<>();
 
-	/** Moving average of the time between the ends of two queries while others wait. */
+	/**
+	 * Moving average of the interval between query completions while the queue is not
+	 * empty.
+	 */
 	private long intervalNanos = AHEAD_NANOS;
 
 	private long lastEndNanos;
@@ -57,12 +63,13 @@ final class SlowQueries {
 	}
 
 	/**
-	 * Have a query answered. If it is under way already, only its answer goes elsewhere.
-	 * @param origin where the answer goes
+	 * Submit a query. If it is already queued or running, only the origin for its reply
+	 * is updated.
+	 * @param origin the origin to reply to
 	 * @param request the query
-	 * @param work gives the result
-	 * @param done takes where the answer goes by then, and the result
-	 * @param refused takes the same, and the reason if there is none
+	 * @param work computes the result
+	 * @param done receives the latest origin and the result
+	 * @param refused receives the latest origin and the reason if there is no result
 	 */
 	void add(long origin, QueryRequest request, Supplier<byte[]> work, BiConsumer<Long, byte[]> done,
 			BiConsumer<Long, Reason> refused) {
@@ -83,7 +90,7 @@ final class SlowQueries {
 	}
 
 	/**
-	 * The link of a client was closed.
+	 * Drop the queries of a client whose connection was closed.
 	 */
 	void forget(long origin) {
 		this.waiting.values().removeIf((query) -> query.origin == origin);
@@ -91,8 +98,8 @@ final class SlowQueries {
 	}
 
 	/**
-	 * Tell the clients of those that are under way that they need not ask again, and of
-	 * those that come too late that they ask for too much.
+	 * Notify clients that their queries are in progress, so that they do not retry.
+	 * Refuse queries that cannot run in time as busy.
 	 */
 	void tick() {
 		long now = this.state.nowNanos();
@@ -104,7 +111,7 @@ final class SlowQueries {
 			query.abandoned |= query.leftNanos(now) <= 0;
 			giveSign(key, query);
 		});
-		// Where nothing gets on, the client had better ask elsewhere
+		// If no query is completing, let the client retry at another replica
 		boolean getsOn = now - this.lastEndNanos < this.state.timing().viewChangeTimeoutNanos();
 		long turnNanos = 0;
 		Iterator<Map.Entry<Key, SlowQuery>> queries = this.waiting.entrySet().iterator();
@@ -138,7 +145,7 @@ final class SlowQueries {
 			if (query.leftNanos(now) > 0) {
 				if (this.running.isEmpty()) {
 					this.lastEndNanos = now;
-					// What comes now need not be as quick as what came before
+					// New queries may be slower than the previous ones
 					this.intervalNanos = Math.max(this.intervalNanos, AHEAD_NANOS);
 				}
 				begin(key, query);
@@ -162,7 +169,7 @@ final class SlowQueries {
 	private void ended(Key key) {
 		long now = this.state.time().inputNanos();
 		if (!this.waiting.isEmpty()) {
-			// One that takes long, or a pause of the process, says little of the others
+			// Limit the influence of one slow query or a pause of the process
 			long nanos = Math.min(now - this.lastEndNanos, 2 * this.intervalNanos);
 			this.intervalNanos = Math.max(LEAST_NANOS, this.intervalNanos + (nanos - this.intervalNanos) / WEIGHT);
 		}
@@ -176,7 +183,7 @@ final class SlowQueries {
 	}
 
 	/**
-	 * A query, and who waits for its answer.
+	 * A query and the client that is waiting for its result.
 	 */
 	private static final class SlowQuery {
 
@@ -192,7 +199,7 @@ final class SlowQueries {
 
 		private long origin;
 
-		/** Whether nobody waits for it. */
+		/** Whether the client has stopped waiting. */
 		private boolean abandoned;
 
 		private SlowQuery(long origin, Supplier<byte[]> work, BiConsumer<Long, byte[]> done,

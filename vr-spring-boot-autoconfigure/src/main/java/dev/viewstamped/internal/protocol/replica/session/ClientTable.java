@@ -14,10 +14,10 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client table (§4): every replica's record of client sessions and their cached
- * replies, so that a retried request is not executed twice. It is a function of the
- * executed log alone. The paper's table holds one reply; a session here has a window of
- * requests, and a window of one is the paper's.
+ * The client table (§4). Every replica records the client sessions and their cached
+ * replies here, so that a retried request is not executed twice. The table depends only
+ * on the applied log. The paper's table holds one reply per client, whereas a session
+ * here has a window of requests. A window of one matches the paper.
  */
 public final class ClientTable {
 
@@ -45,7 +45,7 @@ public final class ClientTable {
 	}
 
 	/**
-	 * The session of a client, if it is the one that a request names.
+	 * Return the session of a client if it has the given session ID.
 	 */
 	public @Nullable ClientTableEntry find(UUID client, long session) {
 		ClientTableEntry found = this.sessions.get(client);
@@ -53,10 +53,11 @@ public final class ClientTable {
 	}
 
 	/**
-	 * Open a session, or find the one that the client has. The session idle for longest
-	 * gives way if the table is full.
-	 * @return {@code null} if there is no room
-	 * @throws IllegalArgumentException if the entry does not say the bounds of a session
+	 * Open a session, or return the client's existing one. If the table is full, the
+	 * least recently used session is evicted.
+	 * @return the session, or {@code null} if the table is full and no session can be
+	 * evicted
+	 * @throws IllegalArgumentException if the entry does not contain valid session limits
 	 */
 	public @Nullable ClientTableEntry register(Entry entry) {
 		ClientTableEntry known = this.sessions.get(entry.client());
@@ -79,7 +80,7 @@ public final class ClientTable {
 	}
 
 	/**
-	 * Forget the replies that the client has seen.
+	 * Discard the replies that the client has acknowledged.
 	 */
 	public void acknowledge(ClientTableEntry session, Entry entry) {
 		session.touch(entry);
@@ -87,7 +88,7 @@ public final class ClientTable {
 	}
 
 	/**
-	 * Keep the reply to an entry of the session.
+	 * Cache the reply to an entry of the session.
 	 */
 	public CachedReply store(ClientTableEntry session, Entry entry, byte[] result) {
 		boolean tooLarge = result.length > session.maxResultBytes();
@@ -106,7 +107,7 @@ public final class ClientTable {
 	}
 
 	/**
-	 * The table as it is now.
+	 * Return a snapshot of the table.
 	 */
 	public ClientTableSnapshot snapshot() {
 		List<SessionSnapshot> snapshots = new ArrayList<>(this.sessions.size());
@@ -115,7 +116,7 @@ public final class ClientTable {
 	}
 
 	/**
-	 * Become the table of another replica at its moment.
+	 * Replace the contents of the table with a snapshot.
 	 */
 	public void restore(ClientTableSnapshot snapshot) {
 		this.sessions.clear();
@@ -134,7 +135,8 @@ public final class ClientTable {
 	}
 
 	/**
-	 * The last op-numbers differ, so the choice does not depend on the order of the map.
+	 * Find the least recently used session. Last op-numbers are unique, so the choice
+	 * does not depend on the map's iteration order.
 	 */
 	private @Nullable ClientTableEntry leastRecentlyUsed(@Nullable ClientTableEntry except) {
 		ClientTableEntry oldest = null;

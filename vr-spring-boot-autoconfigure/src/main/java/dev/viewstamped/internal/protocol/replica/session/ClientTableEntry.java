@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's entry in a replica's client table: caches the replies that the client has
- * not acknowledged, to answer retried requests.
+ * One client's entry in a replica's client table. Caches the replies that the client has
+ * not acknowledged, so that retries can be answered.
  */
 public final class ClientTableEntry {
 
@@ -21,7 +21,10 @@ public final class ClientTableEntry {
 
 	private final int maxResultBytes;
 
-	/** A ring: the reply to request n is in slot n modulo the length, a power of two. */
+	/**
+	 * A ring buffer whose length is a power of two. The reply to request n is in slot n
+	 * modulo the length.
+	 */
 	private @Nullable CachedReply[] replies = new @Nullable CachedReply[INITIAL_SLOTS];
 
 	private long low;
@@ -32,7 +35,7 @@ public final class ClientTableEntry {
 
 	private long replyBytes;
 
-	/** Whether a snapshot has the array too. */
+	/** Whether the array is shared with a snapshot. */
 	private boolean shared;
 
 	ClientTableEntry(SessionSnapshot snapshot) {
@@ -81,7 +84,7 @@ public final class ClientTableEntry {
 	}
 
 	/**
-	 * The session as it is now. The replies are not copied before they change.
+	 * Return a snapshot of the session. The replies are copied on write.
 	 */
 	SessionSnapshot snapshot() {
 		this.shared = true;
@@ -95,14 +98,15 @@ public final class ClientTableEntry {
 	}
 
 	/**
-	 * Whether the client has finished with the request.
+	 * Return whether the client has finished with the request.
 	 */
 	public boolean isFinished(long requestNumber) {
 		return requestNumber <= this.low;
 	}
 
 	/**
-	 * Whether a primary that allows so many requests in flight does not take this one.
+	 * Return whether a request lies beyond the given window of in-flight requests, in
+	 * which case the primary refuses it.
 	 */
 	public boolean isBeyondWindow(int window, long requestNumber, long acknowledged) {
 		return requestNumber - Math.max(this.low, acknowledged) > window;
@@ -114,8 +118,8 @@ public final class ClientTableEntry {
 	}
 
 	/**
-	 * Forget the replies up to a request.
-	 * @return how many bytes became free
+	 * Discard the replies up to the given request number.
+	 * @return the number of bytes freed
 	 */
 	long acknowledge(long acknowledged) {
 		if (acknowledged <= this.low) {
@@ -123,7 +127,7 @@ public final class ClientTableEntry {
 		}
 		own();
 		long freed = 0;
-		// Clients choose numbers, up to the largest there is: sums of them overflow
+		// Clients may choose numbers up to Long.MAX_VALUE, so an addition could overflow
 		long count = Math.min(acknowledged - this.low, this.replies.length);
 		for (long i = 1; i <= count; i++) {
 			long n = this.low + i;

@@ -12,11 +12,11 @@ import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.message.Reply.Outcome;
 
 /**
- * The client table at one moment, as it is in checkpoints: without it, a replica that
- * takes the state from a checkpoint would execute requests for a second time. The binary
- * form depends on the sessions and nothing else.
+ * A snapshot of the client table, as stored in checkpoints. Without it, a replica that
+ * installs a checkpoint would execute requests a second time. The binary form depends
+ * only on the sessions.
  *
- * @param sessions the sessions in any order
+ * @param sessions the sessions, in any order
  */
 public record ClientTableSnapshot(List<SessionSnapshot> sessions) {
 

@@ -6,13 +6,14 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 
 /**
- * Payload of the log entry that opens a client session: the limits on the number of
- * sessions and on the size of a cached result. The primary writes its own into it, so
- * that all replicas decide alike, also where their settings differ. The window is not
- * among them: it decides what a primary takes into its log, and nothing after that.
+ * Payload of the log entry that opens a client session. The primary writes its own limits
+ * into the entry, so that all replicas make the same decisions even if their settings
+ * differ. The window is not included, because it only affects which requests the primary
+ * accepts into its log.
  *
- * @param maxSessions sessions in the client table, of which this is to be one
- * @param maxResultBytes size of the largest result that is kept
+ * @param maxSessions the maximum number of sessions in the client table, including this
+ * one
+ * @param maxResultBytes the maximum size of a cached result
  */
 public record SessionLimits(int maxSessions, int maxResultBytes) {
 
@@ -26,8 +27,8 @@ public record SessionLimits(int maxSessions, int maxResultBytes) {
 	}
 
 	/**
-	 * The bounds that this replica's settings say. Results are never larger than what all
-	 * links take.
+	 * Return the limits from this replica's settings. The result size is capped at what
+	 * every connection can carry.
 	 */
 	public static SessionLimits of(ReplicaOptions options) {
 		return new SessionLimits(options.limits().maxSessions(),
@@ -39,8 +40,8 @@ public record SessionLimits(int maxSessions, int maxResultBytes) {
 	}
 
 	/**
-	 * Read the payload of an entry that opens a session.
-	 * @throws IllegalArgumentException if it holds something else
+	 * Decode the payload of an entry that opens a session.
+	 * @throws IllegalArgumentException if the payload is invalid
 	 */
 	public static SessionLimits decode(byte[] payload) {
 		if (payload.length != ENCODED_BYTES) {

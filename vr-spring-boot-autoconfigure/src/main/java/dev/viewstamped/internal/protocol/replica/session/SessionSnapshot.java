@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Immutable copy of one client's session and its cached replies, for a checkpoint.
  *
- * @param client identity of the client
- * @param opened identity of the entry that opened the session
- * @param maxResultBytes size of the largest result that is kept
- * @param low the request up to which the client has finished with all
- * @param lastOpNumber op-number of the client's last entry
- * @param lastTimestampNanos replicated time of that entry
- * @param ring the replies in any order, not changed by anyone
+ * @param client the client ID
+ * @param opened the viewstamp of the entry that opened the session
+ * @param maxResultBytes the maximum size of a cached result
+ * @param low the request number up to which the client has finished with all requests
+ * @param lastOpNumber the op-number of the client's last entry
+ * @param lastTimestampNanos the replicated time of that entry
+ * @param ring the replies, in any order; must not be modified
  */
 record SessionSnapshot(UUID client, Viewstamp opened, int maxResultBytes, long low, long lastOpNumber,
 		long lastTimestampNanos, @Nullable CachedReply[] ring) {
 
 	/**
-	 * The replies by request number.
+	 * Return the replies, sorted by request number.
 	 */
 	List<CachedReply> replies() {
 		List<CachedReply> replies = new ArrayList<>();

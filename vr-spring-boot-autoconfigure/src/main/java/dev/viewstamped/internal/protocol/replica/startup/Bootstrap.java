@@ -23,16 +23,18 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bootstrap protocol by which members without state agree to form a new, empty group. The
- * paper leaves it out. A process without state cannot tell by itself whether the group is
- * new or has lost a member's state. So a new group is formed only when every member,
- * freshly asked by every other one, has no state and consents: the member with the lowest
- * id proposes, and a consent is bound to the very processes that were asked. A member
- * whose disk shows that it has had a state never consents.
+ * Bootstrap protocol by which members without state agree to form a new, empty group. Not
+ * in the paper. A process without state cannot determine on its own whether the group is
+ * new or whether it has lost its state. A group therefore forms only if every member has
+ * no state and consents, and each member confirms this with a fresh request to every
+ * other member. The member with the lowest ID makes the proposal, and a consent is bound
+ * to the exact processes that were queried. A member whose disk shows that it once had
+ * state never consents.
  * <p>
- * All members of the first configuration may have lost their state while those that the
- * group has taken in since go on, and dial them. So everyone listens for a while first,
- * and whoever was dialled by a stranger gives it time to tell where the group is.
+ * All members of the first configuration may have lost their state while members that
+ * joined later keep running and keep connecting to them. Each replica therefore listens
+ * for a while first. If an unknown peer connects, the replica gives it time to report the
+ * group's location.
  */
 public final class Bootstrap {
 
@@ -42,18 +44,18 @@ public final class Bootstrap {
 
 	private final int coordinator;
 
-	/** Marks the answers to the latest question. */
+	/** Identifies the responses to the latest Hello. */
 	private UUID nonce;
 
 	private final Map<Integer, HelloResponse> answers = new HashMap<>();
 
-	/** The latest answer of each member to any question of this process. */
+	/** Each member's latest response to any Hello from this process. */
 	private final Map<Integer, HelloResponse> latest = new HashMap<>();
 
-	/** The coordinator's latest question. */
+	/** The nonce of the coordinator's latest Hello. */
 	private @Nullable UUID questionAnswered;
 
-	/** The token of the answer to it. */
+	/** The token sent in response to that Hello. */
 	private @Nullable UUID tokenGiven;
 
 	/** The group that this process has consented to. */
@@ -62,7 +64,7 @@ public final class Bootstrap {
 	/** The proposal of this process, if it is the coordinator. */
 	private @Nullable Propose proposal;
 
-	/** When each member has consented last. */
+	/** When each member last consented. */
 	private final Map<Integer, Long> consents = new HashMap<>();
 
 	private long askedNanos;
@@ -73,7 +75,7 @@ public final class Bootstrap {
 
 	private boolean formed;
 
-	/** The versions of the proposal that this process made or consented to last. */
+	/** The versions in the latest proposal that this process made or consented to. */
 	private Versions proposed = Versions.FIRST;
 
 	public Bootstrap(ReplicaState state, Transitions transitions) {
@@ -85,15 +87,16 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * Whether this process took part in forming the group.
+	 * Return whether this process took part in bootstrapping the group.
 	 */
 	public boolean hasFormed() {
 		return this.formed;
 	}
 
 	/**
-	 * Return the newest versions that all founders support.
-	 * @return the versions; {@link Versions#FIRST} if this process is not a founder
+	 * Return the newest versions that all initial members support.
+	 * @return the versions, or {@link Versions#FIRST} if this process did not take part
+	 * in the bootstrap
 	 */
 	public Versions foundingVersions() {
 		return this.formed ? this.proposed : Versions.FIRST;
@@ -104,15 +107,15 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * Whether this process must take no other way into a group: it has consented to one,
-	 * or has proposed one.
+	 * Return whether this process has proposed or consented to a group, in which case it
+	 * must not join a group in any other way.
 	 */
 	public boolean isBound() {
 		return this.pending != null || this.proposal != null;
 	}
 
 	/**
-	 * What each member said last, by member id.
+	 * Return each member's latest response, by member ID.
 	 */
 	public Map<Integer, HelloResponse> latestAnswers() {
 		return this.latest;
@@ -182,8 +185,8 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * One token for a question that is repeated: on a slow network the coordinator
-	 * repeats it before the first answer has reached it.
+	 * Return the token for a Hello. A retransmission gets the same token, because on a
+	 * slow network the coordinator retransmits before the first response arrives.
 	 */
 	private UUID token(UUID question) {
 		UUID token = this.tokenGiven;
@@ -248,7 +251,8 @@ public final class Bootstrap {
 		if (current != null && message.header().groupId().equals(current.header().groupId())) {
 			this.consents.put(message.header().from(), this.state.nowNanos());
 			this.state.clocks().on(message, this.proposedNanos);
-			// One that has found the group since consents no more
+			// Consents expire, because a member that has since found an existing group no
+			// longer consents
 			this.consents.values()
 				.removeIf((nanos) -> hasPassed(nanos, this.state.timing().viewChangeTimeoutNanos() / 2));
 			if (this.consents.size() == this.state.configuration().size() - 1 && allMayForm(this.answers)) {
@@ -271,9 +275,9 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * A member that has state was heard in the group that this process consented to: the
-	 * group was formed.
-	 * @return whether this process is now in it
+	 * Handle a message from a member that has state in the given group. If this process
+	 * consented to that group, the bootstrap has succeeded.
+	 * @return whether this process has now joined the group
 	 */
 	public boolean joinIfPending(UUID group) {
 		if (!group.equals(this.pending) || this.state.formation().knowsOfGroup()) {
@@ -307,7 +311,10 @@ public final class Bootstrap {
 		ask();
 	}
 
-	/** The processes that form a group are the first lives of its members. */
+	/**
+	 * Form the group. The processes that bootstrap it are the first incarnations of its
+	 * members.
+	 */
 	private void form(UUID group) {
 		this.pending = null;
 		this.formed = true;
@@ -316,8 +323,8 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * Whether this member and those others take part in forming a group, as far as they
-	 * have said, and have found no other one.
+	 * Return whether this member and those that sent the given responses are allowed to
+	 * bootstrap and have found no existing group.
 	 */
 	private boolean allMayForm(Map<Integer, HelloResponse> of) {
 		return this.state.formation().hasListened() && this.state.formation().isAllowed()

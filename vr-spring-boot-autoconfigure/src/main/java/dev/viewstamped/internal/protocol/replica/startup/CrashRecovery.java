@@ -20,11 +20,12 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovery of a replica that has lost its state in a restart (§4.3). The paper's protocol
- * forgets promises that an earlier life of the replica made; so here it has two rounds.
- * The first learns from a quorum of the others which incarnations are known, and takes
- * the next one. The second announces it and asks for the state; its answers count only if
- * none comes from a life that another answer knows to be over.
+ * Recovers a replica that lost its state in a restart (§4.3). The paper's protocol
+ * ignores commitments that an earlier incarnation of the replica made, so this one has
+ * two rounds. The first round learns the known incarnations from a quorum of the other
+ * members, and picks the next incarnation number. The second round announces that number
+ * and requests the state. Its responses count only if none comes from an incarnation that
+ * another response shows to be superseded.
  */
 public final class CrashRecovery {
 
@@ -58,29 +59,29 @@ public final class CrashRecovery {
 	}
 
 	/**
-	 * How many members have answered the round that is under way.
+	 * Return how many members have responded in the current round.
 	 */
 	public int answers() {
 		return this.announced ? this.responses.size() : this.incarnations.size();
 	}
 
 	/**
-	 * Whether a member has answered that it has state.
+	 * Return whether any member has responded that it has state.
 	 */
 	public boolean hasHeardOfGroup() {
 		return this.announced || !this.incarnations.isEmpty();
 	}
 
 	/**
-	 * Whether enough members have answered last, and none of them as the primary of the
-	 * latest view.
+	 * Return whether enough members responded to the latest attempt, but none of them as
+	 * the primary of the latest view.
 	 */
 	public boolean lacksPrimary() {
 		return this.lacksPrimary;
 	}
 
 	/**
-	 * Forget a group that was found, to form another one.
+	 * Forget the group that was found, so that a new one can be bootstrapped.
 	 */
 	public void reset() {
 		this.incarnations.clear();
@@ -165,9 +166,10 @@ public final class CrashRecovery {
 	}
 
 	/**
-	 * A life of this member is known whose incarnation is later than this one's. It had
-	 * told few members of itself before it ended, so the quorum that this life asked did
-	 * not know. This life has promised nothing yet, and takes a later incarnation.
+	 * Pick a higher incarnation number after learning of a later incarnation of this
+	 * member. That incarnation reached only a few members before it crashed, so the
+	 * quorum in the first round did not know of it. The change is safe because this
+	 * incarnation has made no commitments yet.
 	 */
 	public void takeIncarnationAfter(CrashVector known) {
 		UUID group = this.state.groupId();
@@ -176,7 +178,8 @@ public final class CrashRecovery {
 	}
 
 	/**
-	 * Asks again, with a nonce of its own: answers to earlier questions count no more.
+	 * Start a new attempt with a new nonce, so that responses to earlier attempts no
+	 * longer count.
 	 */
 	private void beginAttempt() {
 		this.nonce = this.state.randomId();
@@ -207,7 +210,7 @@ public final class CrashRecovery {
 	}
 
 	/**
-	 * A later life of a member was heard of.
+	 * Re-evaluate the responses after learning of a later incarnation of a member.
 	 */
 	public void onNewIncarnation() {
 		if (this.announced && this.state.status() == Status.RECOVERING) {
@@ -233,8 +236,9 @@ public final class CrashRecovery {
 	}
 
 	/**
-	 * The answer to take the state from: that of the primary of the latest view, if a
-	 * quorum has answered and it is not this replica that would be that primary.
+	 * Return the response to recover from, which is that of the primary of the latest
+	 * view. There is none until a quorum has responded, or if this replica would be that
+	 * primary.
 	 */
 	private @Nullable RecoveryResponse best() {
 		this.responses.values()

@@ -7,9 +7,9 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 
 /**
- * Fences off a stale replica: stops it when it has no quorum and hears that other members
- * have formed a new group with a different id. One that is in contact with a quorum of
- * its own group goes on: what it hears is the leftover.
+ * Fences off a stale replica. The replica stops if it has no quorum and learns that other
+ * members have formed a group with a different ID. A replica that is in contact with a
+ * quorum of its own group continues, because the other group must be the stale one.
  */
 public final class GroupFence {
 
@@ -27,7 +27,7 @@ public final class GroupFence {
 	}
 
 	/**
-	 * A member's address answers in the name of another group.
+	 * Handle a message from a member's address that carries a different group ID.
 	 */
 	public void onForeign(int memberId, UUID group) {
 		if (this.liveness.reachable() >= this.state.quorums().needed()) {

@@ -19,15 +19,16 @@ import dev.viewstamped.internal.protocol.replica.view.ViewChange;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 /**
- * Restart of a durable replica from what its disk holds. The paper's remark that a
- * replica which keeps its state on disk need not recover (§4.3) holds only if the disk
- * has all that messages have promised, the views among it. Then a restart is but a pause:
- * the life and its incarnation go on.
+ * Restarts a durable replica from the state on its disk. The paper notes that a replica
+ * with its state on disk need not recover (§4.3). That holds only if the disk has
+ * everything that the replica's messages vouched for, including the view numbers. A
+ * restart is then just a pause, and the same incarnation continues.
  * <p>
- * A replica whose last normal view is its view is a backup of it again, with what it had
- * of that view's log. One that was in a view change is in it again, and what it says in
- * it is the same as before: in a view change no log grows, and the log that it named was
- * durable before it was named. One that was primary leaves its view.
+ * A replica whose last normal view is its current view resumes as a backup, with the part
+ * of that view's log that it had. A replica that was in a view change resumes it and
+ * sends the same messages as before. This works because a log does not grow during a view
+ * change, and it was durable before the replica reported it. A replica that was the
+ * primary leaves its view.
  */
 public final class Restart {
 
@@ -55,7 +56,7 @@ public final class Restart {
 
 	public void resume(StoredState stored) {
 		PersistentState promises = stored.promises();
-		// Of other epochs the disk knows better than the settings
+		// For any other epoch, the disk takes precedence over the settings
 		if (promises.configuration().epoch() == this.state.epoch()
 				&& !memberIds(promises.configuration()).equals(memberIds(this.state.configuration()))) {
 			this.state.stop(new Condition.OtherMembers(memberIds(promises.configuration()),
@@ -73,11 +74,12 @@ public final class Restart {
 		stored.entries().forEach(this.state.log()::append);
 		this.state.commit(promises.commitNumber());
 		this.state.durability().resumed(promises);
-		// Where the group was located, it may have been in a later epoch than the disk
+		// The located group may be in a later epoch than the disk
 		Membership executed = this.execution.executedMembership();
 		this.state.participants().executed(executed);
 		if (executed.epoch() > this.state.epoch()) {
-			// Of an epoch that began with another life of the member, nothing is promised
+			// The epoch started with another incarnation of this member, so it was never
+			// persisted
 			this.execution.becameNormal();
 			this.epochs.executed(Operation.RECONFIGURE);
 			return;
@@ -85,7 +87,7 @@ public final class Restart {
 		Membership begin = beginOfEpoch(executed);
 		this.state.participants().begin(begin);
 		if (this.state.epoch() > 0) {
-			// Of the epoch before, all is committed
+			// All entries of the previous epoch are committed
 			this.state.commit(begin.epochStart().opNumber());
 			if (this.state.participants().isReplaced(this.state.self())) {
 				this.execution.becameNormal();
@@ -109,9 +111,9 @@ public final class Restart {
 	}
 
 	/**
-	 * How the epoch in force began: what the checkpoint says, or else what the
-	 * reconfiguration says that follows it in the log. A promise of an epoch is never
-	 * written without the log up to its begin.
+	 * Return the membership at the start of the current epoch. It comes from the
+	 * checkpoint, or else from the reconfiguration that follows the checkpoint in the
+	 * log. An epoch is never persisted without the log up to its start.
 	 */
 	private Membership beginOfEpoch(Membership executed) {
 		Membership membership = executed;

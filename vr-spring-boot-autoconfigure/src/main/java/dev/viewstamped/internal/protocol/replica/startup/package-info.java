@@ -1,5 +1,5 @@
 /**
- * Start of a replica: first boot, restart with a disk, and recovery without one (VR
+ * Startup of a replica: bootstrap, restart from disk, and recovery without a disk (VR
  * Revisited §4.3).
  */
 @NullMarked

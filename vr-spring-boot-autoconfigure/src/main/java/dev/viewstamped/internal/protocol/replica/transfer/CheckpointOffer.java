@@ -4,15 +4,15 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.History;
 
 /**
- * A checkpoint that another replica has offered in state transfer, with a check that it
- * matches the log being fetched. All that is in it is committed.
+ * A checkpoint that another replica offered during state transfer, with a check that it
+ * matches the log being fetched. A checkpoint covers only committed entries.
  *
- * @param id which one
- * @param view the view whose log that member has
+ * @param id the ID of the checkpoint
+ * @param view the view whose log the offering member has
  */
 record CheckpointOffer(CheckpointId id, long view) {
 
-	/** In place of the view: it is one of another epoch, and so not to be compared. */
+	/** Placeholder for a view from another epoch, which cannot be compared. */
 	static final long OF_OTHER_EPOCH = -1;
 
 	long opNumber() {
@@ -20,8 +20,8 @@ record CheckpointOffer(CheckpointId id, long view) {
 	}
 
 	/**
-	 * Whether what is in the checkpoint is a part of the target's log, or that log has
-	 * grown to be a part of what is in the checkpoint: never take any other.
+	 * Return whether the checkpoint covers a prefix of the target's log, or a later
+	 * extension of that log. No other checkpoint may be installed.
 	 */
 	boolean isOf(LogTarget target) {
 		History history = target.history();

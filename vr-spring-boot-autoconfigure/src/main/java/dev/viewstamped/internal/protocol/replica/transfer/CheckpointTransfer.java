@@ -16,10 +16,10 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of state transfer that fetches and installs a checkpoint, where the entries
- * that are missing are in no log any more (§5.2). It moves to a later checkpoint when the
- * one that is fetched is gone, and to an earlier one only if nobody has it any more. What
- * has come is used for the next one.
+ * The part of state transfer that fetches and installs a checkpoint when the missing
+ * entries are no longer in any log (§5.2). If the source discards the checkpoint, the
+ * transfer switches to a later one. It switches to an earlier one only if no member has
+ * the checkpoint any more. Pages that were already received are reused.
  */
 public final class CheckpointTransfer {
 
@@ -33,16 +33,22 @@ public final class CheckpointTransfer {
 
 	private final StateTransfer transfer;
 
-	/** What is being fetched, or was when the last target was given up. */
+	/**
+	 * The checkpoint that is being fetched, or was being fetched when the last target was
+	 * cancelled.
+	 */
 	private @Nullable CheckpointOffer wanted;
 
-	/** A checkpoint of the target's log, after which the entries are fetched. */
+	/**
+	 * A fetched checkpoint of the target's log, staged while the entries after it are
+	 * fetched.
+	 */
 	private @Nullable Checkpoint aside;
 
-	/** The view of whose log it is. */
+	/** The view whose log the staged checkpoint belongs to. */
 	private long asideView;
 
-	/** When the primary was asked last for what follows. */
+	/** When the entries after the checkpoint were last requested from the primary. */
 	private long askedPrimaryNanos;
 
 	CheckpointTransfer(ReplicaState state, Checkpoints checkpoints, TransferSources sources,
@@ -56,14 +62,14 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Whether pages are being fetched.
+	 * Return whether pages are being fetched.
 	 */
 	public boolean isActive() {
 		return this.pages.isActive();
 	}
 
 	/**
-	 * When pages came last, while they are being fetched.
+	 * Return when pages were last received during the current fetch.
 	 */
 	long lastProgressNanos() {
 		return this.pages.lastProgressNanos();
@@ -82,15 +88,16 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * The checkpoint that is to be taken together with the target's log.
+	 * Return the staged checkpoint, which is installed together with the target's log.
 	 */
 	@Nullable Checkpoint aside() {
 		return this.aside;
 	}
 
 	/**
-	 * There is another target: what is held aside stays if it is of that one's log.
-	 * @param common op-number up to which this replica's log is the same as the target's
+	 * Handle a new target. The staged checkpoint is retained only if it belongs to that
+	 * target's log.
+	 * @param common the op-number up to which this replica's log matches the target's
 	 */
 	void keepFor(LogTarget target, long common) {
 		Checkpoint held = this.aside;
@@ -101,8 +108,8 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Go on with what was being fetched for the target before.
-	 * @return {@code false} if that is of no use for this one
+	 * Resume the fetch that was started for the previous target.
+	 * @return {@code false} if that checkpoint is of no use for this target
 	 */
 	boolean resume(LogTarget target) {
 		CheckpointOffer before = this.wanted;
@@ -129,8 +136,8 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * A backup asks only the primary for what follows the checkpoint, and the primary
-	 * keeps it only for members that ask.
+	 * Make the primary retain the entries after the checkpoint. A backup fetches them
+	 * only from the primary, which retains them only for members that request them.
 	 */
 	private void holdLog() {
 		CheckpointOffer fetching = this.wanted;
@@ -143,9 +150,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * A member has a checkpoint, and not the entries or pages that it was asked for. It
-	 * decides only if no other one is being asked: what is fetched from that one would be
-	 * given up.
+	 * Handle a member's response that it has a checkpoint instead of the requested
+	 * entries or pages. The response is ignored while pages are being fetched from
+	 * another member, because acting on it would abort that fetch.
 	 */
 	public void on(NewCheckpoint message) {
 		int from = message.header().from();
@@ -168,7 +175,8 @@ public final class CheckpointTransfer {
 			return;
 		}
 		if (!fits && target != null && beginsLater(offer, target)) {
-			// What was fetched until now is of this log too, but gone
+			// The checkpoint fetched so far also belongs to this log, but is no longer
+			// available
 			this.wanted = null;
 			this.pages.suspend();
 			this.transfer.begin(target.beginningWith(offer.id(), from));
@@ -177,8 +185,8 @@ public final class CheckpointTransfer {
 		if (!fits && offer.view() > ((target != null) ? target.view() : this.state.view())) {
 			this.transfer.heardOfLaterView(offer.view());
 		}
-		// Those who had it may have restarted with an earlier one, and with more of the
-		// log
+		// The members that had it may have restarted with an earlier checkpoint and a
+		// longer log
 		if (fetching != null && !this.pages.refused()) {
 			this.wanted = null;
 			this.transfer.proceed();
@@ -186,10 +194,10 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Whether the log of the epoch that is to be entered is kept from a checkpoint on
-	 * that the target's log does not reach. Nobody may be left who can tell the log of
-	 * the latest view; who takes the checkpoint is as far as a backup of the view that it
-	 * is of, and has a vote.
+	 * Return whether the log of the epoch to be entered is retained only from a
+	 * checkpoint that lies beyond the target's log. There may be no member left that can
+	 * describe the log of the latest view. A replica that installs the checkpoint is
+	 * equivalent to a backup in the checkpoint's view, and can vote.
 	 */
 	private boolean beginsLater(CheckpointOffer offer, LogTarget target) {
 		Membership later = target.membership();
@@ -215,9 +223,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * A checkpoint is here. A backup takes it at once if that is what its own view's log
-	 * begins with by now; for a target it is held aside until the entries after it are
-	 * here too.
+	 * Handle a completely fetched checkpoint. A backup installs it immediately if it
+	 * belongs to the log of the backup's own view. For a target, it is staged until the
+	 * entries after it have arrived too.
 	 */
 	private void completed(Checkpoint checkpoint) {
 		CheckpointOffer offer = this.wanted;

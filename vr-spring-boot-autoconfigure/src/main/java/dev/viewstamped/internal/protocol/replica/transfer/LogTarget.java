@@ -13,23 +13,23 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The goal of a state transfer: describes the log that a replica must fetch, and from
- * whom, before it can enter normal operation in a view.
+ * The goal of a state transfer. Describes the log that a replica must fetch, and its
+ * source, before the replica can become normal in a view.
  *
  * @param view the view to become normal in
- * @param history the viewstamps of the view's log
- * @param commitNumber the commit-number known with it
+ * @param history the history of the view's log
+ * @param commitNumber the commit-number that was reported with the history
  * @param source a member that has the log
- * @param stillValid asked again just before the log is taken
- * @param whenFarBehind runs in place of fetching a checkpoint, if that may not be done
- * @param membership the later epoch that is entered with the log; {@code null} if the
- * view is one of the epoch in force
+ * @param stillValid checked again just before the log is installed
+ * @param whenFarBehind if not {@code null}, runs instead of fetching a checkpoint
+ * @param membership the later epoch to enter with the log, or {@code null} if the view
+ * belongs to the current epoch
  */
 public record LogTarget(long view, History history, long commitNumber, int source, BooleanSupplier stillValid,
 		@Nullable Runnable whenFarBehind, @Nullable Membership membership) {
 
 	/**
-	 * The log of a view of the epoch in force.
+	 * Create a target for a view in the current epoch.
 	 */
 	public LogTarget(long view, History history, long commitNumber, int source, BooleanSupplier stillValid,
 			@Nullable Runnable whenFarBehind) {
@@ -37,10 +37,10 @@ public record LogTarget(long view, History history, long commitNumber, int sourc
 	}
 
 	/**
-	 * The log of a view of the same epoch, as far as a checkpoint has it.
-	 * @param checkpoint the checkpoint; its last entry was added by the view to become
-	 * normal in, so it is after all that the view began with
-	 * @param from a member that has it
+	 * Return a target for a view in the same epoch whose log ends at a checkpoint.
+	 * @param checkpoint the checkpoint. Its last entry was added by the view to become
+	 * normal in, so it covers all entries that the view started with.
+	 * @param from a member that has the checkpoint
 	 */
 	LogTarget beginningWith(CheckpointId checkpoint, int from) {
 		Viewstamp last = checkpoint.viewstamp();
@@ -49,9 +49,9 @@ public record LogTarget(long view, History history, long commitNumber, int sourc
 	}
 
 	/**
-	 * What of the entries of some log is a part of this one without a gap.
-	 * @param start op-number after which it begins
-	 * @param entries the entries, in their order
+	 * Return the consecutive run of the given entries that belongs to this target's log.
+	 * @param start the op-number after which the run starts
+	 * @param entries entries from any log, in order
 	 */
 	List<Entry> entriesAfter(long start, List<Entry> entries) {
 		List<Entry> fitting = new ArrayList<>();

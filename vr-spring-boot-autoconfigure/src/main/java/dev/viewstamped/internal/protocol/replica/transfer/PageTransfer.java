@@ -21,19 +21,20 @@ import dev.viewstamped.internal.protocol.state.CheckpointAssembly.MissingPages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the pages of one checkpoint (§5.1), aside from this replica's state. One
- * question is under way at a time, and the next one follows when the answer has been
- * verified: so a source with much to do, or behind a slow network, is asked less, and one
- * that is idle gives all it can. Pages are known by their digests, so any member that has
- * the checkpoint will do as source. What has come stays over a change of source and while
- * the transfer is suspended, and another checkpoint takes from it what is the same.
+ * Fetches the pages of one checkpoint (§5.1) without changing this replica's state. One
+ * request is in flight at a time, and the next is sent once the response has been
+ * verified. This provides backpressure: a busy source, or one behind a slow network,
+ * receives fewer requests, while an idle source serves at full speed. Pages are
+ * identified by their digests, so any member that has the checkpoint can be the source.
+ * Received pages are retained when the source changes or the transfer is suspended, and
+ * another checkpoint reuses those that are identical.
  */
 final class PageTransfer {
 
-	/** About as many as fit into an answer. */
+	/** Roughly the number of pages that fit into one response. */
 	private static final int PAGES_IN_QUESTION = 256;
 
-	/** How often a source is asked before another one is. */
+	/** The number of attempts with one source before switching to another. */
 	private static final int TRIES = 2;
 
 	private static final int STEPS_BACK = 8;
@@ -48,10 +49,13 @@ final class PageTransfer {
 
 	private final Consumer<Checkpoint> whenComplete;
 
-	/** Which checkpoint is fetched. */
+	/** The checkpoint that is being fetched. */
 	private @Nullable CheckpointId id;
 
-	/** What has come of it, or of the one before while it is being begun. */
+	/**
+	 * The pages received so far. While a fetch is starting, these still belong to the
+	 * previous checkpoint.
+	 */
 	private @Nullable CheckpointAssembly assembly;
 
 	private List<MissingPages> missing = List.of();
@@ -62,36 +66,41 @@ final class PageTransfer {
 
 	private boolean active;
 
-	/** Whether the background is at work for the present fetch. */
+	/** Whether a background task is running for the current fetch. */
 	private boolean working;
 
-	/** Number of the latest question. */
+	/** The number of the latest request. */
 	private long question;
 
-	/** Whether there was no useful answer to it yet. */
+	/** Whether the latest request is still waiting for a useful response. */
 	private boolean asked;
 
 	private long askedNanos;
 
 	/**
-	 * How long to wait for an answer. It doubles when none comes and shrinks little by
-	 * little: members that are slow get slower by work that they do twice.
+	 * How long to wait for a response. It doubles after each timeout and shrinks
+	 * gradually, because duplicate requests make a slow member even slower.
 	 */
 	private long timeoutNanos;
 
 	private int source;
 
-	/** Answers that the checkpoint is not there, since something came last. */
+	/**
+	 * The number of responses since the last progress that reported the checkpoint as
+	 * unavailable.
+	 */
 	private int refusals;
 
-	/** Times that the source has not answered, since something came last. */
+	/**
+	 * The number of requests since the last progress that the source did not respond to.
+	 */
 	private int unanswered;
 
 	private long lastProgressNanos;
 
 	private long pages;
 
-	/** What earlier fetches of this transfer have brought. */
+	/** The bytes received for earlier checkpoints in this transfer. */
 	private long earlierBytes;
 
 	private long receivedPages;
@@ -99,8 +108,10 @@ final class PageTransfer {
 	private long receivedBytes;
 
 	/**
-	 * @param atHand checkpoints of this replica
-	 * @param whenComplete takes the checkpoint
+	 * Create an instance.
+	 *
+	 * @param atHand supplies this replica's own checkpoints
+	 * @param whenComplete receives the completed checkpoint
 	 */
 	PageTransfer(ReplicaState state, TransferSources sources, BackgroundExecutor background,
 			Supplier<List<Checkpoint>> atHand, Consumer<Checkpoint> whenComplete) {
@@ -126,15 +137,16 @@ final class PageTransfer {
 	}
 
 	/**
-	 * When something came last; now, if it is this replica that takes its time.
+	 * Return when the transfer last made progress, or the current time while this replica
+	 * itself is processing pages.
 	 */
 	long lastProgressNanos() {
 		return (this.active && this.working) ? this.state.nowNanos() : this.lastProgressNanos;
 	}
 
 	/**
-	 * Fetch a checkpoint, or go on fetching it.
-	 * @param from the member to ask first, if it is not being fetched already
+	 * Start or resume fetching a checkpoint.
+	 * @param from the member to ask first, unless the checkpoint is already being fetched
 	 */
 	void fetch(CheckpointId wanted, int from) {
 		this.active = true;
@@ -164,14 +176,14 @@ final class PageTransfer {
 	}
 
 	/**
-	 * Ask for nothing more until the next fetch. What has come is kept.
+	 * Stop sending requests until the next fetch. Received pages are retained.
 	 */
 	void suspend() {
 		this.active = false;
 	}
 
 	/**
-	 * Forget all that has come.
+	 * Discard all received pages.
 	 */
 	void forget() {
 		this.active = false;
@@ -182,8 +194,8 @@ final class PageTransfer {
 	}
 
 	/**
-	 * Take an answer. One to an earlier question is dropped, since the same pages were
-	 * asked for again.
+	 * Handle a response. A response to an earlier request is dropped, because the same
+	 * pages have been requested again.
 	 */
 	void on(NewPages message) {
 		CheckpointId current = this.id;
@@ -199,8 +211,8 @@ final class PageTransfer {
 	}
 
 	/**
-	 * The source has answered that it does not have the checkpoint.
-	 * @return whether there is another one to ask
+	 * Handle the source's response that it does not have the checkpoint.
+	 * @return whether there is another source to try
 	 */
 	boolean refused() {
 		this.refusals++;
@@ -214,8 +226,8 @@ final class PageTransfer {
 	}
 
 	/**
-	 * Another member may no longer have what is fetched, and a member that answers late
-	 * gets no faster by being left: so the source is asked again first.
+	 * Handle a timeout by retrying the same source first. Another member may no longer
+	 * have the checkpoint, and switching does not make a slow member any faster.
 	 */
 	void tick() {
 		if (this.active && this.asked && !this.working
@@ -233,8 +245,8 @@ final class PageTransfer {
 	}
 
 	/**
-	 * How far the transfer is.
-	 * @return {@code null} if none is under way
+	 * Return the progress of the transfer.
+	 * @return the report, or {@code null} if no transfer is in progress
 	 */
 	@Nullable TransferReport report() {
 		CheckpointId current = this.id;
@@ -243,14 +255,14 @@ final class PageTransfer {
 	}
 
 	/**
-	 * Pages, or parts of large ones, that have come in all transfers.
+	 * Return the number of pages, or parts of large pages, received in all transfers.
 	 */
 	long receivedPages() {
 		return this.receivedPages;
 	}
 
 	/**
-	 * Bytes of them.
+	 * Return the number of page bytes received in all transfers.
 	 */
 	long receivedBytes() {
 		return this.receivedBytes;
@@ -318,10 +330,11 @@ final class PageTransfer {
 	}
 
 	/**
-	 * What the background has done: digests of pages take too long for the loop.
+	 * The result of a background task. Computing page digests is too slow for the event
+	 * loop.
 	 *
-	 * @param useful pages or parts of pages that were of use
-	 * @param missing pages to ask for
+	 * @param useful the number of useful pages or parts of pages
+	 * @param missing the pages to request next
 	 */
 	private record Step(CheckpointAssembly assembly, int useful, List<MissingPages> missing) {
 

@@ -19,14 +19,16 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State transfer (§5.2): fetches the entries that this replica's log lacks. A backup that
- * lacks the end of its own view's log fetches and appends it; where the others have
- * dropped what follows its log, it first takes a checkpoint, as soon as it is here. A
- * replica that is to become normal in another view fetches what its log lacks of that
- * view's log, if need be a checkpoint and what follows it, and keeps it aside; only when
- * nothing is missing it takes the log, the view and the status normal, all in one step.
- * Until then its log, its last normal view and what it would say in a view change stay as
- * they are: asking for state is no licence to forget any.
+ * State transfer (§5.2), which fetches the entries that this replica's log lacks. A
+ * backup that lacks the tail of its own view's log fetches and appends it. If the other
+ * members have truncated those entries, it first fetches a checkpoint and installs it as
+ * soon as it is complete.
+ * <p>
+ * A replica that is to become normal in another view fetches the missing part of that
+ * view's log into a buffer, starting with a checkpoint if necessary. Once nothing is
+ * missing, it changes its log, view and status in one step. Until then its log, its last
+ * normal view and its part in any view change are unaffected, because requesting state
+ * must never discard state.
  */
 public final class StateTransfer {
 
@@ -44,11 +46,11 @@ public final class StateTransfer {
 
 	private int source;
 
-	/** Op-number up to which this replica's log and the target's are the same. */
+	/** The op-number up to which this replica's log matches the target's. */
 	private long common;
 
 	/**
-	 * Entries of the target's log, the first one following what both logs have in common.
+	 * The fetched entries of the target's log, starting after the common prefix.
 	 */
 	private List<Entry> fetched = new ArrayList<>();
 
@@ -81,15 +83,15 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * How far the transfer of a checkpoint is.
-	 * @return {@code null} if none is under way
+	 * Return the progress of the checkpoint transfer.
+	 * @return the report, or {@code null} if no checkpoint transfer is in progress
 	 */
 	public @Nullable TransferReport report() {
 		return this.checkpoint.report();
 	}
 
 	/**
-	 * Op-number up to which the target's log is here.
+	 * Return the op-number up to which the target's log is available locally.
 	 */
 	public long reachedOpNumber() {
 		LogTarget current = this.target;
@@ -101,16 +103,16 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Whether the members that are asked have gone on to a later view than the target's,
-	 * so that it has to be learned anew what to take.
+	 * Return whether the sources have moved to a later view than the target's, so that a
+	 * new target must be determined.
 	 */
 	public boolean isOutdated() {
 		return this.outdated;
 	}
 
 	/**
-	 * Take a log, fetching first what this replica lacks of it. What an earlier target
-	 * has brought is kept as far as it fits.
+	 * Install a log, after fetching the part that this replica lacks. Data fetched for an
+	 * earlier target is reused where it matches.
 	 */
 	public void begin(LogTarget newTarget) {
 		this.state.check(!this.state.isNormal(), "a normal replica does not replace its log");
@@ -127,7 +129,7 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Give the target up. What was fetched is kept for the next one.
+	 * Cancel the target. Fetched data is retained for the next one.
 	 */
 	public void cancel() {
 		this.target = null;
@@ -136,8 +138,8 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Forget the target and all that was fetched: in another group the same viewstamps
-	 * stand for other entries.
+	 * Discard the target and all fetched data, because the same viewstamps identify
+	 * different entries in another group.
 	 */
 	public void forget() {
 		this.target = null;
@@ -146,7 +148,7 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Ask the primary of this backup's view for what follows the log.
+	 * Request the entries after this backup's log from the primary of its view.
 	 */
 	public void fillGap() {
 		if (this.target == null && !this.checkpoint.isActive()
@@ -156,7 +158,8 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Ask for what follows the log, at once: the last answer has brought something.
+	 * Request the entries after the log immediately, because the last response made
+	 * progress.
 	 */
 	public void continueGap() {
 		request(this.state.primary(), this.state.log().opNumber() + 1);
@@ -173,7 +176,7 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Ask for the log of a later view that was heard of.
+	 * Request the log of a later view that this replica has learned of.
 	 */
 	public void askForView(long view) {
 		int primary = this.state.participants().primaryToAsk(view);
@@ -211,15 +214,16 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * The part of this that is about checkpoints.
+	 * Return the component that transfers checkpoints.
 	 */
 	public CheckpointTransfer checkpoint() {
 		return this.checkpoint;
 	}
 
 	/**
-	 * A checkpoint of the target's log is here. Who gave it has the log that follows,
-	 * which others may have dropped, if it is still there.
+	 * Continue after a checkpoint of the target's log has arrived. Its source is
+	 * preferred while it is in contact, because it has the subsequent entries, which
+	 * other members may have truncated.
 	 */
 	void continueAfterCheckpoint(int from) {
 		this.fetched = new ArrayList<>();
@@ -231,7 +235,8 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Ask for what is missing: of the target's log, or of that of this backup's view.
+	 * Request the missing entries of the target's log, or else of the log of this
+	 * backup's view.
 	 */
 	void proceed() {
 		LogTarget current = this.target;
@@ -244,7 +249,7 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * A member that was asked has gone on to a later view.
+	 * Handle a source that has moved to a later view.
 	 */
 	void heardOfLaterView(long view) {
 		this.outdated = true;
@@ -314,7 +319,7 @@ public final class StateTransfer {
 		}
 	}
 
-	/** Op-number after which the entries of the target's log are fetched. */
+	/** Return the op-number after which the entries of the target's log are fetched. */
 	private long start() {
 		Checkpoint held = this.checkpoint.aside();
 		return (held != null) ? held.opNumber() : this.common;
@@ -324,11 +329,14 @@ public final class StateTransfer {
 		if (!this.fetched.isEmpty()) {
 			return this.fetched.get(this.fetched.size() - 1).timestampNanos();
 		}
-		// Of a checkpoint that is not taken yet the time is not known here
+		// The timestamp of a checkpoint is not known here until it is installed
 		return (this.checkpoint.aside() != null) ? 0 : this.state.log().timestampNanos(this.common);
 	}
 
-	/** Whoever has the entries will do: an entry is known by its viewstamp. */
+	/**
+	 * Switch to another source. Any member that has the entries can serve them, because a
+	 * viewstamp identifies an entry.
+	 */
 	private void nextSource() {
 		this.source = this.sources.after(this.source);
 	}

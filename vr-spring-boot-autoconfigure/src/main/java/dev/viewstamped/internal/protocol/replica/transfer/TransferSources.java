@@ -21,10 +21,10 @@ public final class TransferSources {
 	}
 
 	/**
-	 * A backup that is in contact, so that the primary is left to its work; or else the
-	 * member that is known to have it.
-	 * @param knownSource the member that is known to have it
-	 * @param view the view whose primary is spared
+	 * Prefer a backup that is in contact, to avoid loading the primary. Fall back to the
+	 * member that is known to have the state.
+	 * @param knownSource the member that is known to have the state
+	 * @param view the view whose primary to avoid
 	 */
 	int spare(int knownSource, long view) {
 		int primary = this.state.configuration().primary(view);
@@ -41,8 +41,8 @@ public final class TransferSources {
 	}
 
 	/**
-	 * The next member to try after one that did not answer: one that is in contact, if
-	 * there is any.
+	 * Return the next member to try after one that did not respond, preferring members
+	 * that are in contact.
 	 */
 	int after(int source) {
 		List<Member> members = this.state.participants().sources();

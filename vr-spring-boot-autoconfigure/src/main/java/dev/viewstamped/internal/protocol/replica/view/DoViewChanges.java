@@ -9,8 +9,9 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The DOVIEWCHANGE messages of a view change: this replica's own, and those that it
- * receives as the new primary, from which it chooses the log of the view (§4.2 step 4).
+ * The DOVIEWCHANGE messages of a view change. Holds this replica's own message, and those
+ * that it receives as the new primary, from which it chooses the view's log (§4.2 step
+ * 4).
  */
 public final class DoViewChanges {
 
@@ -25,8 +26,8 @@ public final class DoViewChanges {
 	}
 
 	/**
-	 * What this replica says of its own log. Made once for each view, so that all that
-	 * are sent for a view are the same.
+	 * Return this replica's own message. It is created once per view, so that all
+	 * transmissions for a view are identical.
 	 */
 	DoViewChange own() {
 		DoViewChange message = this.own;
@@ -39,8 +40,8 @@ public final class DoViewChanges {
 	}
 
 	/**
-	 * Take what a member said last.
-	 * @return what it had said before
+	 * Record a member's latest message.
+	 * @return the member's previous message, if any
 	 */
 	@Nullable DoViewChange put(int memberId, DoViewChange message) {
 		return this.byMember.put(memberId, message);
@@ -52,8 +53,9 @@ public final class DoViewChanges {
 	}
 
 	/**
-	 * Whether a quorum has said something. Crash vectors are merged as messages arrive,
-	 * so what is left without the lives that are over is consistent.
+	 * Return whether a quorum of live incarnations has sent a message. Crash vectors are
+	 * merged as messages arrive, so the set is consistent once the messages of superseded
+	 * incarnations are removed.
 	 */
 	boolean hasQuorumOfLiving() {
 		this.byMember.values()
@@ -63,8 +65,9 @@ public final class DoViewChanges {
 	}
 
 	/**
-	 * The log of the latest normal view, and the longest of those.
-	 * @return the message that tells of it, {@code null} if there is none at all
+	 * Choose the longest log among those with the latest normal view.
+	 * @return the message that describes that log, or {@code null} if there are no
+	 * messages
 	 */
 	@Nullable DoViewChange best() {
 		DoViewChange best = null;
@@ -75,7 +78,7 @@ public final class DoViewChanges {
 	}
 
 	/**
-	 * What any of the members, or this replica, knows to be committed.
+	 * Return the highest commit-number known to any sender or to this replica.
 	 */
 	long commitNumber() {
 		long commitNumber = this.state.commitNumber();

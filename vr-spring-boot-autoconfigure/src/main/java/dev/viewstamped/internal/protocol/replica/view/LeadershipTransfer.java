@@ -10,12 +10,12 @@ import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leadership transfer: the primary hands its role to an up-to-date backup by a planned
- * view change, so that nobody waits for a time-out. The primary takes no further request,
- * waits until the command that runs has ended and a backup has its whole log, and enters
- * the first later view whose primary that backup is. Any member may enter any view at any
- * time: votes only keep one member from disturbing the others, and this one ends nothing
- * but its own work. Not in the paper.
+ * Transfers leadership to an up-to-date backup through a planned view change, which
+ * avoids waiting for a timeout. The primary stops accepting requests, and waits until the
+ * running command has completed and a backup has its whole log. It then enters the next
+ * view in which that backup is primary. This is safe because any member may enter any
+ * later view at any time. Votes only prevent one member from disrupting the others, and
+ * here the primary ends only its own view. Not in the paper.
  */
 public final class LeadershipTransfer {
 
@@ -35,12 +35,12 @@ public final class LeadershipTransfer {
 
 	private boolean underWay;
 
-	/** The view that is given up. */
+	/** The view that this primary is leaving. */
 	private long view;
 
 	private long deadlineNanos;
 
-	/** Who has got the role. */
+	/** The member that leadership was transferred to. */
 	private int successor = NOBODY;
 
 	public LeadershipTransfer(ReplicaState state, FailureDetector liveness, Releases releases, NormalCase normalCase,
@@ -54,23 +54,24 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Whether this primary takes no request since it is about to give its role away.
+	 * Return whether a transfer is in progress, during which this primary accepts no
+	 * requests.
 	 */
 	public boolean isUnderWay() {
 		return this.underWay;
 	}
 
 	/**
-	 * The member that got the role, when it is not being given away any more; -1 if none
-	 * did.
+	 * Return the member that the last finished transfer chose as the new primary, or -1
+	 * if there was none.
 	 */
 	public int successor() {
 		return this.successor;
 	}
 
 	/**
-	 * Begin to give the role away, if it is not being given away already.
-	 * @return why it cannot be done; {@code null} if it is begun
+	 * Start a transfer unless one is already in progress.
+	 * @return why a transfer is impossible, or {@code null} if it has started
 	 */
 	public @Nullable String begin() {
 		if (!this.state.isPrimary()) {
@@ -93,8 +94,10 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Begin for an operator, who would see the role come back from an older release.
-	 * @return why it cannot be done, or is of no use; {@code null} if it is begun
+	 * Start a transfer that an operator requested. It is refused if the successor runs an
+	 * older release, because that member would transfer leadership back.
+	 * @return why a transfer is impossible or pointless, or {@code null} if it has
+	 * started
 	 */
 	public @Nullable String beginForOperator() {
 		int backup = candidate();
@@ -107,7 +110,7 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Go on: nothing is waited for but the acknowledgement of a backup.
+	 * Advance the transfer, which is waiting for a backup's acknowledgement.
 	 */
 	public void proceed() {
 		if (!this.underWay) {
@@ -127,9 +130,9 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * The backup that should get the role: one that stays and keeps up, of the newest
-	 * release, and of these the one that has acknowledged most. Nobody if none is in
-	 * contact.
+	 * Return the best successor among the backups that are in contact and not stopping,
+	 * or {@link #NOBODY} if there is none. Backups that keep up rank first, then those
+	 * with the newest release, then those that have acknowledged the most entries.
 	 */
 	int candidate() {
 		int best = NOBODY;
@@ -147,7 +150,8 @@ public final class LeadershipTransfer {
 		if (keepsUp(backup) != keepsUp(other)) {
 			return keepsUp(backup);
 		}
-		// First that: of some members nothing is known, and they compare with none
+		// Compare with this replica first, because an unknown release is not comparable
+		// with any other
 		if (isNewer(backup) != isNewer(other)) {
 			return isNewer(backup);
 		}
@@ -160,7 +164,8 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Whether a backup lacks no more than may be under way.
+	 * Return whether a backup lags by no more than the number of entries that may be in
+	 * flight.
 	 */
 	boolean keepsUp(int backup) {
 		return this.normalCase.lag(backup) <= this.state.limits().maxRequestsInFlight();

@@ -6,12 +6,13 @@ import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 
 /**
- * Decides when a primary steps down without being asked. One that gets nothing committed
- * or confirmed, or does not hear a quorum, falls silent and votes against itself: it may
- * be heard and not hear, and then nobody can ask it for anything. So does one whose disk
- * hangs while those of the others go on: it could not come back from a restart. If it had
- * lost contact with the quorum and has found it again before others acted, it goes on.
- * Not in the paper, where only backups end a view.
+ * Decides when a primary steps down on its own. A primary stops sending heartbeats and
+ * votes against itself if it cannot commit, cannot get its view confirmed, or loses
+ * contact with a quorum. It may be able to send but not receive, in which case no request
+ * can reach it. A primary also steps down if its disk hangs while the others' disks work,
+ * because it could not resume after a restart. If it regains contact with a lost quorum
+ * before the others have acted, it continues. Not in the paper, where only backups end a
+ * view.
  */
 final class StepDown {
 
@@ -27,7 +28,7 @@ final class StepDown {
 
 	private boolean silentWithoutQuorum;
 
-	/** When a quorum was in contact last. */
+	/** When a quorum was last in contact. */
 	private long quorumInContactNanos;
 
 	StepDown(ReplicaState state, FailureDetector liveness, NormalCase normalCase, Reads reads, Votes votes) {
@@ -39,15 +40,15 @@ final class StepDown {
 	}
 
 	/**
-	 * Count the time from now on as if a quorum had just been in contact.
+	 * Restart the timeout as if a quorum had just been in contact.
 	 */
 	void restart() {
 		this.quorumInContactNanos = this.state.nowNanos();
 	}
 
 	/**
-	 * Look at how the primary fares, and let it fall silent or speak again.
-	 * @return whether it votes to leave its view
+	 * Check the primary's health, and suspend or resume its heartbeats accordingly.
+	 * @return whether the primary votes to leave its view
 	 */
 	boolean isDue() {
 		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
@@ -55,7 +56,7 @@ final class StepDown {
 		if (quorumInContact) {
 			this.quorumInContactNanos = this.state.nowNanos();
 		}
-		// Whoever is in contact was heard within the timeout
+		// A member counts as in contact until one timeout after its last message
 		boolean deaf = this.state.nowNanos() - this.quorumInContactNanos > timeoutNanos;
 		if (this.normalCase.isSilent() && this.silentWithoutQuorum && quorumInContact) {
 			this.votes.clear();
@@ -71,8 +72,8 @@ final class StepDown {
 	}
 
 	/**
-	 * How long something has waited without progress. A member that is alone waits for
-	 * ever: nobody could take over.
+	 * Return how long commits, view confirmations or the disk have been stalled. The only
+	 * member of a group waits indefinitely, because no other member could take over.
 	 */
 	private long stalledNanos() {
 		if (this.state.quorums().size() == 1) {

@@ -4,11 +4,12 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
 /**
- * Triggers leadership transfer in a rolling upgrade: the primary hands over to a backup
- * that runs a newer application release, once that has kept up for a view-change timeout.
- * So a rolling deployment moves the role once, and the new release has its commands
- * executed from its first member on. If such a backup does not keep the role, this member
- * waits twice as long before it tries again. Not in the paper.
+ * Triggers a leadership transfer during a rolling upgrade. The primary transfers
+ * leadership to a backup that runs a newer application release, once that backup has kept
+ * up for one view-change timeout. A rolling deployment therefore moves leadership only
+ * once, and the new release's commands can execute as soon as its first member is
+ * running. If the backup does not remain primary, this member waits twice as long before
+ * it tries again. Not in the paper.
  */
 public final class UpgradeSuccession {
 
@@ -20,12 +21,12 @@ public final class UpgradeSuccession {
 
 	private final LeadershipTransfer handOver;
 
-	/** When nobody was known to whom the role should go. */
+	/** The last time at which there was no suitable successor. */
 	private long nobodyNanos;
 
 	private int attempts;
 
-	/** What the member ran to which the last attempt was to give the role. */
+	/** The release of the successor in the last attempt. */
 	private String triedRelease = "";
 
 	public UpgradeSuccession(ReplicaState state, Releases releases, LeadershipTransfer handOver) {
@@ -36,8 +37,8 @@ public final class UpgradeSuccession {
 	}
 
 	/**
-	 * Look whether it is time.
-	 * @param allowed whether the role may move now
+	 * Start a transfer if one is due.
+	 * @param allowed whether leadership may be transferred now
 	 */
 	public void tick(boolean allowed) {
 		int successor = (allowed && this.state.isPrimary()) ? this.handOver.candidate() : LeadershipTransfer.NOBODY;

@@ -16,11 +16,12 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 
 /**
  * The view change protocol (§4.2), by which replicas replace a failed primary. A member
- * that suspects the primary votes to leave the view and changes nothing; a quorum of
- * votes enters the next view, and whoever is in a view can prove to the others that a
- * quorum voted for it. So one member that hears badly does not disturb the others. Logs
- * travel as histories, and entries are pulled (§5.3). A standby (§7.5) has no vote and no
- * part in any of this: it asks for the log of the view that the members are normal in.
+ * that suspects the primary votes to leave the view, but changes no state. A member
+ * enters the next view once a quorum has voted, and any member in a view can prove to the
+ * others that a quorum voted for it. A single member that misses messages therefore
+ * cannot disrupt the others. Messages carry histories instead of logs, and replicas pull
+ * the entries (§5.3). A standby (§7.5) has no vote and takes no part in view changes. It
+ * requests the log of the view in which the members are normal.
  */
 public final class ViewChange {
 
@@ -54,13 +55,15 @@ public final class ViewChange {
 
 	private boolean suspectsPrimary;
 
-	/** A view that this replica could not begin as its primary; -1 if there is none. */
+	/**
+	 * A view that this replica could not start as its primary, or -1 if there is none.
+	 */
 	private long viewGivenUp = -1;
 
-	/** Whether this replica has yet to promise something to its view. */
+	/** Whether a lease is still delaying this replica's DoViewChange for its view. */
 	private boolean owesPromise;
 
-	/** When the primary's process was found to be gone. */
+	/** When the primary's process was found to be down. */
 	private long goneNanos = NEVER;
 
 	public ViewChange(ReplicaState state, Transitions transitions, FailureDetector liveness, NormalCase normalCase,
@@ -77,7 +80,8 @@ public final class ViewChange {
 	}
 
 	/**
-	 * The replica has become normal in a view.
+	 * Reset when the replica becomes normal in a view. A new primary also sends
+	 * StartView.
 	 */
 	public void enteredNormally() {
 		this.grant.becameNormal();
@@ -94,7 +98,8 @@ public final class ViewChange {
 	}
 
 	/**
-	 * The replica has restarted in a view whose log it does not have.
+	 * Resume the view change after a restart in a view whose log this replica does not
+	 * have.
 	 */
 	public void resume() {
 		beginWaiting();
@@ -102,16 +107,17 @@ public final class ViewChange {
 	}
 
 	/**
-	 * The replica has restarted and was the primary of its view. It may have sent entries
-	 * that its disk does not hold, and must not give their viewstamps to others. So it
-	 * never serves that view again, and as nobody else can, its word ends it.
+	 * Leave the view in which this replica was primary before it restarted. It may have
+	 * sent entries that are not on its disk, and must not reassign their viewstamps, so
+	 * it never serves that view again. No other replica can serve the view either, so no
+	 * vote is needed to end it.
 	 */
 	public void leaveOwnView() {
 		enterView(this.state.view() + 1);
 	}
 
 	/**
-	 * A later life of a member was heard of.
+	 * Handle the discovery of a later incarnation of a member.
 	 */
 	public void onNewIncarnation(int memberId) {
 		if (this.state.isStandby()) {
@@ -126,7 +132,7 @@ public final class ViewChange {
 	}
 
 	/**
-	 * A member's process is gone, as far as its machine knows.
+	 * Handle a report from a member's host that the member's process is down.
 	 */
 	public void onGone(int memberId) {
 		if (this.state.isBackup() && memberId == this.state.primary()) {
@@ -135,7 +141,7 @@ public final class ViewChange {
 	}
 
 	/**
-	 * Forget suspicions that come from not having run for a while.
+	 * Discard any suspicion that arose only because this replica was paused.
 	 */
 	public void restartSilence() {
 		this.votes.clear();
@@ -147,7 +153,7 @@ public final class ViewChange {
 	public void on(StartViewChange message) {
 		long view = message.header().view();
 		int from = message.header().from();
-		// Whoever votes to leave a view is in it, so a quorum has voted for it
+		// The sender is in that view, so a quorum has voted to enter it
 		if (view > this.state.view()) {
 			enterView(view);
 		}
@@ -156,7 +162,7 @@ public final class ViewChange {
 		}
 		else if (!message.entered() && view == this.state.view()) {
 			this.votes.add(from);
-			// There is nothing to wait for in a view that its own primary gives up
+			// There is no point in waiting for a view that its own primary has abandoned
 			if (from == this.state.primary() && this.state.status() == Status.VIEW_CHANGE
 					&& !this.stateTransfer.isActive()) {
 				voteToLeave();
@@ -206,7 +212,7 @@ public final class ViewChange {
 		}
 		if (view == this.state.view() && this.state.status() == Status.VIEW_CHANGE) {
 			extendDeadline();
-			// What the primary has appended since then is fetched afterwards
+			// Entries that the primary has appended since are fetched afterwards
 			if (!this.stateTransfer.isActive()) {
 				this.stateTransfer.begin(new LogTarget(view, message.history(), message.commitNumber(),
 						message.header().from(), () -> this.state.view() == view, null));
@@ -224,8 +230,8 @@ public final class ViewChange {
 	}
 
 	/**
-	 * Leave this primary's view for the first later one of a backup, and take everybody
-	 * there.
+	 * Leave this primary's view for the next one in which the given backup is primary,
+	 * and move all members to that view.
 	 */
 	void handOverTo(int backup) {
 		long next = this.state.view() + 1;
@@ -253,7 +259,10 @@ public final class ViewChange {
 		}
 	}
 
-	/** Of later views a standby hears from the members' pings. */
+	/**
+	 * Request the view's log if it is missing. A standby learns of later views from the
+	 * members' pings.
+	 */
 	private void tickStandby() {
 		if (this.state.status() == Status.VIEW_CHANGE && !this.stateTransfer.isActive()
 				&& this.state.nowNanos() - this.lastSentNanos >= this.state.timing().heartbeatIntervalNanos()) {
@@ -280,8 +289,9 @@ public final class ViewChange {
 	}
 
 	/**
-	 * This replica cannot become primary of the view it is in without a checkpoint: it
-	 * would keep the group waiting for longer than the next one, which may have it.
+	 * Abandon the view, because this replica would need a checkpoint to become its
+	 * primary. That would keep the group waiting longer than moving to the next primary,
+	 * which may already have the state.
 	 */
 	private void giveUp() {
 		this.viewGivenUp = this.state.view();
@@ -346,7 +356,7 @@ public final class ViewChange {
 	}
 
 	/**
-	 * Take the log of the new view once a quorum has sent what it knows.
+	 * Install the log of the new view once a quorum has sent its DoViewChange messages.
 	 */
 	private void considerDoViewChanges() {
 		if (this.state.status() != Status.VIEW_CHANGE || this.state.primary() != this.state.self()

@@ -6,15 +6,15 @@ import java.util.Map;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
 /**
- * Tally of STARTVIEWCHANGE votes, which tells when a quorum wants to leave the view. A
- * vote counts for a view-change time-out, and only a replica that has voted itself counts
- * the votes of others.
+ * Tally of STARTVIEWCHANGE votes, which determines when a quorum wants to leave the view.
+ * A vote expires after one view-change timeout. A replica acts on the votes of others
+ * only if it has also voted.
  */
 final class Votes {
 
 	private final ReplicaState state;
 
-	/** When each member voted last, by member id. */
+	/** When each member last voted, by member ID. */
 	private final Map<Integer, Long> votedNanos = new HashMap<>();
 
 	Votes(ReplicaState state) {
@@ -30,7 +30,7 @@ final class Votes {
 	}
 
 	/**
-	 * Whether it is time for this replica to vote, or to repeat its vote.
+	 * Return whether it is time for this replica to vote or to repeat its vote.
 	 */
 	boolean isOwnDue() {
 		Long own = this.votedNanos.get(this.state.self());
@@ -38,7 +38,7 @@ final class Votes {
 	}
 
 	/**
-	 * Whether a quorum has voted, this replica included.
+	 * Return whether a quorum that includes this replica has voted.
 	 */
 	boolean suffice() {
 		long votes = this.state.configuration()

@@ -45,7 +45,8 @@ class CheckpointScheduleTests {
 	}
 
 	/**
-	 * The primary's clock was an hour ahead, and replicated time waits for it.
+	 * The primary's clock was an hour ahead, so replicated time stalls until the real
+	 * time catches up.
 	 */
 	@Test
 	void dueWhenTimeStandsStill() {
@@ -59,7 +60,8 @@ class CheckpointScheduleTests {
 	}
 
 	/**
-	 * The log since then is in memory, however few its entries are.
+	 * The log since the last checkpoint is held in memory, and even a few entries can be
+	 * large.
 	 */
 	@Test
 	void dueSoonerWithManyBytesWhenTimeStandsStill() {
@@ -111,7 +113,7 @@ class CheckpointScheduleTests {
 	}
 
 	/**
-	 * Two members had other settings for a while.
+	 * The two members had different settings for a while.
 	 */
 	@Test
 	void settingsOfThePastDoNotMatter() {

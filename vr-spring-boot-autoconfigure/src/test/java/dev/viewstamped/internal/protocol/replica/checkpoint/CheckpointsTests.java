@@ -22,7 +22,7 @@ import static dev.viewstamped.internal.protocol.replica.CheckpointedReplica.opti
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Checkpoints}: one is due every 10 entries.
+ * Tests for {@link Checkpoints}, with a checkpoint due every 10 entries.
  */
 class CheckpointsTests {
 
@@ -73,7 +73,8 @@ class CheckpointsTests {
 	}
 
 	/**
-	 * Each takes all of the time, so that more and more would be left out.
+	 * Each checkpoint takes the whole interval, so the throttle would otherwise skip more
+	 * and more of them.
 	 */
 	@Test
 	void noneIsLeftOutWhileTheLogIsLarge() {
@@ -112,7 +113,7 @@ class CheckpointsTests {
 
 	@Test
 	void logWithHalfOfItsBoundIsTruncatedAtTheLatestCheckpoint() {
-		// The 11 MB of payloads take 19 regions of 1 MB
+		// The 11 MB of payloads occupy 19 heap regions of 1 MB
 		assertThat(firstOpNumberAfterLargeCommands(40 << 20)).isEqualTo(11);
 		assertThat(firstOpNumberAfterLargeCommands(32 << 20)).isEqualTo(21);
 	}
@@ -271,7 +272,7 @@ class CheckpointsTests {
 	}
 
 	/**
-	 * Op 10 to 40 are in one slot of time each, and each checkpoint takes as long as the
+	 * Ops 10 to 40 each fall into their own time slot, and each checkpoint takes a whole
 	 * slot.
 	 */
 	@Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link DivergenceDetector}, of member 0.
+ * Tests for the {@link DivergenceDetector} of member 0.
  */
 class DivergenceDetectorTests {
 

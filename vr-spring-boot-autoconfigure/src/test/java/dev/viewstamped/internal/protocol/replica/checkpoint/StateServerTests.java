@@ -22,7 +22,7 @@ import static dev.viewstamped.internal.protocol.replica.CheckpointedGroup.TIMEOU
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link StateServer}.
+ * Tests for {@link StateServer}.
  */
 class StateServerTests {
 

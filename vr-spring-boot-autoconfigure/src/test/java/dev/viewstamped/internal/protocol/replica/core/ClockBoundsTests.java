@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ClockBounds}, in a group of three whose clocks may differ by 100.
+ * Tests for {@link ClockBounds} in a group of three with a clock tolerance of 100.
  */
 class ClockBoundsTests {
 

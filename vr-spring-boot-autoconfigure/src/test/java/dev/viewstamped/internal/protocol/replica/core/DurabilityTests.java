@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a replica says before and after its disk has it.
+ * Tests which messages a replica sends before and after its writes become durable.
  */
 class DurabilityTests {
 
@@ -388,7 +388,7 @@ class DurabilityTests {
 		return startViewOne(primary, 3, 2, new History(List.of()));
 	}
 
-	/** Member 1 enters view 1 with another member. */
+	/** Make member 1 enter view 1 together with another member. */
 	private static DurableReplica startViewOne(DurableReplica primary, int size, int with, History history) {
 		assertThat(DurableReplica.configuration(size).primary(1)).isOne();
 		primary.doViewChange(1, with, 0, history);

@@ -20,8 +20,8 @@ import static dev.viewstamped.internal.protocol.replica.Entries.register;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LogApplier}: logs that a primary with our rules does not make, or
- * makes seldom. What is executed must not depend on who made the log.
+ * Tests for {@link LogApplier} with logs that a correct primary rarely or never produces.
+ * The result of applying a log must not depend on which primary wrote it.
  */
 class LogApplierTests {
 
@@ -34,7 +34,7 @@ class LogApplierTests {
 	private final LoneReplica replica = new LoneReplica(0);
 
 	/**
-	 * Later entries were made on what each of them leads to.
+	 * Later entries were computed from the state that each earlier entry produces.
 	 */
 	@Test
 	void everyCommittedEntryIsApplied() {
@@ -66,7 +66,7 @@ class LogApplierTests {
 	}
 
 	/**
-	 * The primary that took it allowed more.
+	 * The primary that accepted the request had a larger window.
 	 */
 	@Test
 	void requestBeyondTheReplicasOwnWindowIsExecuted() {
@@ -76,7 +76,7 @@ class LogApplierTests {
 	}
 
 	/**
-	 * A client that is broken, or means harm, hurts nobody but itself.
+	 * A faulty or malicious client harms only itself.
 	 */
 	@Test
 	void largestNumbersThereAreDoNoHarm() {

@@ -11,17 +11,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 /**
- * Tests for {@link RequestNumbers} at a backup, with a client that is broken or means
- * harm.
+ * Tests for {@link RequestNumbers} on a backup with a faulty or malicious client.
  */
 class RequestNumbersTests {
 
 	private static final UUID A = new UUID(0, 1);
 
 	/**
-	 * Request 1 went through the backup, and the primary has refused it. Then the client
-	 * tells the primary that it is finished with a great many, and comes back with the
-	 * next one, in which it acknowledges nothing.
+	 * The backup forwarded request 1, and the primary rejected it. The client then
+	 * acknowledges a huge number of requests to the primary, and sends the next request
+	 * to the backup without any acknowledgement.
 	 */
 	@Test
 	void backupHasRoomForRequestsThatAreFarFromEachOther() {

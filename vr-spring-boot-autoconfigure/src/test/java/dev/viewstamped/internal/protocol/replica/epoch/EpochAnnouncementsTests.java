@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EpochAnnouncementsTests {
 
-	/** Starts a process of the first configuration without state. */
+	/** Restart a member of the initial configuration without its state. */
 	private static void restart(ChangingGroup group, int id) {
 		group.crash(id);
 		group.restart(id);

@@ -307,7 +307,10 @@ class EpochsTests {
 		assertThat(Inside.of(group.replica(1)).incarnation()).isEqualTo(1);
 	}
 
-	/** CE7: the life that is normal in view 0 of an epoch is the one it began with. */
+	/**
+	 * CE7: only the incarnation that an epoch started with may be normal in view 0 of
+	 * that epoch.
+	 */
 	@Test
 	void otherLifeThanTheOneThatTheEpochBeganWithRecovers() {
 		ChangingGroup group = ChangingGroup.ofThree();

@@ -256,7 +256,7 @@ class ReconfigurationTests {
 	@Test
 	void nextChangeWaitsUntilTheLastOneIsComplete() {
 		this.group.warmStandbys(3, 4);
-		// Of the new epoch nothing is committed
+		// No entry of the new epoch can commit
 		this.group.letPass((from, to, message) -> !(message instanceof PrepareOk) || message.header().epoch() == 0);
 		this.group.change(0, 0, FIVE);
 		this.group.runUntil(() -> allIn(1, 0, 1, 2, 3, 4));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What operators are told of an upgrade, and how they decide on it.
+ * Tests how an upgrade is reported to operators and how they trigger it.
  */
 class UpgradeTests {
 

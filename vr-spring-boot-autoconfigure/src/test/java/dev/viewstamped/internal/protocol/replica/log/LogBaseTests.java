@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for {@link Log} with a base, by a list.
+ * Tests for a {@link Log} that has a base, using a list as the reference model.
  */
 @Tag("slow")
 class LogBaseTests {
@@ -119,7 +119,7 @@ class LogBaseTests {
 	}
 
 	/**
-	 * Does to a list of all entries what is done to the log.
+	 * Mirrors every log operation on a list of all entries.
 	 */
 	private static final class Model {
 

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LogChunks}, with as many entries as it takes until the early ones are
- * packed.
+ * Tests for {@link LogChunks} with enough entries that the oldest ones are packed.
  */
 @Tag("slow")
 class LogChunksTests {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CommandSequencer}: commands that wait for one that runs on another
+ * Tests for {@link CommandSequencer} with commands queued behind one that runs on another
  * thread.
  */
 class CommandSequencerTests implements Network, Time, EchoService, BackgroundExecutor {
@@ -79,8 +79,8 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	}
 
 	/**
-	 * 3000 commands of 0.5 ms, which is quick, wait for one of 900 ms, which is allowed.
-	 * The loop must hear and say something meanwhile.
+	 * 3000 quick commands of 0.5 ms queue up behind one of 900 ms, which is within the
+	 * limit. The event loop must keep sending and receiving while it drains the queue.
 	 */
 	@Test
 	void loopIsNotHeldUpByAllThatHasWaited() {
@@ -96,7 +96,7 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	}
 
 	/**
-	 * A replica that has stopped cuts off the command that still runs.
+	 * A stopped replica aborts the command that is still running.
 	 */
 	@Test
 	void commandOfAStoppedReplicaIsGivenUp() {

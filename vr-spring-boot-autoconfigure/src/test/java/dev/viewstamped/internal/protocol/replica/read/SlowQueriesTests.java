@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SlowQueries}: each query takes 20 ms, on one thread.
+ * Tests for {@link SlowQueries} with a single thread and queries that take 20 ms each.
  */
 class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor {
 
@@ -178,7 +178,7 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 		this.replica.flush();
 	}
 
-	/** Time for so many queries. */
+	/** Let enough time pass for the given number of queries to run. */
 	private void work(int queries) {
 		for (int i = 0; i < queries; i++) {
 			pass(4);

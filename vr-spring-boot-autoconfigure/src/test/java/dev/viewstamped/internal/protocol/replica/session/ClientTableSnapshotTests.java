@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for {@link ClientTableSnapshot} and {@link ProtocolSection}. There is room for
+ * Tests for {@link ClientTableSnapshot} and {@link ProtocolSection}, with capacity for
  * two sessions and ten bytes of results.
  */
 class ClientTableSnapshotTests {
@@ -35,7 +35,7 @@ class ClientTableSnapshotTests {
 			new Configuration(1, List.of(new Member(0, "a:1"), new Member(1, "b:1"))), new Viewstamp(1, 2, 9),
 			List.of(new Standby(5, "f:1", new UUID(3, 4), 2)), 6, 1, Versions.FIRST);
 
-	/** Written by the last build that knew no other versions. */
+	/** Written by the last build that supported only the first versions. */
 	private static final String FIRST_FORMAT = "00000003000000000000001100000000000004d2000000000000000000000000000000010000000000000005000000020000"
 			+ "0000000000000000000000000001000000000000000900000000000000000000000000000004000000e8d4a5100000000000"
 			+ "0000000200000002000000010003623a31000000040003653a31000000000000000000000000000000030100000000000000"
@@ -49,9 +49,9 @@ class ClientTableSnapshotTests {
 			List.of(new Run(0, 1, 9), new Run(0, 4, 1_000_000_000_000L)));
 
 	/**
-	 * One table executes all; another, of a member with other settings, is restored now
-	 * and then. Their evictions are the same, so they agree on who was idle for longest
-	 * and on the bytes of replies.
+	 * One table applies every operation. The other belongs to a member with different
+	 * settings and is periodically restored. Identical evictions show that they agree on
+	 * the longest-idle session and on the size of the replies.
 	 */
 	@Test
 	void restoredTableGoesOnAsTheOther() {

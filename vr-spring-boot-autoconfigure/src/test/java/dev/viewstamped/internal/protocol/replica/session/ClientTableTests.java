@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ClientTable}. There is room for two sessions and ten bytes of results.
+ * Tests for {@link ClientTable}, with capacity for two sessions and ten bytes of results.
  */
 class ClientTableTests {
 

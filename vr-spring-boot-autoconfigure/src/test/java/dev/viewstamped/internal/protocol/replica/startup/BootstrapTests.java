@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Bootstrap} with a founder that was alone.
+ * Tests for {@link Bootstrap} with a single initial member.
  */
 class BootstrapTests {
 
@@ -63,7 +63,8 @@ class BootstrapTests {
 	}
 
 	/**
-	 * Its owner may let it go on, since it has no place there.
+	 * The runtime may leave the replica running, because it is not a member of the new
+	 * epoch.
 	 */
 	@Test
 	void founderThatWasReplacedFormsNothing() {

@@ -18,8 +18,8 @@ import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANO
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link GroupFence}: processes of two groups of the same members, on one
- * network. A member's address leads to one process at a time.
+ * Tests for {@link GroupFence} with two groups that have the same members and share a
+ * network. Each member address routes to one process at a time.
  */
 class GroupFenceTests {
 
@@ -165,7 +165,7 @@ class GroupFenceTests {
 	}
 
 	/**
-	 * Member 2's address leads to a process of another group.
+	 * Simulate a process of another group at the address of member 2.
 	 */
 	private void hearForeign(Replica replica, long durationNanos) {
 		for (long passed = 0; passed < durationNanos; passed += TIMEOUT_NANOS / 10) {
@@ -176,8 +176,9 @@ class GroupFenceTests {
 	}
 
 	/**
-	 * @return what was member 2 of the first group, and has not run since the second one
-	 * was formed
+	 * Bootstrap a group, pause it, and bootstrap a second group at the same addresses.
+	 *
+	 * @return member 2 of the first group, which is still paused
 	 */
 	private Replica formTwoGroups() {
 		this.group.start(0);

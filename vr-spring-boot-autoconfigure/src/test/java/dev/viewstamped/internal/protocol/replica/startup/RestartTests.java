@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a replica does with what an earlier process has left on its disk.
+ * Tests how a replica restarts from the state that an earlier process left on disk.
  */
 class RestartTests {
 

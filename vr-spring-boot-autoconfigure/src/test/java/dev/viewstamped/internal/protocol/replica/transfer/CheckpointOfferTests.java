@@ -25,9 +25,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of which checkpoints {@link CheckpointTransfer} takes. The replica has ten
- * entries of view 0, and is to take the log of view 2, which has 30: those, and twenty
- * more.
+ * Tests which checkpoints {@link CheckpointTransfer} accepts. The replica has ten entries
+ * of view 0 and must fetch the log of view 2, which has those ten and twenty more.
  */
 class CheckpointOfferTests {
 
@@ -110,8 +109,9 @@ class CheckpointOfferTests {
 	}
 
 	/**
-	 * The replica enters epoch 1. What it fetches is gone everywhere, and the others are
-	 * in a later view, whose primary does not tell its log.
+	 * The replica is entering epoch 1. No member still has the checkpoint that it is
+	 * fetching, and the others are in a later view whose primary does not send its
+	 * history.
 	 */
 	@Test
 	void checkpointOfALaterViewOfTheNextEpochReplacesOneThatIsGone() {

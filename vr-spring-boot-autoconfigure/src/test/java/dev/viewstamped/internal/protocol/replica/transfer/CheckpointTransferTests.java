@@ -16,13 +16,13 @@ import static dev.viewstamped.internal.protocol.replica.CheckpointedGroup.TIMEOU
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a replica that needs more than the log of the others has.
+ * Tests for a replica that needs entries that the other replicas have already truncated.
  */
 class CheckpointTransferTests {
 
 	private static final int KEYS = 1000;
 
-	/** A question, an answer, pages verified. */
+	/** The time to send a request, receive the response and verify its pages. */
 	private static final long ROUND_TRIP_NANOS = 15_000_000;
 
 	private CheckpointedGroup group = new CheckpointedGroup(3, 4096).formed();
@@ -119,8 +119,8 @@ class CheckpointTransferTests {
 	}
 
 	/**
-	 * The first source is slow for a while, so that another one is asked for the same
-	 * pages, and both answer in the end.
+	 * The first source is slow for a while, so the replica requests the same pages from
+	 * another source, and eventually both respond.
 	 */
 	@Test
 	void answersThatComeLateAreNotFollowedByMoreQuestions() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A rolling deployment: release 1.9 becomes 1.10.
+ * Tests leadership transfer during a rolling upgrade from release 1.9 to 1.10.
  */
 class UpgradeSuccessionTests {
 
@@ -67,7 +67,9 @@ class UpgradeSuccessionTests {
 		mixed.runUntil(() -> mixed.report(1).role() == Role.PRIMARY);
 	}
 
-	/** As of one that has the library from before releases were told. */
+	/**
+	 * For example, the member runs a library version that does not report its release.
+	 */
 	@Test
 	void roleMovesAlsoWhereNothingIsKnownOfAnotherMember() {
 		replace(1, "");
@@ -103,7 +105,7 @@ class UpgradeSuccessionTests {
 		assertThat(this.group.report(0).view()).isEqualTo(1);
 	}
 
-	/** Each time the new release ends as soon as it is the primary. */
+	/** The new release crashes each time it becomes the primary. */
 	@Test
 	void releaseThatDoesNotKeepTheRoleGetsItLessAndLessOften() {
 		this.group.with(2, "1.10");
@@ -121,7 +123,7 @@ class UpgradeSuccessionTests {
 		}
 	}
 
-	/** So that it is one member that tries. */
+	/** Move leadership back to member 0, so that the same member makes every attempt. */
 	private void moveTo0() {
 		if (this.group.primary() != 0) {
 			this.group.replica(1).handOver();

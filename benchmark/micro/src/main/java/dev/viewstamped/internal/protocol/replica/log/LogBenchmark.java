@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Appends to a log that keeps its newest 100,000 entries.
+ * Benchmarks appending to a log that retains its newest 100,000 entries.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -31,7 +31,7 @@ public class LogBenchmark {
 	private final byte[] payload = new byte[160];
 
 	/**
-	 * Append an entry, and drop old ones now and then as checkpoints do.
+	 * Append an entry, and periodically truncate old entries as checkpoints do.
 	 * @return the op-number
 	 */
 	@Benchmark
