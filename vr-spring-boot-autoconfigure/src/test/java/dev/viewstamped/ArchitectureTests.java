@@ -16,26 +16,26 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import org.springframework.util.CustomizableThreadCreator;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -66,7 +66,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void eachSubProtocolKnowsOnlyThoseBelow() {
+	void eachSubProtocolDependsOnlyOnLowerOnes() {
 		checkOrder(Layers.REPLICA);
 		noClasses().that()
 			.resideInAPackage(PROTOCOL + ".replica.*..")
@@ -89,12 +89,12 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void eachPackageHasItsPlace() {
-		checkPlaces(ROOT + ".*..", Layers.ALL);
-		checkPlaces(PROTOCOL + ".replica.*..", Layers.REPLICA);
+	void eachPackageBelongsToALayer() {
+		checkLayerAssignment(ROOT + ".*..", Layers.ALL);
+		checkLayerAssignment(PROTOCOL + ".replica.*..", Layers.REPLICA);
 	}
 
-	private static void checkPlaces(String packages, List<List<String>> layers) {
+	private static void checkLayerAssignment(String packages, List<List<String>> layers) {
 		classes().that()
 			.resideInAPackage(packages)
 			.and()
@@ -110,7 +110,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyTheProtocolKnowsItsInside() {
+	void replicaInternalsAreNotUsedFromOutside() {
 		noClasses().that()
 			.resideOutsideOfPackage(PROTOCOL + ".replica..")
 			.should()
@@ -214,7 +214,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void protocolKnowsNoThread() {
+	void replicaUsesNoConcurrencyPrimitives() {
 		noClasses().that()
 			.resideInAPackage(PROTOCOL + ".replica..")
 			.should()
@@ -231,7 +231,7 @@ class ArchitectureTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "replica", "client" })
-	void protocolAndClientNameNoPropertyAndNoUrl(String name) throws IOException {
+	void protocolAndClientDoNotMentionPropertiesOrUrls(String name) throws IOException {
 		try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/viewstamped/internal/protocol", name))) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				assertThat(Files.readAllLines(file)).as("%s: leave it to Advice", file)

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class KotlinTests {
 
 	@Test
-	void noResultIsCheckedForNull() {
+	void genericResultsAreNullUnmarked() {
 		List<Method> methods = Stream.of(VrOperations.class, CommandResult.class, QueryResult.class)
 			.flatMap((type) -> Arrays.stream(type.getDeclaredMethods()))
 			.filter((method) -> method.getGenericReturnType() instanceof TypeVariable)

@@ -35,7 +35,7 @@ class ReadTokenTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "x", "not a token", "AAAA", "AgAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA",
 			"Af________________________________________", "Af__________________________________________" })
-	void parseOfAnythingElseNamesTheValueAndTheCure(String text) {
+	void parseOfInvalidTokenReportsValueAndRemedy(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> ReadToken.parse(text))
 			.withMessage("'" + text + "' is not a valid read token. Pass the unmodified token from a CommandResult or "
 					+ "QueryResult of this group");

@@ -25,10 +25,10 @@ final class EmbeddedContexts {
 	 * are running, so no context may wait for another to become ready. If any context
 	 * fails to start, all of them are closed.
 	 */
-	void start(Map<Integer, Supplier<ConfigurableApplicationContext>> starts) {
+	void start(Map<Integer, Supplier<ConfigurableApplicationContext>> starters) {
 		Map<Integer, FutureTask<ConfigurableApplicationContext>> tasks = new TreeMap<>();
-		starts.forEach((memberId, start) -> {
-			FutureTask<ConfigurableApplicationContext> task = new FutureTask<>(() -> keep(memberId, start.get()));
+		starters.forEach((memberId, start) -> {
+			FutureTask<ConfigurableApplicationContext> task = new FutureTask<>(() -> register(memberId, start.get()));
 			tasks.put(memberId, task);
 			new Thread(task, "vr-embedded-" + memberId).start();
 		});
@@ -53,10 +53,10 @@ final class EmbeddedContexts {
 	 * contexts.
 	 */
 	void start(int memberId, Supplier<ConfigurableApplicationContext> start) {
-		keep(memberId, start.get());
+		register(memberId, start.get());
 	}
 
-	private ConfigurableApplicationContext keep(int memberId, ConfigurableApplicationContext context) {
+	private ConfigurableApplicationContext register(int memberId, ConfigurableApplicationContext context) {
 		this.contexts.put(memberId, context);
 		return context;
 	}

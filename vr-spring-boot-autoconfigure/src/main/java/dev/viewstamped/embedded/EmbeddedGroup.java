@@ -19,7 +19,7 @@ final class EmbeddedGroup implements VrConnectionDetails {
 
 	private final AtomicIntegerArray ports;
 
-	private final ReentrantLock preparation = new ReentrantLock();
+	private final ReentrantLock preparationLock = new ReentrantLock();
 
 	/**
 	 * Create a group on a single host.
@@ -43,8 +43,8 @@ final class EmbeddedGroup implements VrConnectionDetails {
 	 * Return the lock that a member holds while it prepares its environment and logging
 	 * system.
 	 */
-	ReentrantLock preparation() {
-		return this.preparation;
+	ReentrantLock preparationLock() {
+		return this.preparationLock;
 	}
 
 	int size() {
@@ -68,7 +68,7 @@ final class EmbeddedGroup implements VrConnectionDetails {
 		return this.ports.get(memberId);
 	}
 
-	void listening(int memberId, int port) {
+	void setPort(int memberId, int port) {
 		this.ports.set(memberId, port);
 	}
 

@@ -49,22 +49,22 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 
 	private static final String CONNECTION_DETAILS_BEAN_NAME = "vrEmbeddedConnectionDetails";
 
-	private static final String FORMATION_GUARD_BEAN_NAME = "vrEmbeddedFormationGuard";
+	private static final String BOOTSTRAP_GUARD_BEAN_NAME = "vrEmbeddedFormationGuard";
 
 	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
 
 	/**
 	 * An authoritative guard, since no process outside this JVM can know of the group.
 	 */
-	private static final BootstrapGuard NOBODY_ELSE = new BootstrapGuard() {
+	private static final BootstrapGuard AUTHORITATIVE_GUARD = new BootstrapGuard() {
 
 		@Override
-		public boolean mayForm() {
+		public boolean mayBootstrap() {
 			return true;
 		}
 
 		@Override
-		public boolean knowsAll() {
+		public boolean isAuthoritative() {
 			return true;
 		}
 
@@ -100,7 +100,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	ConfigurableApplicationContext run(SpringApplication application, String... args) {
 		application.addListeners(this);
 		application.addInitializers(this);
-		this.group.preparation().lock();
+		this.group.preparationLock().lock();
 		try {
 			return application.run(args);
 		}
@@ -110,8 +110,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	}
 
 	private void endPreparation() {
-		if (this.group.preparation().isHeldByCurrentThread()) {
-			this.group.preparation().unlock();
+		if (this.group.preparationLock().isHeldByCurrentThread()) {
+			this.group.preparationLock().unlock();
 		}
 	}
 
@@ -138,10 +138,10 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	public void initialize(ConfigurableApplicationContext context) {
 		addProperties(context.getEnvironment());
 		inherit(context.getEnvironment().getPropertySources());
-		takeDirectory(context.getEnvironment());
+		assignDirectory(context.getEnvironment());
 		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
-		context.getBeanFactory().registerSingleton(FORMATION_GUARD_BEAN_NAME, NOBODY_ELSE);
+		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
 		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, HeapBudget.sharedBy(this.group.size()));
 		context.addApplicationListener(new PortListener(this.group, this.memberId));
 		endPreparation();
@@ -167,7 +167,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	 * Give this member its own storage subdirectory, since replicas cannot share one. The
 	 * application's configured directory is not known any earlier.
 	 */
-	private void takeDirectory(ConfigurableEnvironment environment) {
+	private void assignDirectory(ConfigurableEnvironment environment) {
 		String directory = Binder.get(environment).bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);
 		this.properties.put(DIRECTORY, Path.of(directory, "member-" + this.memberId).toString());
 		addProperties(environment);
@@ -204,7 +204,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 		@Override
 		public void onApplicationEvent(WebServerInitializedEvent event) {
 			if (event.getApplicationContext().getServerNamespace() == null) {
-				this.group.listening(this.memberId, event.getWebServer().getPort());
+				this.group.setPort(this.memberId, event.getWebServer().getPort());
 			}
 		}
 

@@ -35,12 +35,12 @@ final class EmbeddedSiblings implements SmartLifecycle, DisposableBean {
 
 	@Override
 	public void start() {
-		Map<Integer, Supplier<ConfigurableApplicationContext>> starts = new TreeMap<>();
+		Map<Integer, Supplier<ConfigurableApplicationContext>> starters = new TreeMap<>();
 		for (int memberId = 1; memberId < this.launch.group().size(); memberId++) {
 			int sibling = memberId;
-			starts.put(sibling, () -> this.launch.start(sibling));
+			starters.put(sibling, () -> this.launch.start(sibling));
 		}
-		this.contexts.start(starts);
+		this.contexts.start(starters);
 		this.running = true;
 	}
 

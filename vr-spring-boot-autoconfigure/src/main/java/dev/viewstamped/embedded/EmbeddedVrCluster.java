@@ -80,12 +80,12 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void start() {
-		Map<Integer, Supplier<ConfigurableApplicationContext>> starts = new TreeMap<>();
+		Map<Integer, Supplier<ConfigurableApplicationContext>> starters = new TreeMap<>();
 		for (int memberId = 0; memberId < size(); memberId++) {
 			int member = memberId;
-			starts.put(member, () -> run(member));
+			starters.put(member, () -> run(member));
 		}
-		this.contexts.start(starts);
+		this.contexts.start(starters);
 		awaitReady();
 	}
 
@@ -177,7 +177,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	public void restart(int memberId) {
 		Assert.state(this.contexts.get(memberId) == null,
 				() -> "Member " + memberId + " is still running. Stop it first");
-		this.group.listening(memberId, 0);
+		this.group.setPort(memberId, 0);
 		this.contexts.start(memberId, () -> run(memberId));
 	}
 

@@ -46,23 +46,23 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 	private void announceWhenReady() {
 		GroupView view = GroupView.of(this.siblings.members());
 		if (view.ready() && !this.executor.isShutdown()) {
-			this.logger.info(text(view));
+			this.logger.info(message(view));
 			this.executor.shutdown();
 		}
 	}
 
-	private String text(GroupView view) {
-		StringBuilder text = new StringBuilder("Replicated group '" + view.reports().get(0).group() + "' is ready:");
+	private String message(GroupView view) {
+		StringBuilder message = new StringBuilder("Replicated group '" + view.reports().get(0).group() + "' is ready:");
 		for (NodeReport report : view.reports()) {
 			ReplicaReport replica = report.replica();
 			if (replica != null) {
 				ConfigurableApplicationContext context = this.siblings.members().get(replica.memberId());
-				text.append(String.format("%n  member %s (%s): %s", replica.memberId(),
+				message.append(String.format("%n  member %s (%s): %s", replica.memberId(),
 						replica.role().name().toLowerCase(Locale.ROOT),
 						this.group.baseUrl(replica.memberId(), context.getEnvironment())));
 			}
 		}
-		return text.append(System.lineSeparator()).toString();
+		return message.append(System.lineSeparator()).toString();
 	}
 
 	@Override

@@ -22,7 +22,7 @@ import org.springframework.scheduling.TaskScheduler;
  */
 final class ReentrantReplicatedLock implements DistributedLock {
 
-	private static final Duration LONG = Duration.ofDays(1);
+	private static final Duration LONG_WAIT = Duration.ofDays(1);
 
 	private static final int RENEWALS_PER_TTL = 3;
 
@@ -54,7 +54,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	public void lock(Duration ttl) {
 		boolean acquired = false;
 		while (!acquired) {
-			acquired = uninterruptibly(() -> tryLock(LONG, ttl));
+			acquired = uninterruptibly(() -> tryLock(LONG_WAIT, ttl));
 		}
 	}
 
@@ -105,10 +105,10 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		Owner owner = owner();
 		Hold hold = this.holds.get(owner);
 		if (hold != null) {
-			if (!hold.lasts(ttl)) {
+			if (!hold.ensureRemaining(ttl)) {
 				throw lost("Unlock it as many times as it was locked before you acquire it again");
 			}
-			this.holds.put(owner, hold.entered(1));
+			this.holds.put(owner, hold.plusCount(1));
 			return true;
 		}
 		HeldLock lock = request.send();
@@ -139,7 +139,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	public void unlock() {
 		Hold hold = hold();
 		if (hold.count() > 1) {
-			this.holds.put(owner(), hold.entered(-1));
+			this.holds.put(owner(), hold.plusCount(-1));
 			return;
 		}
 		this.holds.remove(owner());
@@ -222,8 +222,8 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 */
 	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
 
-		Hold entered(int times) {
-			return new Hold(this.lock, this.ttl, this.count + times, this.renewal);
+		Hold plusCount(int delta) {
+			return new Hold(this.lock, this.ttl, this.count + delta, this.renewal);
 		}
 
 		/**
@@ -242,7 +242,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		 * necessary.
 		 * @return {@code false} if the lock has been lost
 		 */
-		boolean lasts(@Nullable Duration time) {
+		boolean ensureRemaining(@Nullable Duration time) {
 			return (time != null && this.lock.remaining().compareTo(time) >= 0) || renew(time);
 		}
 

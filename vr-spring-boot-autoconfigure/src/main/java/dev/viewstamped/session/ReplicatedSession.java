@@ -30,10 +30,10 @@ import org.springframework.session.Session;
  */
 public final class ReplicatedSession implements Session {
 
-	private static final Set<String> ATTRIBUTES_WITH_USER = Set
+	private static final Set<String> PRINCIPAL_ATTRIBUTES = Set
 		.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "SPRING_SECURITY_CONTEXT");
 
-	private static final PrincipalNameIndexResolver<Session> USER = new PrincipalNameIndexResolver<>();
+	private static final PrincipalNameIndexResolver<Session> PRINCIPAL_RESOLVER = new PrincipalNameIndexResolver<>();
 
 	/**
 	 * The stored form of a zero timeout, which means no expiry. Older releases in the
@@ -121,7 +121,7 @@ public final class ReplicatedSession implements Session {
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable T getAttribute(String name) {
 		SessionAttribute attribute = this.attributes.get(name);
-		return (attribute != null) ? (T) attribute.get(this.repository.savesWhatWasRead()) : null;
+		return (attribute != null) ? (T) attribute.get(this.repository.tracksReadAttributes()) : null;
 	}
 
 	@Override
@@ -140,7 +140,7 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
 		this.attributes.computeIfAbsent(name, (absent) -> this.repository.attribute(absent, null)).set(value);
-		this.repository.changed(this);
+		this.repository.onChange(this);
 	}
 
 	@Override
@@ -161,7 +161,7 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setLastAccessedTime(Instant lastAccessedTime) {
 		this.usedAt = lastAccessedTime;
-		this.repository.changed(this);
+		this.repository.onChange(this);
 	}
 
 	@Override
@@ -172,12 +172,12 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setMaxInactiveInterval(Duration interval) {
 		this.timeout = interval;
-		this.repository.changed(this);
+		this.repository.onChange(this);
 	}
 
 	@Override
 	public boolean isExpired() {
-		Instant end = StoredSession.end(this.usedAt, this.timeout);
+		Instant end = StoredSession.expiry(this.usedAt, this.timeout);
 		return end != null && !end.isAfter(this.repository.now());
 	}
 
@@ -211,8 +211,8 @@ public final class ReplicatedSession implements Session {
 		if (before != null && sameId && sameTimeout && changed.isEmpty() && !before.isOutdatedBy(after.usedAt)) {
 			return null;
 		}
-		boolean sameUser = changed.keySet().stream().noneMatch(ATTRIBUTES_WITH_USER::contains);
-		String user = sameUser ? null : USER.resolveIndexValueFor(this);
+		boolean sameUser = changed.keySet().stream().noneMatch(PRINCIPAL_ATTRIBUTES::contains);
+		String user = sameUser ? null : PRINCIPAL_RESOLVER.resolveIndexValueFor(this);
 		long idleMillis = Math.max(0, Duration.between(after.usedAt, this.repository.now()).toMillis());
 		return new SaveSession(this.key, (before == null) ? this.createdAt : null, sameId ? null : after.id, idleMillis,
 				sameTimeout ? null : after.timeoutMillis(), (sameUser || user != null) ? user : "", changed);

@@ -119,7 +119,7 @@ public final class ReplicatedSessionRepository
 	@Override
 	public ReplicatedSession createSession() {
 		ReplicatedSession session = new ReplicatedSession(this, generateId(), now(), this.defaultMaxInactiveInterval);
-		changed(session);
+		onChange(session);
 		return session;
 	}
 
@@ -194,7 +194,7 @@ public final class ReplicatedSessionRepository
 	/**
 	 * Called when a session has changed.
 	 */
-	void changed(ReplicatedSession session) {
+	void onChange(ReplicatedSession session) {
 		if (this.flushMode == FlushMode.IMMEDIATE) {
 			save(session);
 		}
@@ -204,7 +204,7 @@ public final class ReplicatedSessionRepository
 		return new SessionAttribute(name, this.serializer, saved);
 	}
 
-	boolean savesWhatWasRead() {
+	boolean tracksReadAttributes() {
 		return this.saveMode != SaveMode.ON_SET_ATTRIBUTE;
 	}
 

@@ -67,14 +67,14 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 		protected void doUnlock() {
 			// The unlock time is never earlier than this call, so read it before the
 			// current time
-			Instant end = this.lockConfiguration.getUnlockTime();
-			Duration rest = Duration.between(ClockProvider.now(), end);
-			if (rest.isZero() || rest.isNegative()) {
+			Instant unlockTime = this.lockConfiguration.getUnlockTime();
+			Duration remaining = Duration.between(ClockProvider.now(), unlockTime);
+			if (remaining.isZero() || remaining.isNegative()) {
 				this.lock.release();
 				return;
 			}
 			try {
-				this.lock.releaseAfter(rest);
+				this.lock.releaseAfter(remaining);
 			}
 			catch (VrException ex) {
 				logger.warn("The lock of job '" + this.lockConfiguration.getName()

@@ -48,7 +48,7 @@ class EventsTests {
 	}
 
 	@Test
-	void listenersHearOfAnOrder(@Autowired VrOperations vr, @Autowired OrderCache cache, CapturedOutput output) {
+	void listenersReceiveAnOrder(@Autowired VrOperations vr, @Autowired OrderCache cache, CapturedOutput output) {
 		vr.execute(new PlaceOrder("42", "ann@example.com"));
 		Awaitility.await().until(() -> "ann@example.com".equals(cache.customers.get("42")));
 		Awaitility.await().until(() -> output.getAll().contains("to ann@example.com: we have your order 42"));

@@ -52,8 +52,8 @@ class GroupReadyEventTests {
 	}
 
 	@Test
-	void commandWhileBeansAreCreatedFailsAtOnce() {
-		this.runner.withBean(Early.class)
+	void commandDuringBeanCreationFailsImmediately() {
+		this.runner.withBean(EarlyCaller.class)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(ReplicaUnavailableException.class)
@@ -61,7 +61,7 @@ class GroupReadyEventTests {
 	}
 
 	@Test
-	void commandThatEndsTheStartIsExplained(CapturedOutput output) {
+	void commandThatFailsStartupIsExplained(CapturedOutput output) {
 		SpringApplication application = new SpringApplicationBuilder(RunnerApplication.class)
 			.web(WebApplicationType.NONE)
 			.build();
@@ -95,14 +95,14 @@ class GroupReadyEventTests {
 		}
 
 		@EventListener
-		void whenReady(GroupReadyEvent event) {
+		void onGroupReady(GroupReadyEvent event) {
 			this.results.add(event.group());
 			this.results.add(this.vr.execute(new Double(21)));
 		}
 
 	}
 
-	record Early(VrOperations vr) implements InitializingBean {
+	record EarlyCaller(VrOperations vr) implements InitializingBean {
 
 		@Override
 		public void afterPropertiesSet() {

@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(240)
 class JoinGroupTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private final Map<Integer, ConfigurableApplicationContext> running = new HashMap<>();
 
@@ -73,13 +73,13 @@ class JoinGroupTests {
 	@ValueSource(strings = { "memory", "durable" })
 	void newReplicaBecomesMemberAndTheReplacedOneRetires(String storage) {
 		this.mode = storage;
-		IntStream.range(0, 3).forEach(this::startFirst);
+		IntStream.range(0, 3).forEach(this::startInitialMember);
 		IntStream.range(0, 3).forEach(this::awaitAvailable);
 		assertThat(vr(0).execute(new Append("a"))).isEqualTo("a");
 
-		startNew(3);
+		startJoiningReplica(3);
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(replica(3).memberId()).isEqualTo(3).as(report(3)));
 		assertThat(replica(3).role()).isEqualTo(Role.NONE);
 		assertThat(node(3).report().condition()).isNotNull();
@@ -91,15 +91,15 @@ class JoinGroupTests {
 		assertThat(replica(3).configuration().epoch()).isEqualTo(1);
 		assertThat(replica(3).configuration().members()).extracting(Member::memberId).containsExactly(1, 2, 3);
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(replica(0).status()).as(report(0)).isEqualTo(Status.RETIRED));
-		Awaitility.await("EventsMissed at the retired replica").atMost(PATIENCE).until(() -> isDetached(0));
+		Awaitility.await("EventsMissed at the retired replica").atMost(TIMEOUT).until(() -> isDetached(0));
 		assertThat(IntStream.range(1, 4)).noneMatch(this::isDetached);
 		stop(0);
-		assertThat(executeInTheEnd(3, "c")).startsWith("abc");
+		assertThat(executeWithRetry(3, "c")).startsWith("abc");
 
 		stop(3);
-		startNew(3);
+		startJoiningReplica(3);
 		awaitAvailable(3);
 		assertThat(replica(3).memberId()).isEqualTo(3);
 		assertThat(vr(3).query(new Read())).startsWith("abc");
@@ -110,21 +110,21 @@ class JoinGroupTests {
 	 * member.
 	 */
 	@Test
-	void founderOfAGroupThatHasGrownIsFoundByTheOthers() {
+	void restartedInitialMemberRejoinsGroupThatHasGrown() {
 		start(0, "--vr.members=" + address(0));
 		awaitAvailable(0);
 		assertThat(vr(0).execute(new Append("a"))).isEqualTo("a");
 		start(1, "--vr.join=" + address(0));
 		start(2, "--vr.join=" + address(0));
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.untilAsserted(
 					() -> assertThat(reconfigure(0, 0, 0, 1, 2).outcome()).isEqualTo(OperatorReply.Outcome.ACCEPTED));
 		awaitAvailable(1);
 		awaitAvailable(2);
 
 		stop(0);
-		assertThat(executeInTheEnd(1, "b")).startsWith("ab");
+		assertThat(executeWithRetry(1, "b")).startsWith("ab");
 		start(0, "--vr.members=" + address(0));
 		awaitAvailable(0);
 		assertThat(replica(0).configuration().size()).as(report(0)).isEqualTo(3);
@@ -133,74 +133,74 @@ class JoinGroupTests {
 
 	private OperatorReply reconfigure(int at, long expectedEpoch, int... members) {
 		List<String> addresses = IntStream.of(members).mapToObj(this::address).toList();
-		return node(at).operate(OperatorCommand.RECONFIGURE, expectedEpoch, addresses, PATIENCE).join();
+		return node(at).operate(OperatorCommand.RECONFIGURE, expectedEpoch, addresses, TIMEOUT).join();
 	}
 
-	private String executeInTheEnd(int at, String text) {
+	private String executeWithRetry(int at, String text) {
 		return Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.ignoreExceptionsInstanceOf(VrException.class)
 			.until(() -> vr(at).execute(new Append(text)), Objects::nonNull);
 	}
 
-	private void awaitAvailable(int place) {
+	private void awaitAvailable(int index) {
 		Awaitility.await()
-			.atMost(PATIENCE)
-			.untilAsserted(() -> assertThat(replica(place).available()).as(report(place)).isTrue());
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(replica(index).available()).as(report(index)).isTrue());
 	}
 
-	private boolean isDetached(int place) {
-		return context(place).getBean(Cache.class).detached;
+	private boolean isDetached(int index) {
+		return context(index).getBean(Cache.class).detached;
 	}
 
-	private String report(int place) {
-		return place + ": " + node(place).report();
+	private String report(int index) {
+		return index + ": " + node(index).report();
 	}
 
-	private ReplicaReport replica(int place) {
-		return Objects.requireNonNull(node(place).report().replica());
+	private ReplicaReport replica(int index) {
+		return Objects.requireNonNull(node(index).report().replica());
 	}
 
-	private VrNode node(int place) {
-		return context(place).getBean(VrNode.class);
+	private VrNode node(int index) {
+		return context(index).getBean(VrNode.class);
 	}
 
-	private VrOperations vr(int place) {
-		return context(place).getBean(VrOperations.class);
+	private VrOperations vr(int index) {
+		return context(index).getBean(VrOperations.class);
 	}
 
-	private ConfigurableApplicationContext context(int place) {
-		return Objects.requireNonNull(this.running.get(place));
+	private ConfigurableApplicationContext context(int index) {
+		return Objects.requireNonNull(this.running.get(index));
 	}
 
-	private String address(int place) {
-		return "localhost:" + this.ports.get(place);
+	private String address(int index) {
+		return "localhost:" + this.ports.get(index);
 	}
 
 	private String first() {
 		return address(0) + "," + address(1) + "," + address(2);
 	}
 
-	private void startFirst(int place) {
-		start(place, "--vr.members=" + first());
+	private void startInitialMember(int index) {
+		start(index, "--vr.members=" + first());
 	}
 
-	private void startNew(int place) {
-		start(place, "--vr.join=" + first());
+	private void startJoiningReplica(int index) {
+		start(index, "--vr.join=" + first());
 	}
 
-	private void start(int place, String arg) {
-		this.running.put(place, new SpringApplicationBuilder(Application.class, Cache.class)
+	private void start(int index, String arg) {
+		this.running.put(index, new SpringApplicationBuilder(Application.class, Cache.class)
 			.web(WebApplicationType.SERVLET)
 			.properties("spring.jmx.enabled=false", "vr.transport.secret=hush", "vr.group=test",
 					"vr.timing.request-timeout=10s", "vr.drain.timeout=2s", "spring.main.banner-mode=off",
-					"vr.storage.mode=" + this.mode, "vr.storage.directory=" + this.directory.resolve("place-" + place))
-			.run("--server.port=" + this.ports.get(place), arg));
+					"vr.storage.mode=" + this.mode, "vr.storage.directory=" + this.directory.resolve("place-" + index))
+			.run("--server.port=" + this.ports.get(index), arg));
 	}
 
-	private void stop(int place) {
-		context(place).close();
-		this.running.remove(place);
+	private void stop(int index) {
+		context(index).close();
+		this.running.remove(index);
 	}
 
 	static class Cache {

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LazyInitializationTests {
 
 	@Test
-	void beansThatDeclareMapsAndOwnBeansAreCreatedAtStartup() {
+	void libraryBeansAndBeansThatDeclareMapsAreCreatedEagerly() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))

@@ -106,7 +106,7 @@ class ThreeApplicationsTests {
 		String afterwards = executeInTheEnd(vr(survivor), "z");
 		assertThat(afterwards).startsWith("xxxyz");
 		assertThat(replica(survivor).view()).isPositive();
-		assertThat(report(survivor).links()).hasSize(SIZE - 1);
+		assertThat(report(survivor).connections()).hasSize(SIZE - 1);
 		String seenByClient = executeInTheEnd(clientVr, "w");
 		assertThat(seenByClient).startsWith(afterwards + "w");
 

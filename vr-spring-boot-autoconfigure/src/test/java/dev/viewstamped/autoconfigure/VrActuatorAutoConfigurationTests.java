@@ -49,7 +49,7 @@ class VrActuatorAutoConfigurationTests {
 		.withBean(MeterRegistry.class, SimpleMeterRegistry::new);
 
 	@Test
-	void endpointIsThereOnlyWhenExposed() {
+	void endpointIsConfiguredOnlyWhenExposed() {
 		this.runner.run((context) -> assertThat(context).doesNotHaveBean(VrEndpoint.class));
 		this.runner.withPropertyValues(EXPOSED).run((context) -> assertThat(context).hasSingleBean(VrEndpoint.class));
 		this.runner.withPropertyValues(EXPOSED, "management.endpoint.vr.access=NONE")
@@ -57,7 +57,7 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void healthIsThereUnlessDisabled() {
+	void healthIndicatorIsConfiguredUnlessDisabled() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(VrHealthIndicator.class)
 			.hasSingleBean(ReadinessGroupMember.class)
 			.hasBean("vrHealthIndicator"));
@@ -67,7 +67,7 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void readinessGroupIsTheUsersWhenSetInAnyForm() {
+	void userDefinedReadinessGroupIsNotModified() {
 		for (String property : List.of("include=readinessState", "include[0]=readinessState", "exclude=vr")) {
 			this.runner.withPropertyValues("management.endpoint.health.group.readiness." + property)
 				.run((context) -> assertThat(context).hasSingleBean(VrHealthIndicator.class)
@@ -76,13 +76,13 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void metersAreThereWithARegistry() {
+	void metersAreConfiguredWhenRegistryIsPresent() {
 		this.runner.run(
 				(context) -> assertThat(context).hasSingleBean(VrMeterBinder.class).hasSingleBean(CommandTimers.class));
 	}
 
 	@Test
-	void nothingIsThereWithoutANode() {
+	void backsOffWithoutNode() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(VrEndpointAutoConfiguration.class,
 					VrHealthContributorAutoConfiguration.class, VrMetricsAutoConfiguration.class))
@@ -95,7 +95,7 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void nothingIsThereWithoutTheOptionalClasses() {
+	void backsOffWithoutOptionalClasses() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(VrEndpointAutoConfiguration.class,
 					VrHealthContributorAutoConfiguration.class, VrMetricsAutoConfiguration.class))
@@ -112,7 +112,7 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void endpointAnswersAsInTheContract() throws Exception {
+	void endpointReturnsExpectedJson() throws Exception {
 		try (ConfigurableApplicationContext context = start("--management.endpoints.web.exposure.include=*")) {
 			assertThat(get(context, "/actuator/vr").body()).isEqualTo("{\"group\":\"config\","
 					+ "\"groupId\":\"00112233445566778899aabbccddeeff\",\"memberId\":0,\"role\":\"primary\","
@@ -154,16 +154,16 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void repairIsForThoseWhoMayWrite() throws Exception {
+	void repairRequiresWriteAccess() throws Exception {
 		try (ConfigurableApplicationContext context = start("--management.endpoints.web.exposure.include=vr")) {
 			assertThat(post(context, "/actuator/vr/repair").statusCode()).isEqualTo(405);
 			assertThat(context.getBean(FakeNode.class).repairs).hasValue(0);
 		}
 		try (ConfigurableApplicationContext context = start("--management.endpoints.web.exposure.include=vr",
 				"--management.endpoint.vr.access=unrestricted")) {
-			HttpResponse<String> begun = post(context, "/actuator/vr/repair");
-			assertThat(begun.statusCode()).isEqualTo(202);
-			assertThat(begun.body()).isEqualTo("{\"begun\":true,\"message\":\"repair 1\"}");
+			HttpResponse<String> accepted = post(context, "/actuator/vr/repair");
+			assertThat(accepted.statusCode()).isEqualTo(202);
+			assertThat(accepted.body()).isEqualTo("{\"begun\":true,\"message\":\"repair 1\"}");
 			HttpResponse<String> refused = post(context, "/actuator/vr/repair");
 			assertThat(refused.statusCode()).isEqualTo(409);
 			assertThat(refused.body()).isEqualTo("{\"begun\":false,\"message\":\"repair 2\"}");
@@ -196,7 +196,7 @@ class VrActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void nothingIsThereWhenTheLibraryIsDisabled() throws Exception {
+	void backsOffWhenLibraryIsDisabled() throws Exception {
 		try (ConfigurableApplicationContext context = start(PlainApplication.class, "--vr.enabled=false",
 				"--management.endpoints.web.exposure.include=*")) {
 			assertThat(get(context, "/actuator/vr").statusCode()).isEqualTo(404);

@@ -63,7 +63,7 @@ class VrAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithBeansOfTheApplicationBacksOff() {
+	void runWithUserDefinedBeansBacksOff() {
 		VrConnectionDetails connectionDetails = () -> List.of("a:1");
 		VrOperations operations = mock(VrOperations.class);
 		ReplicatedLocks locks = mock(ReplicatedLocks.class);
@@ -164,7 +164,7 @@ class VrAutoConfigurationTests {
 	}
 
 	@Test
-	void connectionDetailsWithoutMembersAreThisApplication() {
+	void connectionDetailsWithoutMembersDefaultToLocalAddress() {
 		this.contextRunner.withPropertyValues("server.port=9000")
 			.run((context) -> assertThat(context.getBean(VrConnectionDetails.class).getMembers())
 				.containsExactly(LocalHosts.hostName() + ":9000"));
@@ -184,7 +184,7 @@ class VrAutoConfigurationTests {
 	}
 
 	@Test
-	void logMayKeepNoMoreThanCheckpointsNeed() {
+	void zeroLogRetentionIsAccepted() {
 		this.contextRunner.withPropertyValues("vr.log.max-entries=0", "vr.log.max-size=0B", "vr.checkpoint.interval=1")
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
@@ -231,7 +231,7 @@ class VrAutoConfigurationTests {
 					vr.client.secret= | the secret is empty
 					vr.transport.ssl-bundle=none | has the value 'none': there is no SSL bundle with that name; the available bundles are []
 					""")
-	void valueThatCannotWorkEndsTheStart(String property, String reason) {
+	void invalidValueFailsStartup(String property, String reason) {
 		this.contextRunner.withPropertyValues(property).run((context) -> {
 			assertThat(context).hasFailed();
 			assertThat(context.getStartupFailure()).rootCause()

@@ -48,7 +48,7 @@ class VrClientAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithWrongAddressSaysSo() {
+	void runWithUnreachableAddressReportsCondition() {
 		this.contextRunner.withPropertyValues("vr.members=localhost:1")
 			.run((context) -> Awaitility.await()
 				.untilAsserted(() -> assertThat(context.getBean(VrNode.class).report().condition())
@@ -57,10 +57,10 @@ class VrClientAutoConfigurationTests {
 	}
 
 	@Test
-	void clientIsNoOperator() {
+	void clientRejectsOperatorCommands() {
 		this.contextRunner.withPropertyValues("vr.members=localhost:1").run((context) -> {
 			VrNode node = context.getBean(VrNode.class);
-			assertThat(node.operate(OperatorCommand.HAND_OVER, 0, List.of(), Duration.ofMinutes(1)))
+			assertThat(node.operate(OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of(), Duration.ofMinutes(1)))
 				.isCompletedWithValueMatching((reply) -> reply.outcome() == Outcome.INVALID)
 				.isCompletedWithValueMatching(
 						(reply) -> reply.message().contains("Send the request to the endpoint of a member"));
@@ -68,7 +68,7 @@ class VrClientAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithTheMembersSecretSaysWhatThatMeans(CapturedOutput output) {
+	void runWithOnlyTransportSecretWarns(CapturedOutput output) {
 		this.contextRunner
 			.withPropertyValues("vr.members=localhost:1", "vr.client.secret=hush", "vr.transport.secret=hush")
 			.run((context) -> assertThat(context).hasNotFailed());
@@ -87,7 +87,7 @@ class VrClientAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithConnectionDetailsOfTheApplicationNeedsNoMembers() {
+	void runWithUserDefinedConnectionDetailsNeedsNoMembers() {
 		this.contextRunner.withBean(VrConnectionDetails.class, () -> () -> List.of("localhost:0"))
 			.run((context) -> assertThat(context).hasSingleBean(VrOperations.class));
 	}

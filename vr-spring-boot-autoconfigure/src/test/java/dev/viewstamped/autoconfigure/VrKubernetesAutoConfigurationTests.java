@@ -5,8 +5,8 @@ import java.util.Map;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
-import dev.viewstamped.internal.feature.kubernetes.Api;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
+import dev.viewstamped.internal.feature.kubernetes.MockKubernetesApi;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.io.runtime.ControllerReport;
@@ -34,7 +34,7 @@ class VrKubernetesAutoConfigurationTests {
 
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
 
-	private final Api api = Api.keeping();
+	private final MockKubernetesApi api = MockKubernetesApi.crud();
 
 	private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, VrAutoConfiguration.class,
@@ -66,13 +66,13 @@ class VrKubernetesAutoConfigurationTests {
 	}
 
 	@Test
-	void podElsewhereDoesNot() {
+	void backsOffOutsideKubernetes() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
 			.doesNotHaveBean(GroupControllers.class));
 	}
 
 	@Test
-	void podThatMustNotUseTheApiDoesNot() {
+	void backsOffWhenKubernetesSupportIsDisabled() {
 		this.runner.withPropertyValues(KUBERNETES, "vr.kubernetes.enabled=false")
 			.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
 				.doesNotHaveBean(GroupControllers.class)
@@ -80,25 +80,25 @@ class VrKubernetesAutoConfigurationTests {
 	}
 
 	@Test
-	void podWithoutTheClientLibraryDoesNot() {
+	void backsOffWithoutClientLibrary() {
 		this.runner.withPropertyValues(KUBERNETES)
 			.withClassLoader(new FilteredClassLoader("io.fabric8"))
 			.run((context) -> assertThat(context).doesNotHaveBean(GroupControllers.class));
 	}
 
 	@Test
-	void podWhoseMembersAreNoPodsDoesNot() {
+	void backsOffWhenMembersAreNotPods() {
 		this.runner.withPropertyValues(KUBERNETES, "vr.members=localhost:9001,localhost:9002,localhost:9003")
 			.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
 				.doesNotHaveBean(GroupControllers.class));
 	}
 
 	@Test
-	void groupThatWasFormedIsNotFormedAnew() {
+	void bootstrappedGroupIsNotBootstrappedAgain() {
 		this.api.createMarker(Map.of("state", "FORMED", "groupId", "abc"));
 		this.runner.withPropertyValues(KUBERNETES).run((context) -> {
 			BootstrapMarker marker = context.getBean(BootstrapMarker.class);
-			assertThat(marker.mayForm()).isFalse();
+			assertThat(marker.mayBootstrap()).isFalse();
 			assertThat(context).hasSingleBean(ReplicaGroup.class);
 		});
 	}

@@ -70,32 +70,32 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Test
-	void reconfigurationTakesAListAndTellsTheMembers() throws Exception {
-		this.node.answer(Outcome.ACCEPTED, "", 77);
+	void reconfigurationAcceptsAddressListAndReturnsMembers() throws Exception {
+		this.node.reply(Outcome.ACCEPTED, "", 77);
 		HttpResponse<String> response = post("/reconfiguration", VALID);
 		assertThat(response.statusCode()).isEqualTo(202);
 		assertThat(response.body())
 			.isEqualTo("{\"opNumber\":77,\"members\":[{\"memberId\":0,\"address\":\"localhost:8080\"},"
 					+ "{\"memberId\":3,\"address\":\"localhost:8083\"},"
 					+ "{\"memberId\":4,\"address\":\"localhost:8084\"}]}");
-		assertThat(this.node.asked())
+		assertThat(this.node.requests())
 			.containsExactly("RECONFIGURE 0 [localhost:8080, localhost:8083, localhost:8084] PT1M");
 	}
 
 	@Test
-	void refusalsHaveASentence() throws Exception {
-		this.node.answer(Outcome.CONFLICT, "epoch is 1", 0);
+	void rejectionsHaveStatusAndMessage() throws Exception {
+		this.node.reply(Outcome.CONFLICT, "epoch is 1", 0);
 		HttpResponse<String> conflict = post("/reconfiguration", VALID);
 		assertThat(conflict.statusCode()).isEqualTo(409);
 		assertThat(conflict.body()).isEqualTo("{\"message\":\"epoch is 1\"}");
-		this.node.answer(Outcome.INVALID, "too few", 0);
+		this.node.reply(Outcome.INVALID, "too few", 0);
 		assertThat(post("/reconfiguration", VALID).statusCode()).isEqualTo(422);
-		this.node.answer(Outcome.NO_PRIMARY, "no primary", 0);
+		this.node.reply(Outcome.NO_PRIMARY, "no primary", 0);
 		assertThat(post("/reconfiguration", VALID).statusCode()).isEqualTo(503);
 	}
 
 	@Test
-	void incompleteRequestsAreRefusedWithASentence() throws Exception {
+	void incompleteRequestsAreRejectedWithMessage() throws Exception {
 		for (String body : List.of("{}", "{\"members\":[\"a:1\"]}", "{\"expectedEpoch\":0}",
 				"{\"expectedEpoch\":null,\"members\":[]}", "{\"expectedEpoch\":\"x\",\"members\":[\"a:1\"]}",
 				"{\"expectedEpoch\":true,\"members\":[\"a:1\"]}", "{\"expectedEpoch\":0,\"members\":[\"\",\"\"]}")) {
@@ -106,29 +106,29 @@ class VrReconfigurationEndpointTests {
 		assertThat(post("/reconfiguration", "").statusCode()).isEqualTo(422);
 		assertThat(send(request("/reconfiguration", "local.server.port").POST(BodyPublishers.noBody())).statusCode())
 			.isEqualTo(422);
-		assertThat(this.node.asked()).isEmpty();
+		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
-	void requestsOfOtherTypesAreBadRequests() throws Exception {
+	void requestsWithWrongJsonTypesAreBadRequests() throws Exception {
 		for (String body : List.of("{", "[]", "7", "\"text\"", "{\"expectedEpoch\":{},\"members\":[\"a:1\"]}",
 				"{\"expectedEpoch\":0,\"members\":{}}", "{\"expectedEpoch\":0,\"members\":[1,2,3]}",
 				"{\"expectedEpoch\":0,\"members\":[null]}", "{\"expectedEpoch\":0,\"members\":[[\"a:1\"]]}",
 				"{\"expectedEpoch\":[0,1],\"members\":[\"a:1\"]}", "x".repeat(100_000))) {
 			assertThat(post("/reconfiguration", body).statusCode()).as(body).isEqualTo(400);
 		}
-		assertThat(this.node.asked()).isEmpty();
+		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
-	void emptyListIsAQuestionOfTheGroup() throws Exception {
-		this.node.answer(Outcome.INVALID, "too few", 0);
+	void emptyMemberListIsValidatedByTheGroup() throws Exception {
+		this.node.reply(Outcome.INVALID, "too few", 0);
 		assertThat(post("/reconfiguration", "{\"expectedEpoch\":0,\"members\":[]}").statusCode()).isEqualTo(422);
-		assertThat(this.node.asked()).containsExactly("RECONFIGURE 0 [] PT1M");
+		assertThat(this.node.requests()).containsExactly("RECONFIGURE 0 [] PT1M");
 	}
 
 	@Test
-	void changeAndEpochAreShown() throws Exception {
+	void reconfigurationAndEpochAreReported() throws Exception {
 		assertThat(get("/reconfiguration").body()).isEqualTo("{\"epoch\":1,\"state\":\"complete\",\"members\":["
 				+ "{\"memberId\":0,\"address\":\"localhost:8080\",\"state\":\"member\",\"lag\":0},"
 				+ "{\"memberId\":1,\"address\":\"localhost:8084\",\"state\":\"replaced\"},"
@@ -143,27 +143,27 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Test
-	void replicaWithoutPlaceClaimsNone() throws Exception {
-		this.node.show(Reports.joining());
+	void joiningReplicaReportsNoMemberId() throws Exception {
+		this.node.setReport(Reports.joining());
 		assertThat(get("").body())
 			.isEqualTo("{\"group\":\"config\",\"role\":\"none\",\"status\":\"recovering\",\"storage\":\"memory\","
-					+ "\"condition\":{\"code\":\"recovering\",\"message\":\"Asking localhost:8080 for the group\"},"
+					+ "\"condition\":{\"code\":\"recovering\",\"message\":\"Connecting to the group at one of 1 addresses\"},"
 					+ "\"peers\":[{\"address\":\"localhost:8080\",\"connected\":true}]}");
 		assertThat(get("/epoch").body()).isEqualTo("{}");
 	}
 
 	@Test
-	void handOverNeedsNoBody() throws Exception {
-		this.node.answer(Outcome.ACCEPTED, "to member 3", 0);
+	void leadershipTransferNeedsNoBody() throws Exception {
+		this.node.reply(Outcome.ACCEPTED, "to member 3", 0);
 		HttpResponse<String> response = send(request("/hand-over", "local.server.port").POST(BodyPublishers.noBody()));
 		assertThat(response.statusCode()).isEqualTo(202);
 		assertThat(response.body()).isEqualTo("{\"message\":\"to member 3\"}");
-		this.node.answer(Outcome.CONFLICT, "not now", 0);
+		this.node.reply(Outcome.CONFLICT, "not now", 0);
 		assertThat(post("/hand-over", "{}").statusCode()).isEqualTo(409);
 	}
 
 	@Test
-	void operationsAreForThoseWhoMayWrite() throws Exception {
+	void operationsRequireWriteAccess() throws Exception {
 		for (String access : List.of("read-only", "")) {
 			this.context.close();
 			this.context = start(access);
@@ -172,15 +172,15 @@ class VrReconfigurationEndpointTests {
 				.extracting(HttpResponse::statusCode)
 				.containsOnly(405);
 			assertThat(get("/reconfiguration").statusCode()).isEqualTo(200);
-			assertThat(this.context.getBean(OperatedNode.class).asked()).isEmpty();
+			assertThat(this.context.getBean(OperatedNode.class).requests()).isEmpty();
 		}
 	}
 
 	@Test
-	void reconfigurationTakesAListOnTheManagementPort() throws Exception {
+	void reconfigurationAcceptsAddressListOnManagementPort() throws Exception {
 		this.context.close();
 		this.context = start("unrestricted", "--management.server.port=0");
-		this.context.getBean(OperatedNode.class).answer(Outcome.ACCEPTED, "", 77);
+		this.context.getBean(OperatedNode.class).reply(Outcome.ACCEPTED, "", 77);
 		assertThat(post("/reconfiguration", VALID, "local.management.port").statusCode()).isEqualTo(202);
 		assertThat(post("/reconfiguration", "{", "local.management.port").statusCode()).isEqualTo(400);
 	}

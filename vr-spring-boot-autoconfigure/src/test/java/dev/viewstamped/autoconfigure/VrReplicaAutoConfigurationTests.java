@@ -100,7 +100,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithoutSecretAndMemberElsewhereFails() {
+	void runWithRemoteMemberAndNoSecretFails() {
 		for (String members : List.of("vr.members=localhost:8080,192.0.2.7:8080",
 				"vr.join=localhost:1,192.0.2.7:8080")) {
 			this.webRunner.withPropertyValues(members)
@@ -136,7 +136,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void lifecycleStopsAfterTheWebServerHasAnsweredAndRunsWhileTestsPause() {
+	void lifecycleStopsAfterGracefulShutdownAndIsNotPauseable() {
 		this.plainRunner.run((context) -> {
 			GroupLifecycle lifecycle = context.getBean("vrServiceLifecycle", GroupLifecycle.class);
 			assertThat(lifecycle.getPhase()).isLessThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
@@ -167,7 +167,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runThatJoinsHasNoPlaceYetAndSaysWhatItWaitsFor(CapturedOutput output) {
+	void joiningReplicaHasNoMemberIdAndReportsWhatItIsWaitingFor(CapturedOutput output) {
 		this.webRunner.withPropertyValues("vr.join=localhost:1,localhost:2", "server.port=9004").run((context) -> {
 			VrNode node = context.getBean(VrNode.class);
 			Awaitility.await()
@@ -220,7 +220,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithoutHandlerSaysWhatIsMissing(CapturedOutput output) {
+	void runWithoutHandlerLogsHint(CapturedOutput output) {
 		ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(AUTO_CONFIGURATIONS);
 		runner.withBean(Reader.class).run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain("No bean has a method with @ReplicatedCommand");
@@ -233,7 +233,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithStateThatNoCheckpointHasFails() {
+	void runWithUnreplicatedHandlerStateFails() {
 		ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(AUTO_CONFIGURATIONS)
 			.withBean("sums", Forgetful.class);
 		runner.run((context) -> assertThat(context).getFailure()
@@ -252,7 +252,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithBadModeSaysWhichThereAre(CapturedOutput output) {
+	void runWithInvalidModeListsValidModes(CapturedOutput output) {
 		SpringApplication application = new SpringApplicationBuilder(Caller.class).web(WebApplicationType.NONE).build();
 		assertThatException().isThrownBy(() -> application.run("--vr.mode=clinet"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
@@ -262,7 +262,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithModeWhateverItsCase() {
+	void modeIsCaseInsensitive() {
 		this.webRunner.withPropertyValues("vr.mode=nonsense", "vr.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed());
 		this.plainRunner.withPropertyValues("vr.mode=Replica")
@@ -283,7 +283,7 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithConnectionDetailsOfTheApplicationTakesTheirMembers(CapturedOutput output) {
+	void runWithUserDefinedConnectionDetailsUsesTheirMembers(CapturedOutput output) {
 		this.webRunner.withBean(VrConnectionDetails.class, () -> () -> List.of("h:0", "h:0", "h:0"))
 			.withPropertyValues("vr.members=a:1", "vr.member-id=2", "server.port=0", "vr.transport.secret=hush")
 			.run((context) -> {

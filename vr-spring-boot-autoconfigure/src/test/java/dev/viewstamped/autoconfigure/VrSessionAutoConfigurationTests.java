@@ -35,7 +35,7 @@ class VrSessionAutoConfigurationTests {
 		.withBean(VrOperations.class, () -> mock(VrOperations.class));
 
 	@Test
-	void runKeepsSessionsInTheGroup() {
+	void runConfiguresReplicatedSessionRepository() {
 		this.contextRunner.withPropertyValues("spring.session.timeout=5m").run((context) -> {
 			assertThat(context).hasSingleBean(SessionRepositoryFilter.class)
 				.hasSingleBean(DelegatingFilterProxyRegistrationBean.class);
@@ -45,7 +45,7 @@ class VrSessionAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithBeansOfTheApplicationUsesThem() {
+	void runWithUserDefinedBeansUsesThem() {
 		this.contextRunner.withUserConfiguration(CustomConfiguration.class).run((context) -> {
 			ReplicatedSessionRepository repository = context.getBean(ReplicatedSessionRepository.class);
 			assertThat(repository.createSession().getId()).isEqualTo("an id");
@@ -54,14 +54,14 @@ class VrSessionAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithSessionsElsewhereBacksOff() {
+	void runWithAnotherSessionRepositoryBacksOff() {
 		this.contextRunner.withBean(MapSessionRepository.class, () -> new MapSessionRepository(Map.of()))
 			.run((context) -> assertThat(context).hasSingleBean(SessionRepository.class)
 				.doesNotHaveBean(SessionRepositoryFilter.class));
 	}
 
 	@Test
-	void runWithoutWhatItNeedsBacksOff() {
+	void runWithoutPrerequisitesBacksOff() {
 		this.contextRunner.withClassLoader(new FilteredClassLoader(SessionTimeout.class))
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(SessionRepository.class));
 		new WebApplicationContextRunner().withConfiguration(CONFIGURATIONS)

@@ -29,7 +29,7 @@ class VrWebSocketAutoConfigurationTests {
 	}
 
 	@Test
-	void tomcatThatHasChangedKeepsItsPlainConnector() {
+	void incompatibleTomcatKeepsDefaultProtocol() {
 		TomcatConfiguration.setProtocol(this.factory, () -> {
 			throw new NoSuchMethodError("planted");
 		});

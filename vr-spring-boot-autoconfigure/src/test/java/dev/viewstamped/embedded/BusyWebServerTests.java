@@ -32,17 +32,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class BusyWebServerTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int THREADS = 3;
 
 	@Test
-	void viewChangeNeedsNoThreadOfTheWebServer() {
+	void viewChangeNeedsNoWebServerThread() {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(BusyApplication.class)
 			.property("server.tomcat.threads.max", THREADS)
 			.property("server.tomcat.threads.min-spare", THREADS)
-			.property("vr.timing.request-timeout", PATIENCE)
-			.timeout(PATIENCE)
+			.property("vr.timing.request-timeout", TIMEOUT)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
 			int killed = cluster.primary();
@@ -64,7 +64,7 @@ class BusyWebServerTests {
 			caller.setDaemon(true);
 			caller.start();
 		}
-		Awaitility.await().atMost(PATIENCE).until(() -> servlet(cluster, memberId).held.getCount() == 0);
+		Awaitility.await().atMost(TIMEOUT).until(() -> servlet(cluster, memberId).held.getCount() == 0);
 	}
 
 	private static void call(String url) {

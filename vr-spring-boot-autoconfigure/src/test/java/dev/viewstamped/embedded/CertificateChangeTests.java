@@ -27,9 +27,9 @@ class CertificateChangeTests {
 	@Test
 	void memberRejoinsAfterCertificateAndAuthorityWereReplaced() throws Exception {
 		Path store = this.directory.resolve("links.p12");
-		KeyStores.make("old", store);
+		KeyStores.create("old", store);
 		Path next = this.directory.resolve("next.p12");
-		KeyStores.make("new", next);
+		KeyStores.create("new", next);
 		String bundle = "spring.ssl.bundle.jks.links.";
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(EmbeddedVrClusterTests.CounterApplication.class)
 			.properties(Map.of(bundle + "keystore.location", store.toUri(), bundle + "keystore.password",
@@ -47,7 +47,7 @@ class CertificateChangeTests {
 			cluster.kill(backup);
 			cluster.restart(backup);
 			cluster.awaitReady();
-			assertThat(cluster.replica(backup).getBean(VrNode.class).report().links())
+			assertThat(cluster.replica(backup).getBean(VrNode.class).report().connections())
 				.allMatch(ConnectionReport::connected);
 		}
 	}

@@ -52,7 +52,7 @@ class ChangedApplicationTests {
 	private static final int CHECKPOINT_INTERVAL = 20;
 
 	/** The pause between writes, which leaves CPU time for replicas that are starting. */
-	private static final long BREAK_NANOS = 5_000_000;
+	private static final long PAUSE_NANOS = 5_000_000;
 
 	/** Whether newly started replicas run the new release. */
 	private static volatile boolean upgraded;
@@ -63,39 +63,39 @@ class ChangedApplicationTests {
 	/** The results returned to callers on replicas of the old release. */
 	private final Map<String, String> paid = new ConcurrentHashMap<>();
 
-	private final List<Integer> oldCopies = new ArrayList<>();
+	private final List<Integer> oldReplicas = new ArrayList<>();
 
-	private final List<Integer> newCopies = new ArrayList<>();
+	private final List<Integer> newReplicas = new ArrayList<>();
 
 	private volatile boolean done;
 
 	@Test
-	void nothingIsLostThatNewCodeHasWritten() {
+	void rollingUpgradeLosesNoWrites() {
 		upgraded = false;
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(ShopApplication.class)
 			.property("vr.checkpoint.interval", CHECKPOINT_INTERVAL)
 			.timeout(Duration.ofSeconds(60))
 			.build()) {
 			cluster.start();
-			IntStream.range(0, cluster.size()).forEach(this.oldCopies::add);
+			IntStream.range(0, cluster.size()).forEach(this.oldReplicas::add);
 			List<CompletableFuture<Void>> writers = List.of(
-					CompletableFuture.runAsync(() -> write(cluster, this.oldCopies, this::pay)),
-					CompletableFuture.runAsync(() -> write(cluster, this.newCopies, this::ship)));
+					CompletableFuture.runAsync(() -> write(cluster, this.oldReplicas, this::pay)),
+					CompletableFuture.runAsync(() -> write(cluster, this.newReplicas, this::ship)));
 			upgraded = true;
-			for (int copy = 0; copy < cluster.size(); copy++) {
-				replace(cluster, copy, this.oldCopies);
+			for (int memberId = 0; memberId < cluster.size(); memberId++) {
+				replace(cluster, memberId, this.oldReplicas);
 				int before = this.shipped.size();
 				while (this.shipped.size() < before + 2) {
 					assertThat(writers).noneMatch(CompletableFuture::isDone);
-					LockSupport.parkNanos(BREAK_NANOS);
+					LockSupport.parkNanos(PAUSE_NANOS);
 				}
-				replace(cluster, copy, this.newCopies);
+				replace(cluster, memberId, this.newReplicas);
 			}
 			this.done = true;
 			writers.forEach(CompletableFuture::join);
 			assertThat(this.paid).isNotEmpty();
-			for (int copy = 0; copy < cluster.size(); copy++) {
-				assertThat(operations(cluster, copy).query(new NewShop.FindAll(), ReadOptions.linearizable()))
+			for (int memberId = 0; memberId < cluster.size(); memberId++) {
+				assertThat(operations(cluster, memberId).query(new NewShop.FindAll(), ReadOptions.linearizable()))
 					.containsAllEntriesOf(this.shipped)
 					.containsAllEntriesOf(this.paid);
 			}
@@ -107,15 +107,15 @@ class ChangedApplicationTests {
 	 * Kill a replica and restart it with the current release.
 	 * @param callers the list through which callers have reached the replica so far
 	 */
-	private void replace(EmbeddedVrCluster cluster, int copy, List<Integer> callers) {
+	private void replace(EmbeddedVrCluster cluster, int memberId, List<Integer> callers) {
 		synchronized (callers) {
-			callers.remove((Integer) copy);
+			callers.remove((Integer) memberId);
 		}
-		cluster.kill(copy);
-		cluster.restart(copy);
+		cluster.kill(memberId);
+		cluster.restart(memberId);
 		cluster.awaitReady();
-		synchronized (this.newCopies) {
-			this.newCopies.add(copy);
+		synchronized (this.newReplicas) {
+			this.newReplicas.add(memberId);
 		}
 	}
 
@@ -123,15 +123,15 @@ class ChangedApplicationTests {
 	 * Keep writing through the given replicas in turn until the test is done. The list
 	 * may be empty at times.
 	 */
-	private void write(EmbeddedVrCluster cluster, List<Integer> copies, Writer writer) {
+	private void write(EmbeddedVrCluster cluster, List<Integer> memberIds, Writer writer) {
 		for (int i = 0; !this.done; i++) {
-			Integer copy;
-			synchronized (copies) {
-				copy = copies.isEmpty() ? null : copies.get(i % copies.size());
+			Integer memberId;
+			synchronized (memberIds) {
+				memberId = memberIds.isEmpty() ? null : memberIds.get(i % memberIds.size());
 			}
-			if (copy != null) {
+			if (memberId != null) {
 				try {
-					writer.write(operations(cluster, copy), i);
+					writer.write(operations(cluster, memberId), i);
 				}
 				catch (ReplicaUnavailableException | CommandOutcomeUnknownException ex) {
 					// This replica is being restarted, and the write was not acknowledged
@@ -140,7 +140,7 @@ class ChangedApplicationTests {
 					assertThat(ex.isRetryable()).as(ex.toString()).isTrue();
 				}
 			}
-			LockSupport.parkNanos(BREAK_NANOS);
+			LockSupport.parkNanos(PAUSE_NANOS);
 		}
 	}
 
@@ -162,20 +162,21 @@ class ChangedApplicationTests {
 		String id = "new-" + number;
 		operations.execute(new NewShop.Order(id, number, "a gift"));
 		operations.execute(new NewShop.Pay(id));
-		String told = operations.execute(new NewShop.Ship(id));
-		assertThat(told).endsWith("a gift, SHIPPED");
-		this.shipped.put(id, told);
+		String result = operations.execute(new NewShop.Ship(id));
+		assertThat(result).endsWith("a gift, SHIPPED");
+		this.shipped.put(id, result);
 	}
 
 	private static Set<Digest> digests(EmbeddedVrCluster cluster) {
 		return IntStream.range(0, cluster.size())
-			.mapToObj((copy) -> Objects.requireNonNull(cluster.replica(copy).getBean(VrNode.class).report().replica()))
-			.map((replica) -> Objects.requireNonNull(replica.figures().checkpoints().digest()))
+			.mapToObj((memberId) -> Objects
+				.requireNonNull(cluster.replica(memberId).getBean(VrNode.class).report().replica()))
+			.map((replica) -> Objects.requireNonNull(replica.statistics().checkpoints().digest()))
 			.collect(Collectors.toSet());
 	}
 
-	private static VrOperations operations(EmbeddedVrCluster cluster, int copy) {
-		return cluster.replica(copy).getBean(VrOperations.class);
+	private static VrOperations operations(EmbeddedVrCluster cluster, int memberId) {
+		return cluster.replica(memberId).getBean(VrOperations.class);
 	}
 
 	@FunctionalInterface

@@ -45,19 +45,19 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @ExtendWith(OutputCaptureExtension.class)
 class DurableGroupTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	@TempDir
 	private Path directory;
 
 	@Test
-	void groupThatWasStoppedAsAWholeGoesOnFromItsDisks(CapturedOutput output) {
+	void groupResumesFromDiskAfterFullShutdown(CapturedOutput output) {
 		try (EmbeddedVrCluster cluster = cluster()) {
 			cluster.start();
 			for (int i = 0; i < 300; i++) {
 				operations(cluster, i % 3).execute(new Put("k" + i % 50, "v" + i));
 			}
-			Awaitility.await().atMost(PATIENCE).until(() -> storage(cluster).syncCount() > 0);
+			Awaitility.await().atMost(TIMEOUT).until(() -> storage(cluster).syncCount() > 0);
 			assertThat(storage(cluster).location()).isEqualTo(this.directory.resolve("member-1").toString());
 			assertThat(output)
 				.contains("keeps its state on disk in " + this.directory.resolve("member-1") + ". The data survives");
@@ -92,7 +92,7 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void directoryOfAnotherReplicaEndsTheStart(CapturedOutput output) throws Exception {
+	void directoryOfAnotherReplicaFailsStartup(CapturedOutput output) throws Exception {
 		try (EmbeddedVrCluster first = cluster(); EmbeddedVrCluster second = cluster()) {
 			first.start();
 			assertThatException().isThrownBy(second::start).withRootCauseInstanceOf(StorageException.class);
@@ -111,7 +111,7 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void directoryThatCannotBeCreatedEndsTheStart(CapturedOutput output) throws Exception {
+	void directoryThatCannotBeCreatedFailsStartup(CapturedOutput output) throws Exception {
 		Path file = Files.createFile(this.directory.resolve("file"));
 		try (EmbeddedVrCluster cluster = builder().property("vr.storage.directory", file.toString()).build()) {
 			assertThatException().isThrownBy(cluster::start).withRootCauseInstanceOf(IOException.class);
@@ -131,7 +131,7 @@ class DurableGroupTests {
 			.property("vr.storage.mode", "durable")
 			.property("vr.storage.directory", this.directory.toString())
 			.property("vr.checkpoint.interval", 50)
-			.timeout(PATIENCE);
+			.timeout(TIMEOUT);
 	}
 
 	private static StorageReport storage(EmbeddedVrCluster cluster) {

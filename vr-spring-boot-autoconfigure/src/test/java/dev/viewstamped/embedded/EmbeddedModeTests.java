@@ -107,7 +107,7 @@ class EmbeddedModeTests {
 	}
 
 	@Test
-	void addressOfTheApplicationGivesWayToThatOfEachMember() throws IOException {
+	void configuredAddressIsOverriddenForEachMember() throws IOException {
 		int port = freePorts();
 		try (ConfigurableApplicationContext context = application().run("--server.port=" + port,
 				"--vr.address=elsewhere:1")) {
@@ -117,7 +117,7 @@ class EmbeddedModeTests {
 	}
 
 	@Test
-	void siblingsHaveManagementPortsOfTheirOwn() {
+	void siblingsHaveTheirOwnManagementPorts() {
 		try (ConfigurableApplicationContext context = application().run("--management.server.port=9100")) {
 			assertThat(members(context))
 				.extracting((member) -> member.getEnvironment().getProperty("management.server.port"))
@@ -152,7 +152,7 @@ class EmbeddedModeTests {
 	}
 
 	@Test
-	void portInUseFailsTheWholeStartWithOneAnalysis(CapturedOutput output) throws IOException {
+	void portInUseFailsStartupWithSingleFailureAnalysis(CapturedOutput output) throws IOException {
 		int port = freePorts();
 		try (ServerSocket taken = new ServerSocket()) {
 			taken.bind(new InetSocketAddress((InetAddress) null, port + 1));

@@ -46,15 +46,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class EmbeddedVrClusterTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int WRITERS = 4;
 
 	@Test
-	void killedPrimaryLosesNoAcknowledgedWriteAndComesBackWithAllOfThem() throws Exception {
+	void killedPrimaryRecoversAllAcknowledgedWrites() throws Exception {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CounterApplication.class)
 			.property("management.endpoints.web.exposure.include", "*")
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
 			int killed = cluster.primary();
@@ -67,15 +67,16 @@ class EmbeddedVrClusterTests {
 			assertThat(cluster.primary()).isNotEqualTo(killed);
 			cluster.restart(killed);
 			Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(report(cluster, killed).status()).isEqualTo(Status.NORMAL));
 			writers.awaitAcknowledged(writers.acknowledged() + 100);
 			Map<String, Long> acknowledged = writers.stop();
-			awaitEqualCopies(cluster);
-			Map<String, Long> copy = copy(cluster, killed);
-			assertThat(copy).containsAllEntriesOf(acknowledged);
-			assertThat(others(killed)).allSatisfy((memberId) -> assertThat(copy(cluster, memberId)).isEqualTo(copy));
-			assertThat(copy.values()).as("each write was executed once").doesNotHaveDuplicates();
+			awaitConvergence(cluster);
+			Map<String, Long> localState = localState(cluster, killed);
+			assertThat(localState).containsAllEntriesOf(acknowledged);
+			assertThat(others(killed))
+				.allSatisfy((memberId) -> assertThat(localState(cluster, memberId)).isEqualTo(localState));
+			assertThat(localState.values()).as("each write was executed once").doesNotHaveDuplicates();
 			assertThat(get(cluster, killed, "/actuator/vr")).contains("\"status\":\"normal\"");
 			assertThat(get(cluster, killed, "/actuator/health")).contains("\"status\":\"UP\"");
 			assertThat(get(cluster, killed, "/actuator/metrics/vr.view")).contains("\"name\":\"vr.view\"");
@@ -83,10 +84,10 @@ class EmbeddedVrClusterTests {
 	}
 
 	@Test
-	void writeAtOneMemberIsReadAtTheOthersAtOnce() {
+	void writeIsImmediatelyVisibleOnAllMembers() {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CounterApplication.class)
 			.property("vr.address", "elsewhere:1")
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
 			for (int writer = 0; writer < cluster.size(); writer++) {
@@ -115,16 +116,16 @@ class EmbeddedVrClusterTests {
 		return Objects.requireNonNull(report);
 	}
 
-	private static Map<String, Long> copy(EmbeddedVrCluster cluster, int memberId) {
+	private static Map<String, Long> localState(EmbeddedVrCluster cluster, int memberId) {
 		return operations(cluster, memberId).query(new ReadAll(), ReadOptions.stale());
 	}
 
-	private static void awaitEqualCopies(EmbeddedVrCluster cluster) {
+	private static void awaitConvergence(EmbeddedVrCluster cluster) {
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> List.of(0, 1, 2)
 				.stream()
-				.map((memberId) -> report(cluster, memberId).executedNumber())
+				.map((memberId) -> report(cluster, memberId).appliedNumber())
 				.distinct()
 				.count() == 1);
 	}
@@ -177,13 +178,13 @@ class EmbeddedVrClusterTests {
 		}
 
 		void awaitAcknowledged(int count) {
-			Awaitility.await().atMost(PATIENCE).until(() -> acknowledged() >= count);
+			Awaitility.await().atMost(TIMEOUT).until(() -> acknowledged() >= count);
 		}
 
 		Map<String, Long> stop() throws Exception {
 			this.stopped.set(true);
 			for (Future<?> writer : this.running) {
-				writer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+				writer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}
 			this.executor.shutdown();
 			return new TreeMap<>(this.acknowledged);

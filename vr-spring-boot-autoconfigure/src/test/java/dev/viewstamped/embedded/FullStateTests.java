@@ -45,7 +45,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class FullStateTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int VALUE_LENGTH = 10_000;
 
@@ -54,7 +54,7 @@ class FullStateTests {
 		long token;
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Archive.class)
 			.property("vr.limits.state-size", "1MB")
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
 			VrOperations vr = cluster.replica(1).getBean(VrOperations.class);
@@ -66,18 +66,18 @@ class FullStateTests {
 			cluster.awaitReady();
 			ConfigurableApplicationContext recovered = cluster.replica(0);
 			assertThat(recovered.getBean(VrOperations.class).query(new Count())).isEqualTo(104);
-			await().atMost(PATIENCE).untilAsserted(() -> assertReportsAFullState(recovered));
+			await().atMost(TIMEOUT).untilAsserted(() -> assertReportsAFullState(recovered));
 			assertThat(output).contains("The replicated state is at",
 					"Once the quota is reached, commands that grow the state are rejected");
 			token = nextToken(cluster);
 
 			vr.execute(new Remove(0));
 			vr.execute(new Remove(1));
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.until(() -> cluster.replica(cluster.primary()).getBean(Archive.class).announced.contains(1));
 			vr.execute(new Store(1000));
 		}
-		try (EmbeddedVrCluster next = EmbeddedVrCluster.of(Archive.class).size(1).timeout(PATIENCE).build()) {
+		try (EmbeddedVrCluster next = EmbeddedVrCluster.of(Archive.class).size(1).timeout(TIMEOUT).build()) {
 			next.start();
 			assertThat(nextToken(next)).isGreaterThan(token).isLessThan(1L << 53);
 		}

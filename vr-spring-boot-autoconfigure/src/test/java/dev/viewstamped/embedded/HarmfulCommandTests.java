@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class HarmfulCommandTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static EmbeddedVrCluster cluster;
 
@@ -51,7 +51,7 @@ class HarmfulCommandTests {
 		cluster = EmbeddedVrCluster.of(HarmfulApplication.class)
 			.property("vr.limits.command-time", "300ms")
 			.property("vr.timing.request-timeout", "30s")
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build();
 		cluster.start();
 	}
@@ -63,25 +63,25 @@ class HarmfulCommandTests {
 
 	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ALLOCATE")
-	void othersGoOnAndThePrimaryStays(Harm harm, CapturedOutput output) {
+	void otherCommandsSucceedWithoutFailover(Harm harm, CapturedOutput output) {
 		int primary = cluster.primary();
 		int other = (primary + 1) % cluster.size();
 		int before = operations(other).execute(new Count());
 		CompletableFuture<?> harmful = operations(other).submit(new Harmful(harm)).toCompletableFuture();
 		assertThat(operations(other).execute(new Count())).isEqualTo(before + 1);
-		assertThat(harmful).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(CommandFailedException.class);
+		assertThat(harmful).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(CommandFailedException.class);
 		assertThat(cluster.primary()).isEqualTo(primary);
 		assertThat(output).contains("command 'Harmful'");
 	}
 
 	@Test
-	void processThatHasRunOutOfMemoryGivesItsRoleAwayAndIsToBeRestarted() {
+	void primaryThatRunsOutOfMemoryStepsDownAndReportsBrokenLiveness() {
 		int primary = cluster.primary();
 		int other = (primary + 1) % cluster.size();
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> operations(other).execute(new Harmful(Harm.ALLOCATE)))
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("out-of-memory"));
-		Awaitility.await().atMost(PATIENCE).until(() -> cluster.primary() != primary);
+		Awaitility.await().atMost(TIMEOUT).until(() -> cluster.primary() != primary);
 		assertThat(liveness(primary)).isEqualTo(LivenessState.BROKEN);
 		assertThat(liveness(other)).isEqualTo(LivenessState.CORRECT);
 		assertThat(operations(other).execute(new Count())).isPositive();
@@ -91,7 +91,7 @@ class HarmfulCommandTests {
 	 * The handler runs on the replica's own thread, so the replica cannot monitor it.
 	 */
 	@Test
-	void kindThatWasQuickAndHangsIsInterrupted(CapturedOutput output) {
+	void previouslyFastHandlerThatHangsIsInterrupted(CapturedOutput output) {
 		for (int i = 0; i < 200; i++) {
 			operations(0).execute(new Wait(false));
 		}

@@ -45,7 +45,7 @@ class NewCommandTests {
 	private static volatile String release = "1.9";
 
 	@Test
-	void callersOfTheFirstNewCopyNoticeNothing() {
+	void newCommandWorksOnFirstUpgradedReplica() {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CounterApplication.class)
 			.property("vr.timing.request-timeout", "30s")
 			.timeout(Duration.ofSeconds(60))
@@ -57,14 +57,14 @@ class NewCommandTests {
 				.satisfies(
 						(ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.UNKNOWN_COMMAND));
 			release = NEW;
-			int copy = (cluster.primary() + 1) % cluster.size();
-			cluster.kill(copy);
-			cluster.restart(copy);
-			assertThat(operations(cluster, copy).execute(new Twice())).isEqualTo(2);
-			assertThat(operations(cluster, copy).query(new Half(), ReadOptions.linearizable())).isEqualTo(1);
-			assertThat(operations(cluster, (copy + 1) % cluster.size()).execute(new Add(1))).isEqualTo(3);
+			int memberId = (cluster.primary() + 1) % cluster.size();
+			cluster.kill(memberId);
+			cluster.restart(memberId);
+			assertThat(operations(cluster, memberId).execute(new Twice())).isEqualTo(2);
+			assertThat(operations(cluster, memberId).query(new Half(), ReadOptions.linearizable())).isEqualTo(1);
+			assertThat(operations(cluster, (memberId + 1) % cluster.size()).execute(new Add(1))).isEqualTo(3);
 			cluster.awaitReady();
-			assertNeedsNoUpgrade(cluster.replica(copy).getBean(VrNode.class));
+			assertNeedsNoUpgrade(cluster.replica(memberId).getBean(VrNode.class));
 		}
 	}
 
@@ -79,8 +79,8 @@ class NewCommandTests {
 		return Objects.requireNonNull(node.report().replica()).membership().versions();
 	}
 
-	private static VrOperations operations(EmbeddedVrCluster cluster, int copy) {
-		return cluster.replica(copy).getBean(VrOperations.class);
+	private static VrOperations operations(EmbeddedVrCluster cluster, int memberId) {
+		return cluster.replica(memberId).getBean(VrOperations.class);
 	}
 
 	record Add(int count) implements Command<Integer> {

@@ -52,17 +52,16 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @ExtendWith(OutputCaptureExtension.class)
 class RepairTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-	private static final int WRONG = 2;
+	private static final int FAULTY_MEMBER = 2;
 
 	@TempDir
 	private Path directory;
 
 	@ParameterizedTest
 	@ValueSource(strings = { "memory", "durable" })
-	void memberThatHasDivergedStopsAndIsRepairedOnTheOperatorsWord(String mode, CapturedOutput output)
-			throws Exception {
+	void divergedMemberStopsAndIsRepairedOnRequest(String mode, CapturedOutput output) throws Exception {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(FaultyApplication.class)
 			.property("vr.storage.mode", mode)
 			.property("vr.storage.directory", this.directory.toString())
@@ -70,33 +69,34 @@ class RepairTests {
 			.property("management.endpoints.web.exposure.include", "*")
 			.property("management.endpoint.vr.access", "unrestricted")
 			.property("management.endpoint.health.show-details", "always")
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
-			Awaitility.await().atMost(PATIENCE).until(() -> {
+			Awaitility.await().atMost(TIMEOUT).until(() -> {
 				operations(cluster, 0).execute(new Stamp());
-				return report(cluster, WRONG).status() == Status.STOPPED;
+				return report(cluster, FAULTY_MEMBER).status() == Status.STOPPED;
 			});
 			GroupCondition condition = Objects
-				.requireNonNull(cluster.replica(WRONG).getBean(VrNode.class).report().condition());
+				.requireNonNull(cluster.replica(FAULTY_MEMBER).getBean(VrNode.class).report().condition());
 			assertThat(condition.code()).isEqualTo(Code.DIVERGED);
 			assertThat(condition.message()).containsPattern("after op \\d+ has digest [0-9a-f]{64}")
 				.contains("POST /actuator/vr/repair");
 			HttpResponse<String> health = send(cluster, "GET", "/actuator/health/vr");
 			assertThat(health.statusCode()).isEqualTo(503);
 			assertThat(health.body()).contains("\"status\":\"DOWN\"").contains(condition.message());
-			assertThat(report(cluster, WRONG).figures().checkpoints().divergences()).isPositive();
-			assertThatException().isThrownBy(() -> operations(cluster, WRONG).execute(new Stamp()));
+			assertThat(report(cluster, FAULTY_MEMBER).statistics().checkpoints().divergences()).isPositive();
+			assertThatException().isThrownBy(() -> operations(cluster, FAULTY_MEMBER).execute(new Stamp()));
 			operations(cluster, 1).execute(new Stamp());
 
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(202);
 			cluster.awaitReady();
 			long latest = operations(cluster, 0).execute(new Stamp());
-			assertThat(operations(cluster, WRONG).query(new Latest(), ReadOptions.linearizable())).isEqualTo(latest);
+			assertThat(operations(cluster, FAULTY_MEMBER).query(new Latest(), ReadOptions.linearizable()))
+				.isEqualTo(latest);
 			Awaitility.await()
-				.atMost(PATIENCE)
-				.until(() -> operations(cluster, WRONG).query(new Latest(), ReadOptions.stale()) == latest);
-			assertThat(cluster.replica(WRONG).getBean(VrNode.class).report().condition()).isNull();
+				.atMost(TIMEOUT)
+				.until(() -> operations(cluster, FAULTY_MEMBER).query(new Latest(), ReadOptions.stale()) == latest);
+			assertThat(cluster.replica(FAULTY_MEMBER).getBean(VrNode.class).report().condition()).isNull();
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(409);
 			assertThat(output).contains("Member 2 of group 'vr' is being repaired: it discards its state up to op ");
 		}
@@ -112,7 +112,7 @@ class RepairTests {
 
 	private static HttpResponse<String> send(EmbeddedVrCluster cluster, String method, String path) throws Exception {
 		return HttpClient.newHttpClient()
-			.send(HttpRequest.newBuilder(URI.create(cluster.baseUrl(WRONG) + path))
+			.send(HttpRequest.newBuilder(URI.create(cluster.baseUrl(FAULTY_MEMBER) + path))
 				.method(method, HttpRequest.BodyPublishers.noBody())
 				.build(), HttpResponse.BodyHandlers.ofString());
 	}
@@ -139,7 +139,7 @@ class RepairTests {
 		}
 
 		@Override
-		public void changed(Change<String, Long> change) {
+		public void onChange(Change<String, Long> change) {
 			if (!this.corrupted) {
 				this.corrupted = true;
 				this.applied.map("faulty").put(new byte[1], new byte[1]);
@@ -147,7 +147,7 @@ class RepairTests {
 		}
 
 		@Override
-		public void restored() {
+		public void onRestore() {
 		}
 
 	}
@@ -182,7 +182,7 @@ class RepairTests {
 		@Bean
 		Stamps stamps(ReplicatedState state, ReplicaGroup group, @Value("${vr.member-id}") int memberId) {
 			Stamps stamps = new Stamps(state);
-			if (memberId == WRONG) {
+			if (memberId == FAULTY_MEMBER) {
 				group.service().changes().listen(stamps.stamps, new FaultyMemory(group.service()));
 			}
 			return stamps;

@@ -40,12 +40,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(180)
 class RollingReleaseTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int WRITERS = 3;
 
 	/** The pause between writes, which leaves CPU time for replicas that are starting. */
-	private static final long BREAK_NANOS = 5_000_000;
+	private static final long PAUSE_NANOS = 5_000_000;
 
 	private static final String OLD = "old";
 
@@ -68,13 +68,13 @@ class RollingReleaseTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "memory", "durable" })
-	void whatWasAcknowledgedIsAsItWasAfterEachRelease(String mode) {
+	void acknowledgedWritesAreUnchangedAfterUpgradeAndRollback(String mode) {
 		release = OLD;
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(NamesApplication.class)
 			.property("vr.storage.mode", mode)
 			.property("vr.storage.directory", this.directory.toString())
 			.property("vr.checkpoint.interval", 20)
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
 			List<CompletableFuture<Void>> writers = IntStream.range(0, WRITERS)
@@ -85,8 +85,8 @@ class RollingReleaseTests {
 			this.done = true;
 			writers.forEach(CompletableFuture::join);
 			assertThat(this.acknowledged).hasSizeGreaterThan(WRITERS).containsValues("OLD ", "new");
-			for (int copy = 0; copy < cluster.size(); copy++) {
-				assertThat(operations(cluster, copy).query(new FindAll(), ReadOptions.linearizable()))
+			for (int memberId = 0; memberId < cluster.size(); memberId++) {
+				assertThat(operations(cluster, memberId).query(new FindAll(), ReadOptions.linearizable()))
 					.containsAllEntriesOf(this.acknowledged);
 			}
 		}
@@ -94,15 +94,15 @@ class RollingReleaseTests {
 
 	private void deploy(EmbeddedVrCluster cluster, String next) {
 		release = next;
-		for (int copy = 0; copy < cluster.size(); copy++) {
-			this.inService = (copy + 1) % cluster.size();
-			cluster.kill(copy);
-			cluster.restart(copy);
+		for (int memberId = 0; memberId < cluster.size(); memberId++) {
+			this.inService = (memberId + 1) % cluster.size();
+			cluster.kill(memberId);
+			cluster.restart(memberId);
 			cluster.awaitReady();
 		}
 		int before = this.written.get();
 		while (this.written.get() < before + WRITERS) {
-			LockSupport.parkNanos(BREAK_NANOS);
+			LockSupport.parkNanos(PAUSE_NANOS);
 		}
 		String value = operations(cluster, 0).execute(new Put("last " + next, next + " "));
 		assertThat(value).isEqualTo(next.equals(OLD) ? "OLD " : "new");
@@ -118,16 +118,16 @@ class RollingReleaseTests {
 			catch (VrException ex) {
 				// This replica is being restarted, so the call may fail
 			}
-			LockSupport.parkNanos(BREAK_NANOS);
+			LockSupport.parkNanos(PAUSE_NANOS);
 		}
 	}
 
-	private static String find(EmbeddedVrCluster cluster, int copy, String key) {
-		return operations(cluster, copy).query(new Find(key), ReadOptions.linearizable());
+	private static String find(EmbeddedVrCluster cluster, int memberId, String key) {
+		return operations(cluster, memberId).query(new Find(key), ReadOptions.linearizable());
 	}
 
-	private static VrOperations operations(EmbeddedVrCluster cluster, int copy) {
-		return cluster.replica(copy).getBean(VrOperations.class);
+	private static VrOperations operations(EmbeddedVrCluster cluster, int memberId) {
+		return cluster.replica(memberId).getBean(VrOperations.class);
 	}
 
 	record Put(String key, String value) implements Command<String> {

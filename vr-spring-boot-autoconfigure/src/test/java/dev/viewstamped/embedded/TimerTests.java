@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(180)
 class TimerTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int TIMERS = 200;
 
@@ -43,22 +43,22 @@ class TimerTests {
 	private Path directory;
 
 	@Test
-	void timersRunOnceInOrderOverACrashOfThePrimaryAndAStopOfAll() {
+	void timersFireOnceInOrderAcrossFailoverAndFullRestart() {
 		List<Integer> all = IntStream.range(0, TIMERS).boxed().toList();
 		try (EmbeddedVrCluster cluster = cluster()) {
 			cluster.start();
 			UUID cancelled = operations(cluster).execute(new Schedule(0, 1, Duration.ofHours(1))).get(0);
 			operations(cluster).execute(new Schedule(0, TIMERS, Duration.ofMillis(5)));
 			assertThat(operations(cluster).execute(new Cancel(cancelled))).isTrue();
-			Awaitility.await().atMost(PATIENCE).until(() -> !fired(cluster).isEmpty());
+			Awaitility.await().atMost(TIMEOUT).until(() -> !fired(cluster).isEmpty());
 			cluster.kill(cluster.primary());
-			Awaitility.await().atMost(PATIENCE).until(() -> fired(cluster).size() >= TIMERS);
+			Awaitility.await().atMost(TIMEOUT).until(() -> fired(cluster).size() >= TIMERS);
 			assertThat(fired(cluster)).isEqualTo(all);
 			operations(cluster).execute(new Schedule(TIMERS, 2 * TIMERS, Duration.ofMillis(10)));
 		}
 		try (EmbeddedVrCluster cluster = cluster()) {
 			cluster.start();
-			Awaitility.await().atMost(PATIENCE).until(() -> fired(cluster).size() >= 2 * TIMERS);
+			Awaitility.await().atMost(TIMEOUT).until(() -> fired(cluster).size() >= 2 * TIMERS);
 			assertThat(fired(cluster)).isEqualTo(IntStream.range(0, 2 * TIMERS).boxed().toList());
 		}
 	}
@@ -67,7 +67,7 @@ class TimerTests {
 		return EmbeddedVrCluster.of(BellApplication.class)
 			.property("vr.storage.mode", "durable")
 			.property("vr.storage.directory", this.directory.toString())
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build();
 	}
 

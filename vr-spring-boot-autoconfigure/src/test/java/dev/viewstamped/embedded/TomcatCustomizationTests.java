@@ -87,7 +87,7 @@ class TomcatCustomizationTests {
 	 * Drain the HTTP connections, and return the port, or -1 if it is closed.
 	 */
 	private static int portAfterDrain(ApplicationContext replica) {
-		replica.getBean(ConnectionDrain.class).end();
+		replica.getBean(ConnectionDrain.class).finish();
 		return connector(replica).getLocalPort();
 	}
 

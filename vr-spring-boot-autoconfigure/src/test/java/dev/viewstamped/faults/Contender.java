@@ -40,9 +40,9 @@ record Contender(ReplicatedLocks locks, int number, int port, int process, int t
 			socket.setTcpNoDelay(true);
 			while (true) {
 				String name = "lock-" + ThreadLocalRandom.current().nextInt(this.number);
-				long asked = System.nanoTime();
+				long requestedAt = System.nanoTime();
 				try (HeldLock lock = this.locks.lock(name)) {
-					use(lock, asked, in, out);
+					use(lock, requestedAt, in, out);
 				}
 				catch (RuntimeException ex) {
 					logger.warn("No lock '" + name + "'", ex);
@@ -57,12 +57,12 @@ record Contender(ReplicatedLocks locks, int number, int port, int process, int t
 		}
 	}
 
-	private void use(HeldLock lock, long asked, BufferedReader in, PrintWriter out) throws IOException {
+	private void use(HeldLock lock, long requestedAt, BufferedReader in, PrintWriter out) throws IOException {
 		long from = System.nanoTime();
 		if (!lock.isHeld()) {
 			return;
 		}
-		out.printf("read %s %d %d %d %d %d%n", lock.name(), lock.fencingToken(), this.process, this.thread, asked,
+		out.printf("read %s %d %d %d %d %d%n", lock.name(), lock.fencingToken(), this.process, this.thread, requestedAt,
 				from);
 		String counter = in.readLine();
 		LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(LONGEST_USE_NANOS));

@@ -32,11 +32,11 @@ class ContendingApplication {
 
 	@Bean
 	@ConditionalOnProperty("threads")
-	ApplicationRunner contenders(ReplicatedLocks locks, @Value("${threads}") int threads, @Value("${locks}") int number,
-			@Value("${resource}") int resource, @Value("${name}") int process) {
+	ApplicationRunner contenders(ReplicatedLocks locks, @Value("${threads}") int threads,
+			@Value("${locks}") int lockCount, @Value("${resource}") int resource, @Value("${name}") int process) {
 		return (args) -> {
 			for (int i = 0; i < threads; i++) {
-				new Thread(new Contender(locks, number, resource, process, i), "contender-" + i).start();
+				new Thread(new Contender(locks, lockCount, resource, process, i), "contender-" + i).start();
 			}
 		};
 	}

@@ -65,7 +65,7 @@ final class GuardedResource implements AutoCloseable {
 	}
 
 	private void serve(Socket client) {
-		int reading = -1;
+		int holdIndex = -1;
 		try (client;
 				BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream()));
 				PrintWriter out = new PrintWriter(client.getOutputStream(), true)) {
@@ -75,11 +75,11 @@ final class GuardedResource implements AutoCloseable {
 					Hold hold = new Hold(words[1], Long.parseLong(words[2]), Integer.parseInt(words[3]),
 							Integer.parseInt(words[4]), Long.parseLong(words[5]), Long.parseLong(words[6]),
 							Long.parseLong(words[6]));
-					reading = begin(hold);
+					holdIndex = recordHold(hold);
 					out.println(read(hold));
 				}
 				else {
-					out.println(write(reading, Long.parseLong(words[3]), Long.parseLong(words[4])));
+					out.println(write(holdIndex, Long.parseLong(words[3]), Long.parseLong(words[4])));
 				}
 			}
 		}
@@ -88,7 +88,7 @@ final class GuardedResource implements AutoCloseable {
 		}
 	}
 
-	private synchronized int begin(Hold hold) {
+	private synchronized int recordHold(Hold hold) {
 		this.latest.put("%d-%d".formatted(hold.process(), hold.thread()), hold.from());
 		this.holds.add(hold);
 		return this.holds.size() - 1;
@@ -96,19 +96,19 @@ final class GuardedResource implements AutoCloseable {
 
 	private synchronized String read(Hold hold) {
 		Counter counter = this.counters.computeIfAbsent(hold.lock(), (name) -> new Counter());
-		if (hold.number() < counter.number) {
+		if (hold.number() < counter.highestToken) {
 			this.refused++;
 			return REFUSED;
 		}
-		counter.number = hold.number();
+		counter.highestToken = hold.number();
 		return Long.toString(counter.value);
 	}
 
-	private synchronized String write(int reading, long value, long until) {
-		Hold hold = this.holds.get(reading).until(until);
-		this.holds.set(reading, hold);
+	private synchronized String write(int holdIndex, long value, long until) {
+		Hold hold = this.holds.get(holdIndex).until(until);
+		this.holds.set(holdIndex, hold);
 		Counter counter = this.counters.computeIfAbsent(hold.lock(), (name) -> new Counter());
-		if (hold.number() < counter.number) {
+		if (hold.number() < counter.highestToken) {
 			this.refused++;
 			return REFUSED;
 		}
@@ -157,7 +157,7 @@ final class GuardedResource implements AutoCloseable {
 
 	private static final class Counter {
 
-		private long number;
+		private long highestToken;
 
 		private long value;
 

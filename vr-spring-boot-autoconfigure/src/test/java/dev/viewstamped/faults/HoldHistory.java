@@ -42,15 +42,15 @@ record HoldHistory(List<Hold> holds, List<Fault> faults) {
 	 * Return the longest time that a thread waited for a lock that had no holder. The
 	 * time is measured from the most recent fault, because the faulty process may have
 	 * held the lock.
-	 * @param begin the time by which all processes had started; earlier requests are
+	 * @param startNanos the time by which all processes had started; earlier requests are
 	 * ignored
 	 */
-	Idle longestIdle(long begin) {
+	Idle longestIdle(long startNanos) {
 		return byLock().values()
 			.stream()
 			.flatMap((ordered) -> IntStream.range(1, ordered.size())
 				.mapToObj((i) -> idle(ordered.get(i - 1), ordered.get(i))))
-			.filter((idle) -> idle.next().asked() >= begin)
+			.filter((idle) -> idle.next().asked() >= startNanos)
 			.max(Comparator.comparingLong(Idle::nanos))
 			.orElseThrow();
 	}

@@ -27,11 +27,11 @@ final class LocalGroup implements AutoCloseable {
 
 	private final List<String> arguments;
 
-	private final Links links;
+	private final TcpRelay relay;
 
 	private final List<LocalProcess> processes = new CopyOnWriteArrayList<>();
 
-	private final Thread end = new Thread(this::kill);
+	private final Thread shutdownHook = new Thread(this::kill);
 
 	/**
 	 * Start a group.
@@ -46,8 +46,8 @@ final class LocalGroup implements AutoCloseable {
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
 		this.arguments = List.of(arguments);
-		Runtime.getRuntime().addShutdownHook(this.end);
-		this.links = new Links(size, IntStream.range(0, MEMBERS).mapToObj((id) -> PORT + id).toList());
+		Runtime.getRuntime().addShutdownHook(this.shutdownHook);
+		this.relay = new TcpRelay(size, IntStream.range(0, MEMBERS).mapToObj((id) -> PORT + id).toList());
 		for (int id = 0; id < size; id++) {
 			this.processes.add(launch(id));
 		}
@@ -62,7 +62,7 @@ final class LocalGroup implements AutoCloseable {
 		all.add("--server.port=" + (PORT + id));
 		all.add((id < MEMBERS) ? "--vr.member-id=" + id : "--vr.mode=client");
 		all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
-		return new LocalProcess(this.program, "process-" + id, Links.localhost(id),
+		return new LocalProcess(this.program, "process-" + id, TcpRelay.localhost(id),
 				this.folder.resolve("process-" + id + ".log"), all);
 	}
 
@@ -86,8 +86,8 @@ final class LocalGroup implements AutoCloseable {
 		return this.folder;
 	}
 
-	Links links() {
-		return this.links;
+	TcpRelay relay() {
+		return this.relay;
 	}
 
 	int size() {
@@ -116,8 +116,8 @@ final class LocalGroup implements AutoCloseable {
 	@Override
 	public void close() {
 		kill();
-		this.links.close();
-		Runtime.getRuntime().removeShutdownHook(this.end);
+		this.relay.close();
+		Runtime.getRuntime().removeShutdownHook(this.shutdownHook);
 	}
 
 }

@@ -38,7 +38,7 @@ class LockVerification {
 	private static final Duration LEASE = Duration.ofSeconds(3);
 
 	/** A thread that waits longer than this for a lock is considered starved. */
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	private final List<Fault> faults = new ArrayList<>();
 
@@ -50,31 +50,33 @@ class LockVerification {
 						"--threads=" + THREADS, "--locks=" + LOCKS, "--resource=" + resource.port(),
 						"--vr.locks.lease=" + LEASE)) {
 			awaitAll(group, resource);
-			long begin = System.nanoTime();
-			long end = begin + TIME.toNanos();
-			for (List<Trouble> deck = new ArrayList<>(); System.nanoTime() < end; deck.remove(0)) {
+			long start = System.nanoTime();
+			long end = start + TIME.toNanos();
+			for (List<PlannedFault> deck = new ArrayList<>(); System.nanoTime() < end; deck.remove(0)) {
 				if (deck.isEmpty()) {
 					deck.addAll(shuffled());
 				}
-				cause(deck.get(0), group, resource);
+				inject(deck.get(0), group, resource);
 			}
-			check(resource, begin);
+			check(resource, start);
 		}
 	}
 
-	private List<Trouble> shuffled() {
-		List<Trouble> all = new ArrayList<>(IntStream.range(0, PROCESSES)
+	private List<PlannedFault> shuffled() {
+		List<PlannedFault> all = new ArrayList<>(IntStream.range(0, PROCESSES)
 			.boxed()
-			.flatMap((process) -> List.of("kill", "stop", "cut off").stream().map((what) -> new Trouble(what, process)))
+			.flatMap((process) -> List.of("kill", "stop", "cut off")
+				.stream()
+				.map((what) -> new PlannedFault(what, process)))
 			.toList());
 		Collections.shuffle(all, new Random(SEED + this.faults.size()));
 		return all;
 	}
 
-	private void cause(Trouble trouble, LocalGroup group, GuardedResource resource) throws Exception {
-		int victim = trouble.process();
+	private void inject(PlannedFault fault, LocalGroup group, GuardedResource resource) throws Exception {
+		int victim = fault.process();
 		long from = System.nanoTime();
-		switch (trouble.what()) {
+		switch (fault.what()) {
 			case "kill" -> {
 				group.process(victim).kill();
 				TimeUnit.NANOSECONDS.sleep(LEASE.toNanos());
@@ -86,17 +88,17 @@ class LockVerification {
 				group.process(victim).signal("CONT");
 			}
 			default -> {
-				group.links().cutOff(victim);
+				group.relay().cutOff(victim);
 				TimeUnit.NANOSECONDS.sleep(2 * LEASE.toNanos());
-				group.links().cutOff(null);
+				group.relay().cutOff(null);
 			}
 		}
 		long over = System.nanoTime();
 		awaitAll(group, resource);
 		long until = System.nanoTime();
-		this.faults.add(new Fault(trouble.what(), victim, from, until));
+		this.faults.add(new Fault(fault.what(), victim, from, until));
 		System.out.printf("%-10s %d: %5d ms until every thread acquired a lock again, %7d holds so far, %d refused%n",
-				trouble.what(), victim, TimeUnit.NANOSECONDS.toMillis(until - over), resource.holds().size(),
+				fault.what(), victim, TimeUnit.NANOSECONDS.toMillis(until - over), resource.holds().size(),
 				resource.refused());
 	}
 
@@ -107,9 +109,9 @@ class LockVerification {
 		long now = System.nanoTime();
 		try {
 			Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.pollInterval(Duration.ofMillis(50))
-				.until(() -> forgotten(resource.latest(), now).isEmpty());
+				.until(() -> starvedThreads(resource.latest(), now).isEmpty());
 		}
 		catch (ConditionTimeoutException ex) {
 			for (LocalProcess process : group.processes()) {
@@ -119,21 +121,21 @@ class LockVerification {
 			TimeUnit.SECONDS.sleep(1);
 			throw new AssertionError(
 					"These threads (process-thread) have not acquired a lock for %s. Their stacks are in %s: %s"
-						.formatted(PATIENCE, group.folder(), forgotten(resource.latest(), now)),
+						.formatted(TIMEOUT, group.folder(), starvedThreads(resource.latest(), now)),
 					ex);
 		}
 	}
 
-	private static List<String> forgotten(Map<String, Long> latest, long since) {
+	private static List<String> starvedThreads(Map<String, Long> latest, long since) {
 		return IntStream.range(0, PROCESSES * THREADS)
 			.mapToObj((i) -> "%d-%d".formatted(i / THREADS, i % THREADS))
 			.filter((thread) -> latest.getOrDefault(thread, Long.MIN_VALUE) < since)
 			.toList();
 	}
 
-	private void check(GuardedResource resource, long begin) {
+	private void check(GuardedResource resource, long start) {
 		HoldHistory history = new HoldHistory(resource.holds(), this.faults);
-		Idle idle = history.longestIdle(begin);
+		Idle idle = history.longestIdle(start);
 		this.faults.forEach(System.out::println);
 		System.out.printf("%d holds. Longest wait for a lock that had no holder: %s%n", history.holds().size(), idle);
 		assertThat(resource.violations()).isEmpty();
@@ -144,7 +146,7 @@ class LockVerification {
 	/**
 	 * A fault to inject into a process.
 	 */
-	private record Trouble(String what, int process) {
+	private record PlannedFault(String what, int process) {
 
 	}
 

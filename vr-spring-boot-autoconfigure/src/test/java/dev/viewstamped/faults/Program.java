@@ -21,13 +21,13 @@ record Program(Class<?> application, List<String> jvmOptions) {
 	 * @param args the name of the application class, followed by its arguments
 	 */
 	public static void main(String[] args) throws ClassNotFoundException {
-		Thread parent = new Thread(Program::endWithParent, "parent");
+		Thread parent = new Thread(Program::exitWithParent, "parent");
 		parent.setDaemon(true);
 		parent.start();
 		SpringApplication.run(Class.forName(args[0]), Arrays.copyOfRange(args, 1, args.length));
 	}
 
-	private static void endWithParent() {
+	private static void exitWithParent() {
 		try {
 			System.in.transferTo(OutputStream.nullOutputStream());
 		}

@@ -64,7 +64,7 @@ class QuotaVerification {
 
 	private static final int USERS = 5;
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	/** Leaves some CPU time for a replica that is restarting. */
 	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
@@ -235,7 +235,7 @@ class QuotaVerification {
 	private void await(LocalGroup group, String what, Callable<Boolean> condition) throws Exception {
 		long start = System.nanoTime();
 		while (!condition.call()) {
-			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("time until " + what).isLessThan(PATIENCE);
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("time until " + what).isLessThan(TIMEOUT);
 			checkAndPause(group);
 		}
 	}
@@ -258,7 +258,7 @@ class QuotaVerification {
 	 */
 	static Response retry(Supplier<Response> request) {
 		return Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInSameThread()
 			.pollDelay(Duration.ZERO)
 			.until(request::get, (response) -> !response.isTransientFailure());

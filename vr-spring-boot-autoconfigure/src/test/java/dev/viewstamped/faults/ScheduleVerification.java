@@ -32,7 +32,7 @@ class ScheduleVerification {
 
 	private static final int SECONDS_BETWEEN_KILLS = Integer.getInteger("locks.seconds-between-kills", 60);
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	/**
 	 * Repeatedly kills the process that last ran the job, each time slightly later in the
@@ -43,7 +43,7 @@ class ScheduleVerification {
 		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/job", LocalGroup.MEMBERS,
 				"--job")) {
 			Path runs = group.folder().resolve("runs");
-			Awaitility.await("first run").atMost(PATIENCE).until(() -> Files.exists(runs));
+			Awaitility.await("first run").atMost(TIMEOUT).until(() -> Files.exists(runs));
 			// The first run waits for the group and may hold the lock past the next tick
 			long first = tick() + 2;
 			Set<Long> ticksWithKill = new HashSet<>();
@@ -82,13 +82,13 @@ class ScheduleVerification {
 	}
 
 	@Test
-	void delayedCommandSurvivesStopOfAll() throws Exception {
+	void delayedCommandSurvivesFullOutage() throws Exception {
 		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/delayed", LocalGroup.MEMBERS,
 				"--vr.storage.mode=durable");
 				ConfigurableApplicationContext client = new SpringApplicationBuilder(ContendingApplication.class)
 					.web(WebApplicationType.NONE)
 					.run("--vr.mode=client", "--vr.members=" + LocalGroup.members(),
-							"--vr.timing.request-timeout=" + PATIENCE)) {
+							"--vr.timing.request-timeout=" + TIMEOUT)) {
 			VrOperations operations = client.getBean(VrOperations.class);
 			operations.query(new Find());
 			Instant now = Instant.now();
@@ -99,7 +99,7 @@ class ScheduleVerification {
 			for (int id = 0; id < group.size(); id++) {
 				group.restart(id);
 			}
-			Awaitility.await("both commands").atMost(PATIENCE).until(() -> operations.query(new Find()).size() >= 2);
+			Awaitility.await("both commands").atMost(TIMEOUT).until(() -> operations.query(new Find()).size() >= 2);
 			TimeUnit.SECONDS.sleep(2);
 			List<Reminder> reminders = operations.query(new Find());
 			reminders.forEach(System.out::println);

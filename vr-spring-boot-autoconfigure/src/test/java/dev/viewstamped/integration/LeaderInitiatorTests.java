@@ -62,10 +62,10 @@ class LeaderInitiatorTests {
 	 * it once.
 	 */
 	@Test
-	void roleIsLostRegainedAndFreeInTheEnd() throws InterruptedException {
+	void leadershipIsLostRegainedAndReleasedOnStop() throws InterruptedException {
 		assertThat(this.events.poll(10, TimeUnit.SECONDS)).isEqualTo(1L);
 		assertNext(OnGrantedEvent.class);
-		this.locks.takeAway(LOCK);
+		this.locks.forceRelease(LOCK);
 		assertNext(OnRevokedEvent.class);
 		assertThat(this.events.poll(10, TimeUnit.SECONDS)).isEqualTo(2L);
 		assertNext(OnGrantedEvent.class);

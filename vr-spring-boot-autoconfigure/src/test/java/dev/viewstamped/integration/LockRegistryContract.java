@@ -68,7 +68,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	/**
 	 * Acquire the lock, let its time to live expire, and have another process acquire it.
 	 */
-	private void lockUntilAnotherProcessHasIt() throws InterruptedException {
+	private void loseLockToAnotherProcess() throws InterruptedException {
 		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
 		assertThat(this.remoteLock.tryLock(LONG, LONG)).isTrue();
 	}
@@ -76,7 +76,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	/**
 	 * Acquire the lock and let its time to live expire with no other contender.
 	 */
-	private void lockUntilItHasExpired() throws InterruptedException {
+	private void lockAndLetExpire() throws InterruptedException {
 		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
 		Thread.sleep(SHORT.toMillis() * 2);
 	}
@@ -93,7 +93,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void threadThatHasTheLockMayTakeItAgain() throws InterruptedException {
+	void lockIsReentrant() throws InterruptedException {
 		this.lock.lock();
 		this.registry.obtain(KEY).lockInterruptibly();
 		assertThat(this.lock.tryLock()).isTrue();
@@ -106,7 +106,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void onlyItsThreadMayUnlockOrRenew() {
+	void onlyOwningThreadMayUnlockOrRenew() {
 		this.lock.lock();
 		assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(() -> onAnotherThread(() -> {
 			this.lock.unlock();
@@ -173,7 +173,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void locksOfOneKeyAreEqual() {
+	void locksWithSameKeyAreEqual() {
 		assertThat(this.registry.obtain(KEY)).isEqualTo(this.lock)
 			.hasSameHashCodeAs(this.lock)
 			.isNotEqualTo(this.registry.obtain("other"))
@@ -193,8 +193,8 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void lockThatWasLostToAnotherProcessIsAnError() throws InterruptedException {
-		lockUntilAnotherProcessHasIt();
+	void renewAndUnlockOfLostLockThrowException() throws InterruptedException {
+		loseLockToAnotherProcess();
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> this.registry.renewLock(KEY));
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::unlock);
 		assertThat(this.lock.tryLock()).isFalse();
@@ -204,14 +204,14 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void expiredLockThatNobodyTookIsStillItsHolders() throws InterruptedException {
-		lockUntilItHasExpired();
+	void uncontendedExpiredLockStillBelongsToItsHolder() throws InterruptedException {
+		lockAndLetExpire();
 		this.lock.unlock();
-		lockUntilItHasExpired();
+		lockAndLetExpire();
 		this.registry.renewLock(KEY, LONG);
 		assertThat(this.remoteLock.tryLock()).isFalse();
 		this.lock.unlock();
-		lockUntilItHasExpired();
+		lockAndLetExpire();
 		assertThat(this.lock.tryLock(Duration.ZERO, LONG)).isTrue();
 		this.lock.unlock();
 		assertThat(this.remoteLock.tryLock()).isFalse();
@@ -228,7 +228,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 
 	@Test
 	void lostLockCanBeTakenAgainBeforeItIsUnlocked() throws InterruptedException {
-		lockUntilAnotherProcessHasIt();
+		loseLockToAnotherProcess();
 		assertThat(this.lock.tryLock()).isFalse();
 		this.remoteLock.unlock();
 		assertThat(this.lock.tryLock()).isTrue();
@@ -237,7 +237,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void tasksRunLocked() throws Exception {
+	void executeLockedHoldsTheLock() throws Exception {
 		assertThat(this.registry.<Boolean, RuntimeException>executeLocked(KEY, () -> this.remoteLock.tryLock()))
 			.isFalse();
 		this.remoteLock.lock();
@@ -257,7 +257,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
-	void hasNeitherConditionsNorKeysOfOtherTypes() {
+	void conditionsAndNonStringKeysAreNotSupported() {
 		assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(this.lock::newCondition);
 		assertThatThrownBy(() -> this.registry.obtain(42)).isInstanceOf(IllegalArgumentException.class);
 	}

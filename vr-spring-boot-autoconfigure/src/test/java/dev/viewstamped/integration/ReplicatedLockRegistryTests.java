@@ -74,7 +74,7 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 	}
 
 	@Test
-	void holderKnowsItsFencingNumber() {
+	void holderKnowsItsFencingToken() {
 		this.lock.lock();
 		long first = this.registry.fencingToken(KEY);
 		this.lock.unlock();

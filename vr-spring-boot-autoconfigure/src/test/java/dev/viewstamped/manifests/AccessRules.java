@@ -32,7 +32,7 @@ final class AccessRules {
 
 	void check() {
 		namespaces();
-		rights();
+		permissions();
 		serviceAccount();
 		marker();
 		this.manifests.all(ValidatingAdmissionPolicyBinding.class).forEach(this::binding);
@@ -52,7 +52,7 @@ final class AccessRules {
 		}
 	}
 
-	private void rights() {
+	private void permissions() {
 		Set<String> granted = new TreeSet<>();
 		for (RoleBinding binding : this.manifests.all(RoleBinding.class)) {
 			String name = "RoleBinding " + binding.getMetadata().getName();
@@ -64,29 +64,30 @@ final class AccessRules {
 			}
 			require(binding.getRoleRef().getKind().equals("Role"), name + ": does not refer to a Role");
 			this.manifests.find(Role.class, binding.getRoleRef().getName())
-				.ifPresentOrElse((role) -> role.getRules().forEach((rule) -> granted.addAll(rights(rule))),
+				.ifPresentOrElse((role) -> role.getRules().forEach((rule) -> granted.addAll(permissions(rule))),
 						() -> require(false, name + ": there is no Role " + binding.getRoleRef().getName()));
 		}
 		Set<String> needed = new TreeSet<>(ApiAccess.needed(this.manifests));
 		needed.stream()
-			.filter((right) -> !granted.contains(right))
-			.forEach((right) -> require(false, "Role: does not grant " + right));
+			.filter((permission) -> !granted.contains(permission))
+			.forEach((permission) -> require(false, "Role: does not grant " + permission));
 		granted.stream()
-			.filter((right) -> !needed.contains(right))
-			.forEach((right) -> require(false, "Role: grants an unused permission: " + right));
+			.filter((permission) -> !needed.contains(permission))
+			.forEach((permission) -> require(false, "Role: grants an unused permission: " + permission));
 	}
 
-	private static Set<String> rights(PolicyRule rule) {
-		Set<String> rights = new TreeSet<>();
+	private static Set<String> permissions(PolicyRule rule) {
+		Set<String> permissions = new TreeSet<>();
 		List<String> names = rule.getResourceNames().isEmpty() ? List.of("") : rule.getResourceNames();
 		for (String group : rule.getApiGroups()) {
 			for (String resource : rule.getResources()) {
 				for (String name : names) {
-					rule.getVerbs().forEach((verb) -> rights.add(ApiAccess.right(verb, group, resource, name)));
+					rule.getVerbs()
+						.forEach((verb) -> permissions.add(ApiAccess.permission(verb, group, resource, name)));
 				}
 			}
 		}
-		return rights;
+		return permissions;
 	}
 
 	private void serviceAccount() {

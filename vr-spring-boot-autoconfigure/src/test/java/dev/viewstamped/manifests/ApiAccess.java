@@ -15,18 +15,18 @@ final class ApiAccess {
 
 	private static final String SET = "vr";
 
-	private static final Set<String> ALWAYS = Set.of(right("get", "apps", "statefulsets", SET),
-			right("list", "", "pods", ""), right("get", "", "configmaps", MARKER),
-			right("update", "", "configmaps", MARKER));
+	private static final Set<String> ALWAYS = Set.of(permission("get", "apps", "statefulsets", SET),
+			permission("list", "", "pods", ""), permission("get", "", "configmaps", MARKER),
+			permission("update", "", "configmaps", MARKER));
 
-	private static final Set<String> ROLLOUT = Set.of(right("create", "", "pods/eviction", ""));
+	private static final Set<String> ROLLOUT = Set.of(permission("create", "", "pods/eviction", ""));
 
-	private static final Set<String> SCALE = Set.of(right("patch", "apps", "statefulsets/scale", SET));
+	private static final Set<String> SCALE = Set.of(permission("patch", "apps", "statefulsets/scale", SET));
 
 	private ApiAccess() {
 	}
 
-	static String right(String verb, String group, String resource, String name) {
+	static String permission(String verb, String group, String resource, String name) {
 		String object = group.isEmpty() ? resource : resource + "." + group;
 		return verb + " on " + object + (name.isEmpty() ? "" : " " + name);
 	}

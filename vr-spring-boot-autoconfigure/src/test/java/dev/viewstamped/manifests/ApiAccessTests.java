@@ -54,24 +54,24 @@ class ApiAccessTests {
 
 	KubernetesClient client;
 
-	private final Set<String> rights = Collections.synchronizedSet(new TreeSet<>());
+	private final Set<String> permissions = Collections.synchronizedSet(new TreeSet<>());
 
 	@Test
-	void namesWhatTheCodeAsksFor() throws InterruptedException {
+	void permissionsMatchActualRequests() throws InterruptedException {
 		prepare();
 		takeRequests();
-		this.rights.clear();
+		this.permissions.clear();
 		KubernetesCluster cluster = new KubernetesCluster(this.client, NAMESPACE, "vr", ApiAccess.MARKER);
 		cluster.writeMarker(new Marker(Marker.State.FORMED, "1", cluster.readMarker().version()));
 		ObservedStatefulSet set = cluster.read();
 		cluster.evict(set.pods().get(0));
 		cluster.scale(set, 3);
 		takeRequests();
-		assertThat(this.rights).isEqualTo(ApiAccess.all());
+		assertThat(this.permissions).isEqualTo(ApiAccess.all());
 	}
 
 	@Test
-	void coversAllThatTalkToTheApiServer() {
+	void coversAllApiServerCallers() {
 		Set<String> callers = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 			.importPackages("dev.viewstamped.internal.feature.kubernetes")
 			.stream()
@@ -130,12 +130,12 @@ class ApiAccessTests {
 	private void takeRequests() throws InterruptedException {
 		RecordedRequest request = this.server.takeRequest(100, TimeUnit.MILLISECONDS);
 		while (request != null) {
-			this.rights.add(right(request));
+			this.permissions.add(permission(request));
 			request = this.server.takeRequest(100, TimeUnit.MILLISECONDS);
 		}
 	}
 
-	private static String right(RecordedRequest request) {
+	private static String permission(RecordedRequest request) {
 		URI uri = URI.create(request.getPath());
 		Matcher path = PATH.matcher(uri.getPath());
 		assertThat(path.matches()).as(request.getPath()).isTrue();
@@ -151,7 +151,7 @@ class ApiAccessTests {
 		String resource = path.group("resource");
 		// Pod permissions are not restricted by name, because the names change with the
 		// group size
-		return ApiAccess.right(verb, (path.group("group") != null) ? path.group("group") : "",
+		return ApiAccess.permission(verb, (path.group("group") != null) ? path.group("group") : "",
 				(path.group("sub") != null) ? resource + "/" + path.group("sub") : resource,
 				(name == null || resource.equals("pods")) ? "" : name);
 	}

@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
  */
 final class EnvironmentRules {
 
-	private static final Set<String> NO_PROPERTIES = Set.of("POD_NAME", "POD_NAMESPACE", "JAVA_TOOL_OPTIONS");
+	private static final Set<String> NON_PROPERTY_VARIABLES = Set.of("POD_NAME", "POD_NAMESPACE", "JAVA_TOOL_OPTIONS");
 
 	private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^)]+)\\)");
 
@@ -51,7 +51,8 @@ final class EnvironmentRules {
 		Set<String> before = new HashSet<>();
 		for (EnvVar variable : container.getEnv()) {
 			String name = variable.getName();
-			require(NO_PROPERTIES.contains(name) || properties.contains(name), name + ": there is no such property");
+			require(NON_PROPERTY_VARIABLES.contains(name) || properties.contains(name),
+					name + ": there is no such property");
 			require(!name.startsWith("MANAGEMENT_ENDPOINT_HEALTH_GROUP"),
 					name + ": the library configures the health groups itself");
 			Matcher references = REFERENCE.matcher((variable.getValue() != null) ? variable.getValue() : "");

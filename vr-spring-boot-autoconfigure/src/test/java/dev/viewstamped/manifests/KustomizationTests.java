@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,7 +33,7 @@ class KustomizationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all" })
-	void rendersWhatTheRealOneRenders(String overlay) throws IOException, InterruptedException {
+	void outputMatchesRealKustomize(String overlay) throws IOException, InterruptedException {
 		Optional<List<String>> command = installed();
 		assumeThat(command).as("neither kubectl nor kustomize is installed").isPresent();
 		Path directory = Overlays.directory(overlay, this.scratch);

@@ -32,7 +32,7 @@ class OverlaysTests {
 	 * Otherwise the second group would take over the cluster-scoped objects of the first.
 	 */
 	@Test
-	void groupsInTwoNamespacesHaveNothingInCommon() {
+	void groupsInDifferentNamespacesShareNoObjects() {
 		Path production = Overlays.copyOf("production-with-all", this.scratch);
 		Set<String> first = ids(production);
 		Overlays.edit(production.resolve("kustomization.yaml"), "namespace: vr", "namespace: payments");

@@ -2,8 +2,8 @@ package dev.viewstamped.manifests;
 
 import java.nio.file.Path;
 
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,7 +59,7 @@ class PlantedMistakesTests {
 					dev | base/networkpolicy.yaml | port: 53 | port: 54 | no egress to DNS
 					minimal | overlays/minimal/statefulset.yaml | automountServiceAccountToken: false | automountServiceAccountToken: true | do not use the API server
 					""")
-	void isFound(String overlay, String file, String before, String after, String problem) {
+	void injectedMistakeIsDetected(String overlay, String file, String before, String after, String problem) {
 		Path directory = Overlays.copyOf(overlay, this.scratch);
 		Overlays.edit(this.scratch.resolve("k8s").resolve(file), lines(before), lines(after));
 		assertThat(Manifests.problemsOf(directory)).anySatisfy((found) -> assertThat(found).contains(problem));

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.viewstamped.GroupCondition;
 import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class RunbookTests {
 	private final String runbook = read(MANIFESTS.resolve("README.md"));
 
 	@Test
-	void annotationsAndLabelsAreThoseOfCodeAndManifests() {
+	void annotationsAndLabelsMatchCodeAndManifests() {
 		Set<String> names = find(OWN_NAME, this.runbook);
 		assertThat(names).contains(ObservedStatefulSet.TARGET_ANNOTATION)
 			.isEqualTo(find(OWN_NAME, text(MANIFESTS, ".yaml")));
@@ -51,16 +52,18 @@ class RunbookTests {
 	 * name in the manifests.
 	 */
 	@Test
-	void reasonsAreThoseOfTheCode() {
+	void documentedReasonsExistInCode() {
 		String code = text(SOURCES.resolve("internal/feature/kubernetes"), ".java")
 				+ text(SOURCES.resolve("internal/protocol/replica"), ".java");
 		String manifests = text(MANIFESTS, ".yaml");
+		List<String> conditions = Stream.of(GroupCondition.Code.values()).map(GroupCondition.Code::label).toList();
 		assertThat(find(REASON, this.runbook)).contains("member-not-normal", "state-lost")
-			.allMatch((name) -> code.contains('"' + name + '"') || manifests.contains(name));
+			.allMatch(
+					(name) -> conditions.contains(name) || code.contains('"' + name + '"') || manifests.contains(name));
 	}
 
 	@Test
-	void certificateHasAllNamesOfTheServices() throws IOException, InterruptedException {
+	void certificateCoversAllServiceNames() throws IOException, InterruptedException {
 		assumeThat(Path.of("/bin/bash")).isExecutable();
 		String loop = this.runbook.lines().filter((line) -> line.startsWith("for host in ")).findFirst().orElseThrow();
 		Process bash = new ProcessBuilder("/bin/bash", "-c", "NS=payments; " + loop + "; echo \"$names\"").start();
@@ -91,9 +94,9 @@ class RunbookTests {
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
-	private static String text(Path directory, String ending) {
+	private static String text(Path directory, String suffix) {
 		try (Stream<Path> files = Files.walk(directory)) {
-			return files.filter((file) -> file.toString().endsWith(ending))
+			return files.filter((file) -> file.toString().endsWith(suffix))
 				.map(RunbookTests::read)
 				.collect(Collectors.joining("\n"));
 		}

@@ -63,7 +63,7 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void findGivesWhatWasSavedUntilItIsDeleted() {
+	void findReturnsSavedSessionUntilDeleted() {
 		ReplicatedSession session = this.repository.createSession();
 		session.setAttribute("colour", "blue");
 		assertThat(this.repository.findById(session.getId())).isNull();
@@ -81,7 +81,7 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void requestsAtTheSameTimeKeepEachOthersChanges() {
+	void concurrentRequestsPreserveEachOthersChanges() {
 		String id = created(Map.of("removed", 1, "replaced", 1, "kept", 1));
 		ReplicatedSession first = find(id);
 		ReplicatedSession second = find(id);
@@ -99,19 +99,19 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void requestUnderWayDoesNotBringADeletedSessionBack() {
+	void inFlightRequestDoesNotResurrectDeletedSession() {
 		String id = created(Map.of());
-		ReplicatedSession underWay = find(id);
+		ReplicatedSession inFlight = find(id);
 		this.repository.deleteById(id);
-		underWay.setAttribute("late", true);
-		underWay.changeSessionId();
-		this.repository.save(underWay);
+		inFlight.setAttribute("late", true);
+		inFlight.changeSessionId();
+		this.repository.save(inFlight);
 		assertThat(this.repository.findById(id)).isNull();
-		assertThat(this.repository.findById(underWay.getId())).isNull();
+		assertThat(this.repository.findById(inFlight.getId())).isNull();
 	}
 
 	@Test
-	void saveWithoutChangesIsNoCommand() {
+	void saveWithoutChangesSendsNoCommand() {
 		String id = created(Map.of("cart", new ArrayList<>(List.of("tea"))));
 		int before = COMMANDS.get();
 		ReplicatedSession session = find(id);
@@ -124,14 +124,14 @@ class ReplicatedSessionRepositoryTests {
 		this.repository.save(session);
 		this.repository.save(session);
 		assertThat(COMMANDS).hasValue(before + 1);
-		ReplicatedSession atCopyWhoseClockIsLate = find(id);
-		atCopyWhoseClockIsLate.setLastAccessedTime(Instant.now().minusSeconds(3600));
-		this.repository.save(atCopyWhoseClockIsLate);
+		ReplicatedSession onInstanceWithSlowClock = find(id);
+		onInstanceWithSlowClock.setLastAccessedTime(Instant.now().minusSeconds(3600));
+		this.repository.save(onInstanceWithSlowClock);
 		assertThat(COMMANDS).hasValue(before + 2);
 	}
 
 	@Test
-	void changeInsideAnAttributeIsSavedInTheModesForIt() {
+	void mutatedAttributeIsSavedAccordingToSaveMode() {
 		String id = created(Map.of("cart", new ArrayList<>(List.of("tea"))));
 		this.repository.setSaveMode(SaveMode.ON_SET_ATTRIBUTE);
 		addTo(id, "milk");
@@ -147,7 +147,7 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void changesAreSavedAtOnceInTheModeForIt() {
+	void immediateFlushModeSavesEachChange() {
 		this.repository.setFlushMode(FlushMode.IMMEDIATE);
 		ReplicatedSession session = this.repository.createSession();
 		session.setAttribute("colour", "blue");
@@ -157,7 +157,7 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void findByUserFindsWhoIsLoggedIn() {
+	void findByPrincipalNameReturnsSessionsOfUser() {
 		SecurityContext context = new SecurityContextImpl(UsernamePasswordAuthenticationToken.authenticated(
 				new User("ann", "secret", AuthorityUtils.createAuthorityList("ADMIN")), null,
 				AuthorityUtils.createAuthorityList("ADMIN")));
@@ -179,7 +179,7 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void setAttributeThatIsNotSerializableNamesIt() {
+	void nonSerializableAttributeIsRejectedByName() {
 		ReplicatedSession session = this.repository.createSession();
 		assertThatIllegalArgumentException().isThrownBy(() -> session.setAttribute("thread", Thread.currentThread()))
 			.withMessageContaining("'thread'")
@@ -187,23 +187,23 @@ class ReplicatedSessionRepositoryTests {
 	}
 
 	@Test
-	void sessionEndsUnlessItIsUsed() {
+	void sessionExpiresUnlessAccessed() {
 		String used = unusedFor(Duration.ofMinutes(22).minusMillis(200));
 		String unused = unusedFor(Duration.ofMinutes(22).minusMillis(100));
 		ReplicatedSession session = find(used);
 		session.setLastAccessedTime(Instant.now());
 		this.repository.save(session);
 		// Timers fire in order
-		awaitEnd(unused);
+		awaitExpiry(unused);
 		assertThat(this.repository.findById(used)).isNotNull();
 		session.setMaxInactiveInterval(Duration.ofMillis(1));
 		this.repository.save(session);
-		awaitEnd(used);
+		awaitExpiry(used);
 		assertThat(this.repository.findById(unusedFor(Duration.ofMinutes(22)))).isNull();
 	}
 
 	@Test
-	void eventsHaveTheSessionWithItsAttributes() {
+	void eventsCarrySessionWithAttributes() {
 		String deleted = created(Map.of("colour", "blue"));
 		this.repository.deleteById(deleted);
 		String expired = unusedFor(Duration.ofHours(1));
@@ -221,12 +221,12 @@ class ReplicatedSessionRepositoryTests {
 		return session.getId();
 	}
 
-	private void awaitEnd(String id) {
+	private void awaitExpiry(String id) {
 		Awaitility.await().untilAsserted(() -> assertThat(this.repository.findById(id)).isNull());
 	}
 
 	@Test
-	void saveOfTooMuchChangesNothing() {
+	void oversizedSaveLeavesSessionUnchanged() {
 		String id = created(Map.of());
 		ReplicatedSession session = find(id);
 		for (int i = 0; i < 6; i++) {

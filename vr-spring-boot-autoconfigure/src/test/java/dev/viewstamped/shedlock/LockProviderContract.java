@@ -68,7 +68,7 @@ abstract class LockProviderContract {
 	}
 
 	@Test
-	void jobRunsAtOneProcess() {
+	void jobRunsInOnlyOneProcess() {
 		SimpleLock run = lock(this.provider, LONG, Duration.ZERO);
 		assertThat(isFree()).isFalse();
 		assertThat(this.provider.lock(job(LONG, Duration.ZERO))).isEmpty();
@@ -78,14 +78,14 @@ abstract class LockProviderContract {
 
 	@Test
 	void quickRunKeepsTheLockForLockAtLeastFor() {
-		Instant begin = Instant.now();
+		Instant start = Instant.now();
 		lock(this.provider, LONG, Duration.ofMillis(200)).unlock();
 		awaitNextRun().unlock();
-		assertThat(Duration.between(begin, Instant.now())).isBetween(Duration.ofMillis(195), LONG.dividedBy(2));
+		assertThat(Duration.between(start, Instant.now())).isBetween(Duration.ofMillis(195), LONG.dividedBy(2));
 	}
 
 	@Test
-	void lockOfARunThatNeverEndsIsFreeAfterLockAtMostFor() {
+	void unreleasedLockExpiresAfterLockAtMostFor() {
 		lock(this.provider, SHORT, Duration.ZERO);
 		awaitNextRun().unlock();
 	}
@@ -121,7 +121,7 @@ abstract class LockProviderContract {
 	}
 
 	@Test
-	void lockIsUnlockedOnce() {
+	void lockCanBeUnlockedOnlyOnce() {
 		SimpleLock run = lock(this.provider, LONG, Duration.ZERO);
 		run.unlock();
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(run::unlock);

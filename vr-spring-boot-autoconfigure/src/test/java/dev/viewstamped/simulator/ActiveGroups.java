@@ -88,7 +88,7 @@ final class ActiveGroups {
 	}
 
 	private static long down(List<SimulatedReplica> group) {
-		return group.stream().filter((replica) -> replica.memory().isDown()).count();
+		return group.stream().filter((replica) -> replica.memberState().isDown()).count();
 	}
 
 	private List<SimulatedReplica> of(@org.jspecify.annotations.Nullable Configuration configuration) {

@@ -43,7 +43,7 @@ final class AlarmChecker {
 	/**
 	 * Return whether no alarm is pending.
 	 */
-	boolean areOver() {
+	boolean nonePending() {
 		return this.latest == null || this.latest.pending.isEmpty();
 	}
 
@@ -61,7 +61,7 @@ final class AlarmChecker {
 	 */
 	static final class Group {
 
-		private final TreeMap<Long, Heard> heard = new TreeMap<>();
+		private final TreeMap<Long, Observation> observations = new TreeMap<>();
 
 		/** The pending alarms, by due time. */
 		private final TreeMap<Instant, Long> pending = new TreeMap<>();
@@ -72,21 +72,21 @@ final class AlarmChecker {
 		 * it may have missed some
 		 * @param now the new observation
 		 */
-		void hears(long before, Heard now) {
+		void observe(long before, Observation now) {
 			if (before != 0) {
-				Long next = this.heard.higherKey(before);
+				Long next = this.observations.higherKey(before);
 				check(next == null || next == now.opNumber(), "S18-FEED-NO-GAP",
 						"a listener received op %d and then %s, but missed op %d", before, now, next);
 			}
-			Heard known = this.heard.putIfAbsent(now.opNumber(), now);
+			Observation known = this.observations.putIfAbsent(now.opNumber(), now);
 			check(known == null || known.equals(now), "S18-FEED-SAME",
 					"one listener received %s, but another received %s", known, now);
 			if (known == null) {
-				happened(now);
+				onFirstObservation(now);
 			}
 		}
 
-		private void happened(Heard now) {
+		private void onFirstObservation(Observation now) {
 			Alarm alarm = now.after();
 			Map.Entry<Instant, Long> first = this.pending.firstEntry();
 			if (now.number() == 0) {
@@ -119,7 +119,7 @@ final class AlarmChecker {
 	 * @param number the number of the alarm, or 0 if an alarm was aborted
 	 * @param after the alarm after the command, or {@code null} if it no longer exists
 	 */
-	record Heard(long opNumber, long number, @Nullable Alarm after) {
+	record Observation(long opNumber, long number, @Nullable Alarm after) {
 
 	}
 

@@ -38,9 +38,9 @@ record Ballast(int keys, int perCommand, int maxCharacters) {
 		SplittableRandom random = new SplittableRandom(opNumber * 31 + timestampNanos);
 		int count = random.nextInt(this.perCommand + 1);
 		for (int i = 0; i < count; i++) {
-			int most = (random.nextInt(LONG_VALUES) == 0) ? this.maxCharacters : this.maxCharacters / 20;
+			int maxLength = (random.nextInt(LONG_VALUES) == 0) ? this.maxCharacters : this.maxCharacters / 20;
 			String text = Long.toHexString(random.nextLong());
-			target.accept("b" + random.nextInt(this.keys), text + "x".repeat(random.nextInt(most + 1)));
+			target.accept("b" + random.nextInt(this.keys), text + "x".repeat(random.nextInt(maxLength + 1)));
 		}
 	}
 

@@ -18,7 +18,7 @@ final class CanonicalLog {
 
 	private final Map<String, TreeMap<Long, String>> described = new HashMap<>();
 
-	private final Map<Long, Restored> states = new HashMap<>();
+	private final Map<Long, RestoredState> states = new HashMap<>();
 
 	private final Map<String, Value> values = new HashMap<>();
 
@@ -28,7 +28,7 @@ final class CanonicalLog {
 
 	private String lastModelResult = "";
 
-	private long maxExecutedNumber;
+	private long maxAppliedNumber;
 
 	CanonicalLog() {
 		this(Ballast.NONE);
@@ -66,7 +66,7 @@ final class CanonicalLog {
 		this.digest.executed(op, applied.timestampNanos(), applied.command(), applied.result());
 		this.described.computeIfAbsent(key, (newKey) -> new TreeMap<>())
 			.put(op, Value.describe((after != null) ? after : before));
-		this.states.put(op, new Restored(0, op, this.digest.history(), this.digest.contents()));
+		this.states.put(op, new RestoredState(0, op, this.digest.history(), this.digest.contents()));
 	}
 
 	@Nullable Applied get(long opNumber) {
@@ -104,8 +104,8 @@ final class CanonicalLog {
 	 * @param restored the restored state
 	 * @return {@code true} if the states are equal
 	 */
-	boolean isState(Restored restored) {
-		Restored known = (restored.opNumber() == 0) ? Restored.NOTHING : this.states.get(restored.opNumber());
+	boolean isState(RestoredState restored) {
+		RestoredState known = (restored.opNumber() == 0) ? RestoredState.NOTHING : this.states.get(restored.opNumber());
 		return known != null && known.history() == restored.history() && known.contents() == restored.contents();
 	}
 
@@ -120,16 +120,16 @@ final class CanonicalLog {
 		return (value != null) ? value.getValue() : "none";
 	}
 
-	void executedUpTo(long opNumber) {
-		this.maxExecutedNumber = Math.max(this.maxExecutedNumber, opNumber);
+	void appliedUpTo(long opNumber) {
+		this.maxAppliedNumber = Math.max(this.maxAppliedNumber, opNumber);
 	}
 
 	/**
 	 * Return the highest op-number that any replica has applied.
 	 * @return the op-number
 	 */
-	long maxExecutedNumber() {
-		return this.maxExecutedNumber;
+	long maxAppliedNumber() {
+		return this.maxAppliedNumber;
 	}
 
 }

@@ -18,7 +18,7 @@ import static dev.viewstamped.simulator.InvariantViolation.check;
  */
 abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 
-	private static final long PATIENCE = 40;
+	private static final long MAX_TIMEOUTS = 40;
 
 	ChangeStory(SimulatorOptions options) {
 		super(options);
@@ -30,8 +30,8 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	 * @param condition the condition
 	 */
 	public S eventually(String goal, Predicate<Cluster> condition) {
-		return tell(() -> this.simulator.until(goal, () -> condition.test(this.simulator.cluster()),
-				this.simulator.timeouts(PATIENCE)));
+		return perform(() -> this.simulator.until(goal, () -> condition.test(this.simulator.cluster()),
+				this.simulator.timeouts(MAX_TIMEOUTS)));
 	}
 
 	/**
@@ -40,7 +40,7 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	 */
 	public S join(int... ids) {
 		for (int id : ids) {
-			tell(() -> this.simulator.cluster().join(address(id)));
+			perform(() -> this.simulator.cluster().join(address(id)));
 			eventually("a standby gets id " + id, (cluster) -> {
 				SimulatedReplica replica = cluster.find(id);
 				return replica != null && replica.isUp() && this.simulator.operator().isStandby(replica);
@@ -54,35 +54,35 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	 * @param ids the new members
 	 */
 	public S reconfigure(int... ids) {
-		return tell(() -> this.simulator.operator()
-			.ask(Arrays.stream(ids).mapToObj((id) -> replica(id).address()).toList()));
+		return perform(() -> this.simulator.operator()
+			.requestReconfiguration(Arrays.stream(ids).mapToObj((id) -> replica(id).address()).toList()));
 	}
 
 	/**
 	 * Have an operator request a reconfiguration through the given member, retrying
 	 * through any member until a reply arrives.
-	 * @param asked the member that receives the first request
+	 * @param via the member that receives the first request
 	 * @param ids the new members
 	 */
-	public S reconfigureAt(int asked, int... ids) {
-		return tell(() -> this.simulator.operator()
-			.ask(Arrays.stream(ids).mapToObj((id) -> replica(id).address()).toList(), replica(asked)));
+	public S reconfigureAt(int via, int... ids) {
+		return perform(() -> this.simulator.operator()
+			.requestReconfiguration(Arrays.stream(ids).mapToObj((id) -> replica(id).address()).toList(), replica(via)));
 	}
 
 	/**
 	 * Stop the operator from retrying.
 	 */
-	public S operatorGivesUp() {
-		return tell(this.simulator.operator()::stop);
+	public S operatorStopsRetrying() {
+		return perform(this.simulator.operator()::stop);
 	}
 
 	/**
 	 * Expect a reply to the operator's latest request.
 	 * @param outcome the expected outcome
 	 */
-	public S operatorIsAnswered(Outcome outcome) {
+	public S operatorReceives(Outcome outcome) {
 		eventually("the operator receives a response", (cluster) -> reply() != null);
-		return tell(() -> {
+		return perform(() -> {
 			OperatorReply reply = reply();
 			check(reply != null && reply.outcome() == outcome, "STORY", "%s should be %s", reply, outcome);
 		});
@@ -119,7 +119,7 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	 * Shut down the given retired replicas permanently.
 	 */
 	public S switchOff(int... ids) {
-		return tell(() -> Arrays.stream(ids).forEach((id) -> replica(id).goAway()));
+		return perform(() -> Arrays.stream(ids).forEach((id) -> replica(id).decommission()));
 	}
 
 	private @Nullable OperatorReply reply() {

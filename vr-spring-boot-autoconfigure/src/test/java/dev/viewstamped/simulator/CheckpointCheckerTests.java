@@ -19,7 +19,7 @@ class CheckpointCheckerTests {
 	private final CheckpointChecker checker = new CheckpointChecker();
 
 	@Test
-	void otherDigestAtTheSameViewstampIsFound() {
+	void differentDigestAtSameViewstampIsDetected() {
 		this.checker.sent(new CheckpointTaken(FabricatedReplica.header(0, 0, 1), id(5, 1)));
 		this.checker.sent(new NewCheckpoint(FabricatedReplica.header(1, 0, 1), id(5, 1)));
 		this.checker.sent(new NewCheckpoint(FabricatedReplica.header(1, 0, 1), id(6, 2)));
@@ -29,7 +29,7 @@ class CheckpointCheckerTests {
 	}
 
 	@Test
-	void stateThatIsHandedOnIsTheOneThatTheGroupHad() {
+	void transferredStateMustMatchCanonicalLog() {
 		RecordingStateMachine one = new RecordingStateMachine(new Ballast(100, 5, 50));
 		CanonicalLog canon = new CanonicalLog(new Ballast(100, 5, 50));
 		for (long op = 1; op <= 20; op++) {
@@ -38,13 +38,13 @@ class CheckpointCheckerTests {
 		}
 		RecordingStateMachine other = new RecordingStateMachine(new Ballast(100, 5, 50));
 		other.restore(0, one.snapshot());
-		assertThat(canon.isState(other.executed().restored())).isTrue();
+		assertThat(canon.isState(other.appliedHistory().restored())).isTrue();
 		assertThat(other.digest()).isEqualTo(one.digest());
 		assertThat(other.query("get k1")).isEqualTo(one.query("get k1"));
 		other.call(new Viewstamp(0, 0, 19), 19, "put k1 wrong");
 		RecordingStateMachine wrong = new RecordingStateMachine(new Ballast(100, 5, 50));
 		wrong.restore(0, other.snapshot());
-		assertThat(canon.isState(wrong.executed().restored())).isFalse();
+		assertThat(canon.isState(wrong.appliedHistory().restored())).isFalse();
 	}
 
 	private static CheckpointId id(long op, long digest) {

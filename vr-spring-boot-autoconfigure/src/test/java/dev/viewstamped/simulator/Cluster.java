@@ -39,7 +39,7 @@ public final class Cluster {
 
 	private final PacketSimulator packets;
 
-	private final ClientLinks links;
+	private final ClientConnections connections;
 
 	private final StateChecker checker;
 
@@ -55,7 +55,7 @@ public final class Cluster {
 
 	private final Progress progress = new Progress();
 
-	private final Healed healed = new Healed(this);
+	private final HealedReplicas healed = new HealedReplicas(this);
 
 	private final Releases releases;
 
@@ -77,7 +77,7 @@ public final class Cluster {
 		this.log = log;
 		this.checker = checker;
 		this.packets = new PacketSimulator(options.packets(), events, random.split(), log);
-		this.links = new ClientLinks(this.packets, events);
+		this.connections = new ClientConnections(this.packets, events);
 		this.releases = new Releases(this);
 		for (int id = 0; id < options.replicas(); id++) {
 			long skew = random.nextLong(options.maxClockSkewNanos() + 1);
@@ -94,8 +94,8 @@ public final class Cluster {
 	 * Record that a replica took a step.
 	 * @param replica the replica
 	 */
-	public void stepped(SimulatedReplica replica) {
-		ReplicaReport report = replica.known();
+	public void onStep(SimulatedReplica replica) {
+		ReplicaReport report = replica.cachedReport();
 		this.views.merge(report.configuration().epoch(), report.view(), Math::max);
 		if (report.status() == Status.NORMAL) {
 			this.groupId = report.groupId();
@@ -103,7 +103,7 @@ public final class Cluster {
 		InvariantViolation.check(
 				report.status() != Status.STOPPED || replica.isBroken() || this.releases.isOutdated(report),
 				"NOT-STOPPED", "member %d is %s: %s", report.memberId(), report.status(), report.condition());
-		this.releases.stepped(replica);
+		this.releases.onStep(replica);
 		this.log.mix(report.opNumber() + 31 * report.commitNumber() + 961 * report.view() + report.status().ordinal());
 		this.log.step();
 	}
@@ -176,7 +176,7 @@ public final class Cluster {
 				"member %d has two addresses: %s and %s", memberId, known.address(), address);
 		for (SimulatedReplica other : this.replicas) {
 			if (other != known && other.address().equals(address)) {
-				other.goAway();
+				other.decommission();
 			}
 		}
 		return known;
@@ -297,8 +297,8 @@ public final class Cluster {
 	@Nullable SimulatedReplica primary() {
 		SimulatedReplica result = null;
 		for (SimulatedReplica replica : this.replicas) {
-			if (replica.isUp() && replica.known().role() == Role.PRIMARY
-					&& (result == null || View.of(result.known()).isBefore(View.of(replica.known())))) {
+			if (replica.isUp() && replica.cachedReport().role() == Role.PRIMARY
+					&& (result == null || View.of(result.cachedReport()).isBefore(View.of(replica.cachedReport())))) {
 				result = replica;
 			}
 		}
@@ -316,7 +316,7 @@ public final class Cluster {
 	/**
 	 * Return the replicas that must converge once the faults stop.
 	 */
-	Healed healed() {
+	HealedReplicas healed() {
 		return this.healed;
 	}
 
@@ -331,7 +331,7 @@ public final class Cluster {
 	public Set<UUID> normalGroups() {
 		return this.replicas.stream()
 			.filter(SimulatedReplica::isNormal)
-			.map((replica) -> replica.known().groupId())
+			.map((replica) -> replica.cachedReport().groupId())
 			.collect(Collectors.toSet());
 	}
 
@@ -391,8 +391,8 @@ public final class Cluster {
 		return this.packets;
 	}
 
-	public ClientLinks links() {
-		return this.links;
+	public ClientConnections connections() {
+		return this.connections;
 	}
 
 	public StateChecker checker() {

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.simulator.ViewLog.View;
 
@@ -31,7 +31,7 @@ final class CommitChecker {
 
 	private final Map<UUID, List<Committed>> canons = new HashMap<>();
 
-	private final Map<Integer, Holder> holders = new HashMap<>();
+	private final Map<Integer, LogHolder> holders = new HashMap<>();
 
 	private final DurabilityChecker disks;
 
@@ -51,52 +51,53 @@ final class CommitChecker {
 
 	/**
 	 * Record that a process started.
-	 * @param life the process
+	 * @param incarnation the process
 	 */
-	void started(Life life) {
-		Inside inside = life.inside();
+	void started(Incarnation incarnation) {
+		ReplicaInternals inside = incarnation.inside();
 		if (inside != null) {
-			this.holders.computeIfAbsent(life.memberId(), (id) -> new Holder(this.disks.disk(id))).begin(life, inside);
+			this.holders.computeIfAbsent(incarnation.memberId(), (id) -> new LogHolder(this.disks.disk(id)))
+				.onStart(incarnation, inside);
 		}
 	}
 
 	/**
 	 * Record that a process crashed.
-	 * @param life the process
+	 * @param incarnation the process
 	 */
-	void crashed(Life life) {
-		Holder holder = this.holders.get(life.memberId());
+	void crashed(Incarnation incarnation) {
+		LogHolder holder = this.holders.get(incarnation.memberId());
 		if (holder != null) {
-			holder.end();
+			holder.onCrash();
 		}
 	}
 
 	/**
 	 * Record that a member lost the contents of its disk.
 	 * @param memberId the member
-	 * @param had the lost contents
+	 * @param lostContents the lost contents
 	 */
-	void diskLost(int memberId, Kept had) {
-		Holder holder = this.holders.get(memberId);
+	void diskLost(int memberId, DiskContents lostContents) {
+		LogHolder holder = this.holders.get(memberId);
 		if (holder != null) {
-			holder.diskLost(had);
+			holder.diskLost(lostContents);
 		}
 	}
 
 	/**
 	 * Check a replica after a step.
-	 * @param life the process
+	 * @param incarnation the process
 	 * @param report the replica's report
 	 */
-	void observe(Life life, ReplicaReport report) {
-		Holder holder = this.holders.get(life.memberId());
+	void observe(Incarnation incarnation, ReplicaReport report) {
+		LogHolder holder = this.holders.get(incarnation.memberId());
 		UUID groupId = report.groupId();
 		if (holder == null || holder.inside() == null || groupId.equals(Header.NO_GROUP)) {
 			return;
 		}
 		List<Committed> canon = canon(groupId);
 		boolean grown = commit(holder, Objects.requireNonNull(holder.inside()), report, canon);
-		holder.recovers(report, canon);
+		holder.checkRecovery(report, canon);
 		if (grown) {
 			this.additions++;
 			this.holders.values().forEach((other) -> other.agree(groupId, canon));
@@ -104,19 +105,19 @@ final class CommitChecker {
 		else {
 			holder.agree(groupId, canon);
 		}
-		holder.stepped(Objects.requireNonNull(holder.inside()));
-		this.epochs.observe(life, report, canon);
+		holder.onStep(Objects.requireNonNull(holder.inside()));
+		this.epochs.observe(incarnation, report, canon);
 		checkHeld(groupId, canon);
 	}
 
 	/**
 	 * Check the log and the sent messages of a replica after a step that did not change
 	 * its report.
-	 * @param life the process
+	 * @param incarnation the process
 	 */
-	void observeSame(Life life) {
-		Holder holder = this.holders.get(life.memberId());
-		Inside inside = life.inside();
+	void observeSame(Incarnation incarnation) {
+		LogHolder holder = this.holders.get(incarnation.memberId());
+		ReplicaInternals inside = incarnation.inside();
 		if (holder != null && inside != null && !inside.groupId().equals(Header.NO_GROUP)) {
 			holder.agree(inside.groupId(), canon(inside.groupId()));
 			this.epochs.checkSent();
@@ -139,7 +140,8 @@ final class CommitChecker {
 		return this.canons.computeIfAbsent(groupId, (id) -> new ArrayList<>());
 	}
 
-	private static boolean commit(Holder holder, Inside inside, ReplicaReport report, List<Committed> canon) {
+	private static boolean commit(LogHolder holder, ReplicaInternals inside, ReplicaReport report,
+			List<Committed> canon) {
 		int size = canon.size();
 		while (holder.committed < report.commitNumber()) {
 			if (holder.committed < inside.baseOpNumber()) {
@@ -163,7 +165,8 @@ final class CommitChecker {
 	 * Check the entries that were truncated from the log. Only their viewstamps are
 	 * known.
 	 */
-	private static void commitUpToBase(Holder holder, Inside inside, ReplicaReport report, List<Committed> canon) {
+	private static void commitUpToBase(LogHolder holder, ReplicaInternals inside, ReplicaReport report,
+			List<Committed> canon) {
 		long base = inside.baseOpNumber();
 		check(base <= canon.size(), "S1-SAME-COMMITTED",
 				"member %d has a checkpoint of op %d, but only %d ops are committed", report.memberId(), base,
@@ -198,8 +201,8 @@ final class CommitChecker {
 		Committed last = canon.get(canon.size() - 1);
 		long epoch = last.entry().epoch();
 		Configuration ended = this.epochs.configuration(groupId, epoch);
-		Configuration begun = this.epochs.configuration(groupId, epoch + 1);
-		if (ended == null || (begun != null && holders(begun, groupId, canon) >= quorum(begun))) {
+		Configuration next = this.epochs.configuration(groupId, epoch + 1);
+		if (ended == null || (next != null && holders(next, groupId, canon) >= quorum(next))) {
 			return;
 		}
 		int count = holders(ended, groupId, canon);
@@ -214,7 +217,7 @@ final class CommitChecker {
 	private int holders(Configuration configuration, UUID groupId, List<Committed> canon) {
 		int count = 0;
 		for (Member member : configuration.members()) {
-			Holder holder = this.holders.get(member.memberId());
+			LogHolder holder = this.holders.get(member.memberId());
 			if (holder != null && holder.heldNumber(groupId, canon) >= canon.size()) {
 				count++;
 			}

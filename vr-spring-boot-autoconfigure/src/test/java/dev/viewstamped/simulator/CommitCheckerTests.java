@@ -22,17 +22,17 @@ class CommitCheckerTests {
 	private final FabricatedReplica one = replica(1, 1);
 
 	@Test
-	void whatAQuorumHoldsPasses() {
+	void commitHeldByQuorumPasses() {
 		this.one.append(0, 2);
 		observe(this.one, this.one.normal(0, 0));
 		this.zero.append(0, 3);
 		observe(this.zero, this.zero.normal(0, 2));
-		observe(this.one, this.one.cut(2).append(0, 3).normal(0, 2));
+		observe(this.one, this.one.truncate(2).append(0, 3).normal(0, 2));
 		observe(this.zero, this.zero.normal(0, 3));
 	}
 
 	@Test
-	void whatOnlyThePrimaryHoldsIsFound() {
+	void commitHeldOnlyByPrimaryIsDetected() {
 		this.one.append(0, 1);
 		observe(this.one, this.one.normal(0, 0));
 		this.zero.append(0, 2);
@@ -40,9 +40,9 @@ class CommitCheckerTests {
 	}
 
 	@Test
-	void whatACrashedMemberHadIsAKnownLossUntilItRecovers() {
+	void crashedMemberCountsAsHolderUntilItRecovers() {
 		commitTwo();
-		this.checker.crashed(this.one.life());
+		this.checker.crashed(this.one.process());
 		FabricatedReplica next = replica(1, 2);
 		observe(next, next.recovering());
 		observe(this.zero, this.zero.normal(0, 2));
@@ -50,10 +50,10 @@ class CommitCheckerTests {
 	}
 
 	@Test
-	void whatWasCommittedInALaterViewIsNotAskedOfARecoveredMember() {
+	void recoveredMemberMayLackEntriesCommittedInLaterView() {
 		this.one.append(0, 2);
 		observe(this.one, this.one.normal(0, 0));
-		this.checker.crashed(this.one.life());
+		this.checker.crashed(this.one.process());
 		FabricatedReplica two = replica(2, 1).append(0, 2);
 		observe(two, two.normal(0, 0));
 		this.zero.append(0, 2);
@@ -63,26 +63,26 @@ class CommitCheckerTests {
 	}
 
 	@Test
-	void removalOfACommittedEntryIsFound() {
+	void removalOfCommittedEntryIsDetected() {
 		commitTwo();
-		assertFails("S11-NO-COMMITTED-OP-REMOVED", this.one, this.one.cut(1).normal(1, 1));
+		assertFails("S11-NO-COMMITTED-OP-REMOVED", this.one, this.one.truncate(1).normal(1, 1));
 	}
 
 	@Test
-	void twoCommittedEntriesAtAnOpAreFound() {
+	void conflictingCommittedEntriesAreDetected() {
 		commitTwo();
 		FabricatedReplica two = replica(2, 1).append(0, 1).append(1, 2);
 		assertFails("S1-SAME-COMMITTED", two, two.normal(1, 2));
 	}
 
 	@Test
-	void viewThatShrinksAlongTheLogIsFound() {
+	void decreasingViewInLogIsDetected() {
 		this.zero.append(1, 1).append(0, 2);
 		assertFails("S8-VIEWS", this.zero, this.zero.normal(3, 2));
 	}
 
 	@Test
-	void timeThatDoesNotGrowAlongTheLogIsFound() {
+	void nonIncreasingTimestampInLogIsDetected() {
 		Entry first = FabricatedReplica.entry(0, 1, "x");
 		Entry second = new Entry(0, 0, 2, first.timestampNanos(), Operation.COMMAND, first.client(), 1, 2, 0,
 				first.payload());
@@ -91,7 +91,7 @@ class CommitCheckerTests {
 	}
 
 	@Test
-	void gapInTheLogIsFound() {
+	void gapInLogIsDetected() {
 		this.zero.append(0, 1).append(FabricatedReplica.entry(0, 3, "x"));
 		assertFails("S8-NO-GAP-IN-LOG", this.zero, this.zero.normal(0, 2));
 	}
@@ -103,15 +103,15 @@ class CommitCheckerTests {
 		observe(this.zero, this.zero.normal(0, 2));
 	}
 
-	private FabricatedReplica replica(int memberId, int lifeNumber) {
-		FabricatedReplica replica = new FabricatedReplica(memberId, lifeNumber);
-		this.checker.started(replica.life());
+	private FabricatedReplica replica(int memberId, int incarnationNumber) {
+		FabricatedReplica replica = new FabricatedReplica(memberId, incarnationNumber);
+		this.checker.started(replica.process());
 		return replica;
 	}
 
 	private void observe(FabricatedReplica replica, ReplicaReport report) {
-		replica.life().setLast(report);
-		this.checker.observe(replica.life(), report);
+		replica.process().setLast(report);
+		this.checker.observe(replica.process(), report);
 	}
 
 	private void assertFails(String invariant, FabricatedReplica replica, ReplicaReport report) {

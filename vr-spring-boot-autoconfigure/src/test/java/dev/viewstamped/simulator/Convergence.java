@@ -2,7 +2,7 @@ package dev.viewstamped.simulator;
 
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.ViewLog.View;
@@ -37,7 +37,7 @@ final class Convergence {
 			result = new Shortfall("L2-LIVENESS-ANSWERED", this.history.pending() + " calls are still pending");
 		}
 		result = (result != null) ? result : sameState();
-		return (result != null) ? result : changed();
+		return (result != null) ? result : reconfigured();
 	}
 
 	/**
@@ -55,16 +55,16 @@ final class Convergence {
 	 */
 	@Nullable Shortfall oneView() {
 		SimulatedReplica first = null;
-		if (this.cluster.healed().boundToConverge().size() < this.cluster.quorum()) {
+		if (this.cluster.healed().requiredToConverge().size() < this.cluster.quorum()) {
 			return new Shortfall("L1-LIVENESS-ONE-VIEW", "the primary cannot reach a quorum");
 		}
-		for (SimulatedReplica replica : this.cluster.healed().boundToConverge()) {
+		for (SimulatedReplica replica : this.cluster.healed().requiredToConverge()) {
 			if (!replica.isUp() || !replica.isNormal()) {
 				return new Shortfall("L1-LIVENESS-ONE-VIEW", "member " + replica.memberId() + " is "
-						+ (replica.isUp() ? replica.known().status() : "not up"));
+						+ (replica.isUp() ? replica.cachedReport().status() : "not up"));
 			}
 			first = (first != null) ? first : replica;
-			if (!View.of(replica.known()).equals(View.of(first.known()))) {
+			if (!View.of(replica.cachedReport()).equals(View.of(first.cachedReport()))) {
 				return new Shortfall("L1-LIVENESS-ONE-VIEW", replica.report() + " differs from " + first.report());
 			}
 		}
@@ -77,8 +77,8 @@ final class Convergence {
 	 */
 	@Nullable Excuse excuse() {
 		long withState = this.cluster.members().stream().filter(this::hasState).count();
-		boolean formed = withState > 0 || this.cluster.maxView() > 0 || this.cluster.recoveries() > 0;
-		return (formed && withState < this.cluster.quorum()) ? Excuse.STATE_LOST : null;
+		boolean bootstrapped = withState > 0 || this.cluster.maxView() > 0 || this.cluster.recoveries() > 0;
+		return (bootstrapped && withState < this.cluster.quorum()) ? Excuse.STATE_LOST : null;
 	}
 
 	/**
@@ -87,17 +87,17 @@ final class Convergence {
 	 */
 	private boolean hasState(SimulatedReplica replica) {
 		if (this.cluster.options().isDurable(replica.memberId())) {
-			return replica.memory().isOnDisk();
+			return replica.memberState().isOnDisk();
 		}
-		return replica.isUp()
-				&& (Life.hasState(replica.known()) || (!replica.isFounder() && !replica.memory().isDown()));
+		return replica.isUp() && (Incarnation.hasState(replica.cachedReport())
+				|| (!replica.isInitialMember() && !replica.memberState().isDown()));
 	}
 
 	/**
 	 * Check that the latest epoch has definitely started, that the members it replaced
 	 * have retired, and that the standbys have caught up.
 	 */
-	private @Nullable Shortfall changed() {
+	private @Nullable Shortfall reconfigured() {
 		GroupEpochs epochs = this.cluster.epochs();
 		long epoch = epochs.latest();
 		if (epoch > 0 && !epochs.isChecked(epoch)) {
@@ -107,19 +107,19 @@ final class Convergence {
 		for (SimulatedReplica replica : this.cluster.healed().core()) {
 			boolean reached = members.stream()
 				.anyMatch((member) -> replica.exchangesWith(member.memberId())
-						&& this.cluster.healed().boundToConverge().contains(member))
+						&& this.cluster.healed().requiredToConverge().contains(member))
 					&& this.cluster.healed().isReachedByPrimary(replica);
 			if (!replica.isUp() || members.contains(replica) || !reached) {
 				continue;
 			}
-			ReplicaReport report = replica.known();
-			SimulatedReplica first = this.cluster.healed().boundToConverge().get(0);
-			boolean standby = first.known()
+			ReplicaReport report = replica.cachedReport();
+			SimulatedReplica first = this.cluster.healed().requiredToConverge().get(0);
+			boolean standby = first.cachedReport()
 				.membership()
 				.standbys()
 				.stream()
 				.anyMatch((one) -> one.memberId() == replica.memberId());
-			if (standby && report.executedNumber() != first.known().executedNumber()) {
+			if (standby && report.appliedNumber() != first.cachedReport().appliedNumber()) {
 				return new Shortfall("L6-LIVENESS-STANDBY", replica.report() + " differs from " + first.report());
 			}
 			if (!standby && report.status() != Status.RETIRED) {
@@ -130,11 +130,12 @@ final class Convergence {
 	}
 
 	private @Nullable Shortfall sameState() {
-		SimulatedReplica first = this.cluster.healed().boundToConverge().get(0);
-		for (SimulatedReplica replica : this.cluster.healed().boundToConverge()) {
-			ReplicaReport report = replica.known();
-			boolean same = report.opNumber() == first.known().opNumber() && report.executedNumber() == report.opNumber()
-					&& report.membership().versions().equals(first.known().membership().versions())
+		SimulatedReplica first = this.cluster.healed().requiredToConverge().get(0);
+		for (SimulatedReplica replica : this.cluster.healed().requiredToConverge()) {
+			ReplicaReport report = replica.cachedReport();
+			boolean same = report.opNumber() == first.cachedReport().opNumber()
+					&& report.appliedNumber() == report.opNumber()
+					&& report.membership().versions().equals(first.cachedReport().membership().versions())
 					&& replica.stateMachine().digest() == first.stateMachine().digest()
 					&& clientTable(replica) == clientTable(first);
 			if (!same) {
@@ -149,8 +150,8 @@ final class Convergence {
 	 * logs, or in no log.
 	 */
 	private @Nullable Shortfall allOrNothing() {
-		for (SimulatedReplica replica : this.cluster.healed().boundToConverge()) {
-			ReplicaReport report = replica.known();
+		for (SimulatedReplica replica : this.cluster.healed().requiredToConverge()) {
+			ReplicaReport report = replica.cachedReport();
 			long committed = this.cluster.checker().committed(report.groupId());
 			if (report.opNumber() != committed) {
 				return new Shortfall("L5-LIVENESS-ALL-OR-NOTHING", "member " + replica.memberId() + " has "
@@ -161,7 +162,7 @@ final class Convergence {
 	}
 
 	private long clientTable(SimulatedReplica replica) {
-		Inside inside = this.cluster.checker().inside(replica.memberId());
+		ReplicaInternals inside = this.cluster.checker().inside(replica.memberId());
 		return (inside != null) ? inside.clientTableDigest() : 0;
 	}
 

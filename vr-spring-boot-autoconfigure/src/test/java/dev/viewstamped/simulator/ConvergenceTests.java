@@ -21,8 +21,8 @@ class ConvergenceTests {
 	private final Simulator simulator = new Simulator(SimulatorOptions.quiet(1, 3).withLeases(), false);
 
 	@Test
-	void groupInOrderPasses() {
-		form();
+	void healthyGroupPasses() {
+		bootstrap();
 		write();
 		this.simulator.converge();
 		assertThat(this.simulator.convergence().shortfall()).isNull();
@@ -30,38 +30,38 @@ class ConvergenceTests {
 	}
 
 	@Test
-	void membersThatDoNotGetTogetherAreFound() {
+	void membersWithoutCommonViewAreDetected() {
 		drop(Object.class);
 		this.simulator.start();
 		assertFails("L1-LIVENESS-ONE-VIEW", this.simulator::converge);
 	}
 
 	@Test
-	void callThatIsNeverAnsweredIsFound() {
-		form();
+	void callThatNeverCompletesIsDetected() {
+		bootstrap();
 		this.simulator.history().invoke(1, "put k9 lost", null, 0);
 		assertFails("L2-LIVENESS-ANSWERED", this.simulator::converge);
 	}
 
 	@Test
-	void backupThatHasNotExecutedIsSeen() {
-		form();
+	void backupWithUnappliedEntriesIsDetected() {
+		bootstrap();
 		write();
 		this.simulator.until("a command is acknowledged",
-				() -> this.simulator.cluster().replica(0).report().executedNumber() > 1
+				() -> this.simulator.cluster().replica(0).report().appliedNumber() > 1
 						&& this.simulator.history().pending() == 0 && "L3-LIVENESS-SAME-STATE".equals(missing()),
 				this.simulator.timeouts(2));
 	}
 
 	@Test
-	void viewsWithoutEndAreFound() {
+	void endlessViewChangesAreDetected() {
 		this.simulator.convergence().checkViews(9);
 		assertFails("L4-VIEWS-AFTER-FAULTS", () -> this.simulator.convergence().checkViews(10));
 	}
 
 	@Test
-	void entryThatIsNotCommittedIsSeen() {
-		form();
+	void uncommittedEntryIsDetected() {
+		bootstrap();
 		drop(PrepareOk.class);
 		write();
 		this.simulator.runFor(this.simulator.timeouts(1) / 4);
@@ -69,22 +69,22 @@ class ConvergenceTests {
 	}
 
 	@Test
-	void groupThatServesNobodyIsFound() {
-		form();
+	void groupThatServesNoClientIsDetected() {
+		bootstrap();
 		drop(Reply.class);
 		assertFails("L8-LIVENESS-PROGRESS", this.simulator::serve);
 	}
 
 	@Test
-	void groupThatLostItsStateNeedNotReturn() {
-		form();
+	void groupThatLostItsStateNeedNotConverge() {
+		bootstrap();
 		this.simulator.faults().crash(this.simulator.cluster().replica(0));
 		this.simulator.faults().crash(this.simulator.cluster().replica(1));
 		assertFails("LIVENESS", this.simulator::converge);
 		assertThat(this.simulator.excuse()).isEqualTo(Excuse.STATE_LOST);
 	}
 
-	private void form() {
+	private void bootstrap() {
 		this.simulator.start();
 		this.simulator.until("the group is formed", () -> this.simulator.convergence().oneView() == null,
 				this.simulator.timeouts(10));

@@ -25,10 +25,10 @@ class CrashVectorStoryTests {
 	 * number than the third. It then needs E to recover.
 	 */
 	@Test
-	void recoveringLifeThatIsTakenForAnEarlierOneTakesALaterNumber() {
-		Story.formed(5)
+	void recoveringIncarnationMistakenForEarlierOnePicksHigherNumber() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(C)
 			.drop(C, A, Recovery.class)
 			.drop(C, B, Recovery.class)
@@ -49,7 +49,7 @@ class CrashVectorStoryTests {
 			.pass()
 			.eventually("member 2 recovers", (cluster) -> cluster.replica(C).isNormal())
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 

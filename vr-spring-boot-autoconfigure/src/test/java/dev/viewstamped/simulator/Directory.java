@@ -31,22 +31,22 @@ final class Directory {
 	boolean isNeeded(Collection<String> addresses) {
 		List<SimulatedReplica> core = this.cluster.healed().core();
 		List<SimulatedReplica> members = this.cluster.members();
-		Deque<SimulatedReplica> told = new ArrayDeque<>();
+		Deque<SimulatedReplica> referred = new ArrayDeque<>();
 		Set<SimulatedReplica> known = new HashSet<>();
 		for (SimulatedReplica replica : core) {
 			if (addresses.contains(replica.address()) && known.add(replica)) {
-				told.add(replica);
+				referred.add(replica);
 			}
 		}
-		while (!told.isEmpty()) {
-			SimulatedReplica next = told.remove();
+		while (!referred.isEmpty()) {
+			SimulatedReplica next = referred.remove();
 			// A replica that is down may restart from its disk
 			if (!next.isUp() || members.contains(next)) {
 				return false;
 			}
 			for (SimulatedReplica replica : core) {
-				if (answers(next) && next.exchangesWith(replica.memberId()) && known.add(replica)) {
-					told.add(replica);
+				if (reportsLocation(next) && next.exchangesWith(replica.memberId()) && known.add(replica)) {
+					referred.add(replica);
 				}
 			}
 		}
@@ -57,8 +57,8 @@ final class Directory {
 	 * Return whether a replica reports the group's location. A replica without state does
 	 * not.
 	 */
-	private static boolean answers(SimulatedReplica replica) {
-		ReplicaReport report = replica.known();
+	private static boolean reportsLocation(SimulatedReplica replica) {
+		ReplicaReport report = replica.cachedReport();
 		return report.status() != Status.RECOVERING || report.membership()
 			.standbys()
 			.stream()

@@ -29,7 +29,7 @@ final class DiskFaults {
 	 */
 	void losePower() {
 		List<SimulatedReplica> up = this.faults.up();
-		if (up.isEmpty() || !this.cluster.present().stream().allMatch((replica) -> replica.memory().isOnDisk())) {
+		if (up.isEmpty() || !this.cluster.present().stream().allMatch((replica) -> replica.memberState().isOnDisk())) {
 			return;
 		}
 		this.faults.count(Kind.POWER_LOSS);
@@ -47,7 +47,7 @@ final class DiskFaults {
 		SimulatedReplica victim = this.faults.pick(this.cluster.present());
 		if (mayLose(victim)) {
 			this.faults.count(Kind.LOST_DISK);
-			end(victim);
+			crashIfUp(victim);
 			victim.machine().loseDisk();
 			this.faults.restartLater(victim);
 		}
@@ -76,7 +76,7 @@ final class DiskFaults {
 			return;
 		}
 		SimulatedReplica victim = this.faults.pick(up);
-		if (!victim.memory().isOnDisk()) {
+		if (!victim.memberState().isOnDisk()) {
 			return;
 		}
 		if (this.random.nextBoolean()) {
@@ -87,9 +87,9 @@ final class DiskFaults {
 			this.faults.count(Kind.FULL_DISK);
 			victim.machine().fill();
 		}
-		int life = victim.life();
+		int incarnation = victim.incarnation();
 		this.faults.after(() -> {
-			if (victim.isUp() && victim.life() == life) {
+			if (victim.isUp() && victim.incarnation() == incarnation) {
 				repair(victim);
 			}
 		});
@@ -104,7 +104,7 @@ final class DiskFaults {
 		this.faults.restart(replica);
 	}
 
-	private void end(SimulatedReplica victim) {
+	private void crashIfUp(SimulatedReplica victim) {
 		if (victim.isUp()) {
 			this.faults.crash(victim);
 		}
@@ -114,7 +114,7 @@ final class DiskFaults {
 	 * Return whether the group tolerates the loss of a member's disk.
 	 */
 	private boolean mayLose(SimulatedReplica victim) {
-		return victim.memory().isOnDisk() && this.cluster.groups().mayLose(victim);
+		return victim.memberState().isOnDisk() && this.cluster.groups().mayLose(victim);
 	}
 
 }

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -32,13 +32,13 @@ final class DiskModel {
 	private final int memberId;
 
 	/** Calls that may or may not have taken effect. */
-	private final Deque<Consumer<Kept>> pending = new ArrayDeque<>();
+	private final Deque<Consumer<DiskContents>> pending = new ArrayDeque<>();
 
 	private final Deque<Flush> flushes = new ArrayDeque<>();
 
 	private final Set<CheckpointId> checkpoints = new HashSet<>();
 
-	private Kept kept;
+	private DiskContents contents;
 
 	private long lastCheckpoint;
 
@@ -59,14 +59,14 @@ final class DiskModel {
 
 	DiskModel(int memberId) {
 		this.memberId = memberId;
-		this.kept = new Kept(memberId);
+		this.contents = new DiskContents(memberId);
 	}
 
 	/**
 	 * Return the contents that are guaranteed to be on disk.
 	 */
-	Kept kept() {
-		return this.kept;
+	DiskContents contents() {
+		return this.contents;
 	}
 
 	/**
@@ -79,7 +79,7 @@ final class DiskModel {
 	private void written(List<Entry> entries) {
 		for (Entry entry : entries) {
 			if (entry.operation() == Operation.UPGRADE) {
-				this.versions = this.versions.union(Inside.versions(entry));
+				this.versions = this.versions.union(ReplicaInternals.versions(entry));
 			}
 		}
 	}
@@ -110,20 +110,20 @@ final class DiskModel {
 	 * Return whether an earlier process wrote persistent state to the disk.
 	 */
 	boolean isUsed() {
-		return this.kept.promises() != null;
+		return this.contents.persistentState() != null;
 	}
 
 	/**
 	 * Wrap the storage of a new process so that this model observes its calls.
 	 * @param storage the storage
-	 * @param takenUp called when the process resumes from the disk
-	 * @param lost called when the contents of the disk turn out to be lost
+	 * @param onResume called when the process resumes from the disk
+	 * @param onLoss called when the contents of the disk turn out to be lost
 	 * @return the wrapped storage
 	 */
-	Storage watch(Storage storage, Runnable takenUp, Consumer<Kept> lost) {
+	Storage watch(Storage storage, Runnable onResume, Consumer<DiskContents> onLoss) {
 		this.flushes.clear();
 		this.storedSequence = 0;
-		return new Watched(storage, takenUp, lost);
+		return new Watched(storage, onResume, onLoss);
 	}
 
 	/**
@@ -150,18 +150,18 @@ final class DiskModel {
 	private void applyNext() {
 		this.changes++;
 		this.applied++;
-		this.pending.removeFirst().accept(this.kept);
+		this.pending.removeFirst().accept(this.contents);
 	}
 
-	private void loaded(@Nullable StoredState state, Consumer<Kept> lost) {
+	private void loaded(@Nullable StoredState state, Consumer<DiskContents> onLoss) {
 		this.resumed = state != null;
 		if (state == null) {
 			check(this.damaged || !isUsed(), "S4-DISK-REMEMBERS",
 					"member %d lost %s and a log up to op %d, although both were durable", this.memberId,
-					this.kept.promises(), this.kept.opNumber());
-			Kept had = startOver();
-			if (had.promises() != null) {
-				lost.accept(had);
+					this.contents.persistentState(), this.contents.opNumber());
+			DiskContents previous = reset();
+			if (previous.persistentState() != null) {
+				onLoss.accept(previous);
 			}
 			return;
 		}
@@ -182,33 +182,35 @@ final class DiskModel {
 	 * Reset the model to an empty disk.
 	 * @return the previous contents
 	 */
-	Kept startOver() {
-		Kept had = this.kept;
+	DiskContents reset() {
+		DiskContents previous = this.contents;
 		this.changes++;
 		this.versions = Versions.FIRST;
-		this.kept = new Kept(this.memberId);
+		this.contents = new DiskContents(this.memberId);
 		forgetPending();
 		this.checkpoints.clear();
 		this.lastCheckpoint = 0;
 		this.damaged = false;
-		return had;
+		return previous;
 	}
 
 	/**
 	 * Describe how the loaded state differs from the expected state.
 	 */
 	private @Nullable String difference(StoredState state) {
-		PersistentState promises = this.kept.promises();
-		if (promises == null || !promises.withCommitNumber(0).equals(state.promises().withCommitNumber(0))) {
-			return "the persistent state is " + promises;
+		PersistentState persistentState = this.contents.persistentState();
+		if (persistentState == null
+				|| !persistentState.withCommitNumber(0).equals(state.persistentState().withCommitNumber(0))) {
+			return "the persistent state is " + persistentState;
 		}
 		Checkpoint checkpoint = state.checkpoint();
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		if (base + state.entries().size() != this.kept.opNumber() || base < this.kept.baseOpNumber()) {
-			return "the log ends at op " + this.kept.opNumber() + " and starts after " + this.kept.baseOpNumber();
+		if (base + state.entries().size() != this.contents.opNumber() || base < this.contents.baseOpNumber()) {
+			return "the log ends at op " + this.contents.opNumber() + " and starts after "
+					+ this.contents.baseOpNumber();
 		}
 		if (checkpoint != null) {
-			Viewstamp known = this.kept.viewstamp(base);
+			Viewstamp known = this.contents.viewstamp(base);
 			if (!checkpoint.viewstamp().equals(known)
 					|| !this.checkpoints.contains(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()))) {
 				return "no such checkpoint was stored; op " + base + " is " + known;
@@ -217,8 +219,8 @@ final class DiskModel {
 		long op = base;
 		for (Entry entry : state.entries()) {
 			op++;
-			if (!entry.viewstamp().equals(this.kept.viewstamp(op))) {
-				return "op " + op + " is " + this.kept.viewstamp(op);
+			if (!entry.viewstamp().equals(this.contents.viewstamp(op))) {
+				return "op " + op + " is " + this.contents.viewstamp(op);
 			}
 		}
 		return (base < this.lastCheckpoint && !this.damaged) ? "the checkpoint was at " + this.lastCheckpoint : null;
@@ -227,7 +229,7 @@ final class DiskModel {
 	private static String describe(StoredState state) {
 		Checkpoint checkpoint = state.checkpoint();
 		List<Entry> entries = state.entries();
-		return state.promises() + ", checkpoint " + ((checkpoint != null) ? checkpoint.viewstamp() : "none")
+		return state.persistentState() + ", checkpoint " + ((checkpoint != null) ? checkpoint.viewstamp() : "none")
 				+ (entries.isEmpty() ? ", no entries" : ", entries " + entries.get(0).viewstamp() + " to "
 						+ entries.get(entries.size() - 1).viewstamp());
 	}
@@ -249,14 +251,14 @@ final class DiskModel {
 
 		private final Storage storage;
 
-		private final Runnable takenUp;
+		private final Runnable onResume;
 
-		private final Consumer<Kept> lost;
+		private final Consumer<DiskContents> onLoss;
 
-		private Watched(Storage storage, Runnable takenUp, Consumer<Kept> lost) {
+		private Watched(Storage storage, Runnable onResume, Consumer<DiskContents> onLoss) {
 			this.storage = storage;
-			this.takenUp = takenUp;
-			this.lost = lost;
+			this.onResume = onResume;
+			this.onLoss = onLoss;
 		}
 
 		@Override
@@ -267,9 +269,9 @@ final class DiskModel {
 		@Override
 		public @Nullable StoredState load() {
 			StoredState state = this.storage.load();
-			loaded(state, this.lost);
+			loaded(state, this.onLoss);
 			if (state != null) {
-				this.takenUp.run();
+				this.onResume.run();
 			}
 			return state;
 		}
@@ -287,27 +289,27 @@ final class DiskModel {
 		}
 
 		@Override
-		public void promise(PersistentState promises) {
-			add((disk) -> disk.promise(promises));
-			this.storage.promise(promises);
+		public void persist(PersistentState persistentState) {
+			add((disk) -> disk.persist(persistentState));
+			this.storage.persist(persistentState);
 		}
 
 		@Override
-		public void replace(long keep, List<Entry> suffix, PersistentState promises) {
+		public void replace(long keep, List<Entry> suffix, PersistentState persistentState) {
 			List<Entry> copy = List.copyOf(suffix);
 			written(copy);
-			add((disk) -> disk.replace(keep, copy, promises));
-			this.storage.replace(keep, copy, promises);
+			add((disk) -> disk.replace(keep, copy, persistentState));
+			this.storage.replace(keep, copy, persistentState);
 		}
 
 		@Override
-		public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
+		public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
 			List<Entry> copy = List.copyOf(suffix);
 			written(copy);
-			DiskModel.this.versions = DiskModel.this.versions.union(Inside.versions(checkpoint));
+			DiskModel.this.versions = DiskModel.this.versions.union(ReplicaInternals.versions(checkpoint));
 			DiskModel.this.checkpoints.add(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()));
-			add((disk) -> disk.install(checkpoint, copy, promises));
-			this.storage.install(checkpoint, copy, promises);
+			add((disk) -> disk.install(checkpoint, copy, persistentState));
+			this.storage.install(checkpoint, copy, persistentState);
 		}
 
 		@Override
@@ -332,7 +334,7 @@ final class DiskModel {
 			return sequence;
 		}
 
-		private void add(Consumer<Kept> effect) {
+		private void add(Consumer<DiskContents> effect) {
 			DiskModel.this.pending.addLast(effect);
 			DiskModel.this.called++;
 		}

@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -21,8 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link DiskModel}, {@link Kept} and {@link DurabilityChecker}, which must
- * detect a disk that loses data.
+ * Tests for {@link DiskModel}, {@link DiskContents} and {@link DurabilityChecker}, which
+ * must detect a disk that loses data.
  */
 class DiskModelTests {
 
@@ -33,7 +33,7 @@ class DiskModelTests {
 	private int lost;
 
 	@Test
-	void whatWasStoredAndAnyPrefixOfTheRestIsFound() {
+	void storedEntriesPlusAnyPrefixOfTheRestAreAccepted() {
 		for (int more = 0; more <= 2; more++) {
 			DiskModel model = new DiskModel(1);
 			Storage watched = write(model);
@@ -41,37 +41,37 @@ class DiskModelTests {
 			watched.append(entry(4));
 			this.storage.found = state(1, 2 + more);
 			assertThat(model.watch(this.storage, () -> {
-			}, (had) -> {
+			}, (previous) -> {
 			}).load()).isNotNull();
-			assertThat(model.kept().opNumber()).isEqualTo(2 + more);
+			assertThat(model.contents().opNumber()).isEqualTo(2 + more);
 		}
 	}
 
 	@Test
-	void lostEntryIsFound() {
+	void lostEntryIsDetected() {
 		write(this.disk);
 		this.storage.found = state(1, 1);
-		assertForgets();
+		assertDataLossDetected();
 	}
 
 	@Test
-	void lostViewIsFound() {
+	void lostViewIsDetected() {
 		write(this.disk);
 		this.storage.found = state(0, 2);
-		assertForgets();
+		assertDataLossDetected();
 	}
 
 	@Test
-	void entryThatWasNeverHandedOverIsFound() {
+	void entryThatWasNeverAppendedIsDetected() {
 		write(this.disk);
 		this.storage.found = state(1, 3);
-		assertForgets();
+		assertDataLossDetected();
 	}
 
 	@Test
-	void diskThatIsEmptyIsFoundUnlessItWasDamaged() {
+	void emptyDiskIsDetectedUnlessDamaged() {
 		write(this.disk);
-		assertForgets();
+		assertDataLossDetected();
 		this.disk.damaged();
 		assertThat(watch().load()).isNull();
 		assertThat(this.lost).isOne();
@@ -79,23 +79,23 @@ class DiskModelTests {
 	}
 
 	@Test
-	void viewThatGoesBackIsFound() {
+	void decreasingViewIsDetected() {
 		Storage watched = watch();
-		watched.promise(promises(3));
-		watched.promise(promises(2));
+		watched.persist(persistentState(3));
+		watched.persist(persistentState(2));
 		assertFails("S4-MONOTONE-ON-DISK", () -> this.disk.stored(watched.flush()));
 	}
 
 	@Test
-	void entryThatAnEarlierReleaseWouldTakeForDamageIsFound() {
+	void entryThatOlderReleaseWouldTreatAsCorruptIsDetected() {
 		Storage watched = write(this.disk);
 		watched.append(new Entry(0, 1, 3, 3, Operation.UPGRADE, new UUID(0, 0), 0, 0, 0,
-				Inside.payload(new Versions(Versions.NEWEST_PROTOCOL, 0))));
+				ReplicaInternals.payload(new Versions(Versions.NEWEST_PROTOCOL, 0))));
 		assertFails("S4-PROTOCOL-ON-DISK", () -> this.disk.stored(watched.flush()));
 	}
 
 	@Test
-	void acknowledgementBeforeItsEntryIsDurableIsFound() {
+	void acknowledgementOfNonDurableEntryIsDetected() {
 		DurabilityChecker checker = new DurabilityChecker();
 		checker.watch(1, this.disk);
 		Storage watched = write(this.disk);
@@ -111,9 +111,9 @@ class DiskModelTests {
 
 	private Storage write(DiskModel model) {
 		Storage watched = model.watch(this.storage, () -> {
-		}, (had) -> {
+		}, (previous) -> {
 		});
-		watched.promise(promises(1));
+		watched.persist(persistentState(1));
 		watched.append(entry(1));
 		watched.append(entry(2));
 		model.stored(watched.flush());
@@ -122,10 +122,10 @@ class DiskModelTests {
 
 	private Storage watch() {
 		return this.disk.watch(this.storage, () -> {
-		}, (had) -> this.lost++);
+		}, (previous) -> this.lost++);
 	}
 
-	private void assertForgets() {
+	private void assertDataLossDetected() {
 		assertFails("S4-DISK-REMEMBERS", () -> watch().load());
 	}
 
@@ -138,13 +138,13 @@ class DiskModelTests {
 		return FabricatedReplica.entry(1, op, "x");
 	}
 
-	private static PersistentState promises(long view) {
+	private static PersistentState persistentState(long view) {
 		return new PersistentState(FabricatedReplica.GROUP, FabricatedReplica.MEMBERS, view, view, 1,
 				CrashVector.of(0, 1, 0), 0, Versions.OLDEST_PROTOCOL);
 	}
 
 	private static StoredState state(long view, int entries) {
-		return new StoredState(promises(view), null,
+		return new StoredState(persistentState(view), null,
 				List.of(entry(1), entry(2), entry(3), entry(4)).subList(0, entries));
 	}
 
@@ -178,17 +178,17 @@ class DiskModelTests {
 		}
 
 		@Override
-		public void promise(PersistentState promises) {
+		public void persist(PersistentState persistentState) {
 			this.calls++;
 		}
 
 		@Override
-		public void replace(long keep, List<Entry> suffix, PersistentState promises) {
+		public void replace(long keep, List<Entry> suffix, PersistentState persistentState) {
 			this.calls++;
 		}
 
 		@Override
-		public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
+		public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
 			this.calls++;
 		}
 

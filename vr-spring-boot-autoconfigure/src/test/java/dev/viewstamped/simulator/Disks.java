@@ -49,8 +49,8 @@ public final class Disks {
 	 * Resume disks that are hanging.
 	 * @param members the members
 	 */
-	public static Consumer<Cluster> free(int... members) {
-		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().goOn());
+	public static Consumer<Cluster> resume(int... members) {
+		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().resume());
 	}
 
 }

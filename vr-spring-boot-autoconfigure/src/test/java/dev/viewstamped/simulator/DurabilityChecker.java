@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.simulator.ViewLog.View;
 
@@ -68,10 +68,10 @@ final class DurabilityChecker {
 	 * @param memberId the member
 	 * @param view the view
 	 */
-	boolean tellsOf(int memberId, View view) {
+	boolean mayHaveAnnounced(int memberId, View view) {
 		DiskModel disk = this.disks.get(memberId);
-		PersistentState promises = (disk != null) ? disk.kept().promises() : null;
-		return disk == null || (promises != null && !View.ofLog(promises).isBefore(view));
+		PersistentState persistentState = (disk != null) ? disk.contents().persistentState() : null;
+		return disk == null || (persistentState != null && !View.ofLog(persistentState).isBefore(view));
 	}
 
 	/**
@@ -79,69 +79,71 @@ final class DurabilityChecker {
 	 * @param inside the sender's internal state, or {@code null} if unknown
 	 * @param message the message
 	 */
-	void sent(@Nullable Inside inside, PeerMessage message) {
+	void sent(@Nullable ReplicaInternals inside, PeerMessage message) {
 		DiskModel disk = this.disks.get(message.header().from());
 		if (disk == null) {
 			return;
 		}
-		Kept kept = disk.kept();
+		DiskContents contents = disk.contents();
 		if (message instanceof PrepareOk ok) {
-			acknowledged(inside, ok, kept);
+			checkPrepareOk(inside, ok, contents);
 		}
-		else if (message instanceof DoViewChange promise) {
-			promised(promise, kept);
+		else if (message instanceof DoViewChange doViewChange) {
+			checkDoViewChange(doViewChange, contents);
 		}
 		else if (message instanceof StartView) {
-			checkPromises(message, kept, View::ofLog);
+			checkPersistentState(message, contents, View::ofLog);
 		}
 		else if (message instanceof RecoveryResponse
 				|| (message instanceof StartViewChange change && change.entered())) {
-			checkPromises(message, kept, View::of);
+			checkPersistentState(message, contents, View::of);
 		}
 	}
 
-	private static void acknowledged(@Nullable Inside inside, PrepareOk ok, Kept kept) {
-		PersistentState promises = checkPromises(ok, kept, View::ofLog);
-		if (View.of(ok.header()).isBefore(View.ofLog(promises))) {
+	private static void checkPrepareOk(@Nullable ReplicaInternals inside, PrepareOk ok, DiskContents contents) {
+		PersistentState persistentState = checkPersistentState(ok, contents, View::ofLog);
+		if (View.of(ok.header()).isBefore(View.ofLog(persistentState))) {
 			return;
 		}
-		check(kept.opNumber() >= ok.opNumber(), "S6-ACKNOWLEDGED-IS-DURABLE", "%s; the disk has a log up to op %d", ok,
-				kept.opNumber());
-		Viewstamp durable = kept.viewstamp(ok.opNumber());
+		check(contents.opNumber() >= ok.opNumber(), "S6-ACKNOWLEDGED-IS-DURABLE", "%s; the disk has a log up to op %d",
+				ok, contents.opNumber());
+		Viewstamp durable = contents.viewstamp(ok.opNumber());
 		if (inside != null && durable != null && View.ofLog(inside).equals(View.of(ok.header()))) {
 			check(durable.equals(inside.viewstamp(ok.opNumber())), "S6-ACKNOWLEDGED-IS-DURABLE", "%s; the disk has %s",
 					ok, durable);
 		}
 	}
 
-	private static void promised(DoViewChange promise, Kept kept) {
-		PersistentState promises = checkPromises(promise, kept, View::of);
-		Header header = promise.header();
-		if (!View.ofLog(promises).equals(new View(header.groupId(), header.epoch(), promise.lastNormalView()))) {
+	private static void checkDoViewChange(DoViewChange doViewChange, DiskContents contents) {
+		PersistentState persistentState = checkPersistentState(doViewChange, contents, View::of);
+		Header header = doViewChange.header();
+		if (!View.ofLog(persistentState)
+			.equals(new View(header.groupId(), header.epoch(), doViewChange.lastNormalView()))) {
 			return;
 		}
-		long op = promise.history().opNumber();
-		check(kept.opNumber() >= op, "S6-PROMISED-IS-DURABLE", "%s; the disk has a log up to op %d", promise,
-				kept.opNumber());
-		Viewstamp durable = kept.viewstamp(op);
-		check(durable == null || durable.equals(promise.history().viewstamp(op)), "S6-PROMISED-IS-DURABLE",
-				"%s; the disk has %s", promise, durable);
+		long op = doViewChange.history().opNumber();
+		check(contents.opNumber() >= op, "S6-PROMISED-IS-DURABLE", "%s; the disk has a log up to op %d", doViewChange,
+				contents.opNumber());
+		Viewstamp durable = contents.viewstamp(op);
+		check(durable == null || durable.equals(doViewChange.history().viewstamp(op)), "S6-PROMISED-IS-DURABLE",
+				"%s; the disk has %s", doViewChange, durable);
 	}
 
-	private static PersistentState checkPromises(PeerMessage message, Kept kept, ViewOf viewOf) {
+	private static PersistentState checkPersistentState(PeerMessage message, DiskContents contents, ViewOf viewOf) {
 		Header header = message.header();
-		PersistentState promises = kept.promises();
-		if (promises == null || !promises.groupId().equals(header.groupId())) {
-			throw new InvariantViolation("S6-PROMISED-IS-DURABLE", message + "; the disk has " + promises);
+		PersistentState persistentState = contents.persistentState();
+		if (persistentState == null || !persistentState.groupId().equals(header.groupId())) {
+			throw new InvariantViolation("S6-PROMISED-IS-DURABLE", message + "; the disk has " + persistentState);
 		}
-		check(!viewOf.view(promises).isBefore(View.of(header)) && promises.incarnation() == header.incarnation(),
-				"S6-PROMISED-IS-DURABLE", "%s; the disk has %s", message, promises);
-		return promises;
+		check(!viewOf.view(persistentState).isBefore(View.of(header))
+				&& persistentState.incarnation() == header.incarnation(), "S6-PROMISED-IS-DURABLE",
+				"%s; the disk has %s", message, persistentState);
+		return persistentState;
 	}
 
 	private interface ViewOf {
 
-		View view(PersistentState promises);
+		View view(PersistentState persistentState);
 
 	}
 

@@ -22,7 +22,7 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.Standby;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -43,11 +43,11 @@ final class EpochChecker {
 
 	private final Map<UUID, GroupEpochs> groups = new HashMap<>();
 
-	private final Set<Listener> retired = new HashSet<>();
+	private final Set<Receiver> retired = new HashSet<>();
 
 	private final List<Runnable> sent = new ArrayList<>();
 
-	private final Map<Listener, Set<Sender>> startedHeard = new HashMap<>();
+	private final Map<Receiver, Set<Sender>> epochStartedSenders = new HashMap<>();
 
 	/**
 	 * Create a checker.
@@ -78,12 +78,12 @@ final class EpochChecker {
 
 	/**
 	 * Record a message that a replica sent.
-	 * @param life the sender, or {@code null} if unknown
+	 * @param process the sender, or {@code null} if unknown
 	 * @param message the message
 	 */
-	void sent(@Nullable Life life, PeerMessage message) {
+	void sent(@Nullable Incarnation process, PeerMessage message) {
 		if (isChecked(message)) {
-			this.sent.add(() -> checkSent(life, message));
+			this.sent.add(() -> checkSent(process, message));
 		}
 	}
 
@@ -94,7 +94,7 @@ final class EpochChecker {
 				|| message instanceof PrepareOk;
 	}
 
-	private void checkSent(@Nullable Life life, PeerMessage message) {
+	private void checkSent(@Nullable Incarnation process, PeerMessage message) {
 		GroupEpochs epochs = of(message.header().groupId());
 		if (message instanceof Prepare prepare) {
 			prepare.entries().forEach(epochs::checkEntry);
@@ -111,34 +111,35 @@ final class EpochChecker {
 			checkMember(epochs, message);
 		}
 		if (message instanceof DoViewChange || message instanceof PrepareOk || message instanceof EpochStarted) {
-			checkHasStart(epochs, life, message);
+			checkHasStart(epochs, process, message);
 		}
 	}
 
 	/**
 	 * Record that a message was delivered to a process.
-	 * @param life the process
+	 * @param process the process
 	 * @param message the message
 	 */
-	void delivered(Life life, PeerMessage message) {
+	void delivered(Incarnation process, PeerMessage message) {
 		if (message instanceof EpochStarted started) {
 			Header header = started.header();
-			this.startedHeard
-				.computeIfAbsent(new Listener(life.memberId(), life.number(), header.epoch()), (key) -> new HashSet<>())
+			this.epochStartedSenders
+				.computeIfAbsent(new Receiver(process.memberId(), process.number(), header.epoch()),
+						(key) -> new HashSet<>())
 				.add(new Sender(header.from(), header.incarnation()));
 		}
 	}
 
 	/**
 	 * Check a replica after a step.
-	 * @param life the process
+	 * @param process the process
 	 * @param report the replica's report
 	 * @param canon the committed entries of its group
 	 */
-	void observe(Life life, ReplicaReport report, List<Committed> canon) {
+	void observe(Incarnation process, ReplicaReport report, List<Committed> canon) {
 		GroupEpochs epochs = of(report.groupId());
-		Inside inside = life.inside();
-		epochs.begunWith(report.configuration());
+		ReplicaInternals inside = process.inside();
+		epochs.recordInitialConfiguration(report.configuration());
 		epochs.extend(canon);
 		checkSent();
 		if (inside == null) {
@@ -151,8 +152,8 @@ final class EpochChecker {
 		checkSame(id, epochs, report.configuration());
 		Long end = epochs.start(epoch + 1);
 		// The replica may have stopped while installing the log of a later epoch
-		boolean isWhole = report.status() != Status.STOPPED;
-		check(end == null || !isWhole || report.commitNumber() <= end, "S12-OLD-EPOCH-COMMITS",
+		boolean isConsistent = report.status() != Status.STOPPED;
+		check(end == null || !isConsistent || report.commitNumber() <= end, "S12-OLD-EPOCH-COMMITS",
 				"member %d, in epoch %d, treats op %d as committed, but the epoch ended with op %d", id, epoch,
 				report.commitNumber(), end);
 		if (report.status() == Status.NORMAL) {
@@ -170,8 +171,8 @@ final class EpochChecker {
 					"member %d reports epoch %d as complete, but the epoch was never checked", id,
 					report.membership().change().epoch());
 		}
-		if (report.status() == Status.RETIRED && this.retired.add(new Listener(id, life.number(), epoch))) {
-			checkRetired(life, inside, report, epochs);
+		if (report.status() == Status.RETIRED && this.retired.add(new Receiver(id, process.number(), epoch))) {
+			checkRetired(process, inside, report, epochs);
 		}
 		for (Standby standby : report.membership().standbys()) {
 			epochs.checkStandby(standby);
@@ -202,25 +203,25 @@ final class EpochChecker {
 	 * state, and that the new group has checked its epoch. Reports from incarnations that
 	 * the replica knows to be superseded do not count.
 	 */
-	private void checkRetired(Life life, Inside inside, ReplicaReport report, GroupEpochs epochs) {
+	private void checkRetired(Incarnation process, ReplicaInternals inside, ReplicaReport report, GroupEpochs epochs) {
 		long latest = epochs.latest();
 		boolean done = false;
 		for (long epoch = 1; epoch <= latest; epoch++) {
 			Configuration members = epochs.configuration(epoch);
 			if (members != null && !members.contains(report.memberId()) && epochs.isChecked(epoch)) {
-				long heard = this.startedHeard
-					.getOrDefault(new Listener(life.memberId(), life.number(), epoch), Set.of())
+				long confirmations = this.epochStartedSenders
+					.getOrDefault(new Receiver(process.memberId(), process.number(), epoch), Set.of())
 					.stream()
 					.filter((sender) -> members.contains(sender.memberId())
 							&& sender.incarnation() >= inside.knownIncarnation(sender.memberId()))
 					.map(Sender::memberId)
 					.distinct()
 					.count();
-				done |= heard >= members.size() / 2 + 1;
+				done |= confirmations >= members.size() / 2 + 1;
 			}
 		}
 		check(done, "S12-RETIRED-EARLY", "member %d has retired; the epochs are %s, and it received %s",
-				report.memberId(), epochs, this.startedHeard.keySet());
+				report.memberId(), epochs, this.epochStartedSenders.keySet());
 	}
 
 	private static void checkMember(GroupEpochs epochs, PeerMessage message) {
@@ -235,10 +236,10 @@ final class EpochChecker {
 	 * epoch. In durable mode, they must be on disk before the sender reports that it has
 	 * entered the epoch.
 	 */
-	private void checkHasStart(GroupEpochs epochs, @Nullable Life life, PeerMessage message) {
+	private void checkHasStart(GroupEpochs epochs, @Nullable Incarnation process, PeerMessage message) {
 		Header header = message.header();
 		Long start = epochs.start(header.epoch());
-		Inside inside = (life != null) ? life.inside() : null;
+		ReplicaInternals inside = (process != null) ? process.inside() : null;
 		if (header.epoch() == 0 || inside == null) {
 			return;
 		}
@@ -249,10 +250,12 @@ final class EpochChecker {
 				inside.history());
 		DiskModel disk = this.disks.disk(header.from());
 		if (message instanceof EpochStarted && disk != null && start != null) {
-			Kept kept = disk.kept();
-			check(kept.promises() != null && kept.promises().configuration().epoch() >= header.epoch()
-					&& kept.opNumber() >= start, "S12-EPOCH-STARTED-IS-DURABLE",
-					"%s was sent; the disk has %s and a log up to op %d", message, kept.promises(), kept.opNumber());
+			DiskContents contents = disk.contents();
+			check(contents.persistentState() != null
+					&& contents.persistentState().configuration().epoch() >= header.epoch()
+					&& contents.opNumber() >= start, "S12-EPOCH-STARTED-IS-DURABLE",
+					"%s was sent; the disk has %s and a log up to op %d", message, contents.persistentState(),
+					contents.opNumber());
 		}
 	}
 
@@ -271,7 +274,7 @@ final class EpochChecker {
 		return configuration.members().stream().map((member) -> member.memberId()).toList();
 	}
 
-	private record Listener(int memberId, int life, long epoch) {
+	private record Receiver(int memberId, int process, long epoch) {
 
 	}
 

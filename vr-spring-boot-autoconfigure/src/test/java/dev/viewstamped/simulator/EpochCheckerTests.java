@@ -41,71 +41,71 @@ class EpochCheckerTests {
 	private final List<Committed> canon = new ArrayList<>();
 
 	@Test
-	void epochThatBeginsWithItsCommitIsFine() {
+	void epochStartedAfterItsCommitPasses() {
 		commit(3);
 		observe(this.first, this.first.enter(NEXT).append(0, 5).normal(0, 3));
 		commit(5);
 		observe(this.first, this.first.normal(0, 5));
-		send(this.first.life(), prepare(1, 0, 1, 5));
-		send(this.first.life(), new EpochStarted(FabricatedReplica.header(1, 1, 0, 1), false));
-		send(this.first.life(), start(NEXT, 3));
+		send(this.first.process(), prepare(1, 0, 1, 5));
+		send(this.first.process(), new EpochStarted(FabricatedReplica.header(1, 1, 0, 1), false));
+		send(this.first.process(), start(NEXT, 3));
 	}
 
 	@Test
-	void epochBeforeTheCommitIsCaught() {
+	void epochStartedBeforeItsCommitIsDetected() {
 		commit(2);
 		fails("S12-EFFECT-AT-COMMIT", () -> observe(this.first, this.first.enter(NEXT).normal(0, 2)));
-		fails("S12-EFFECT-AT-COMMIT", () -> send(this.first.life(), start(NEXT, 3)));
+		fails("S12-EFFECT-AT-COMMIT", () -> send(this.first.process(), start(NEXT, 3)));
 	}
 
 	@Test
-	void otherMembersOfAnEpochAreCaught() {
+	void conflictingEpochMembersAreDetected() {
 		commit(3);
 		fails("S12-ONE-CONFIGURATION", () -> observe(this.first, this.first.enter(members(1, 1, 2, 4)).normal(0, 3)));
-		fails("S12-ONE-CONFIGURATION", () -> send(this.first.life(), start(members(1, 1, 2, 4), 3)));
+		fails("S12-ONE-CONFIGURATION", () -> send(this.first.process(), start(members(1, 1, 2, 4), 3)));
 	}
 
 	@Test
-	void otherBeginOfAnEpochIsCaught() {
+	void conflictingEpochStartIsDetected() {
 		commit(3);
 		observe(this.first, this.first.normal(0, 3));
-		fails("S12-EPOCH-START", () -> send(this.first.life(), start(NEXT, 2)));
+		fails("S12-EPOCH-START", () -> send(this.first.process(), start(NEXT, 2)));
 	}
 
 	@Test
-	void commitOfTheOldEpochAfterItsEndIsCaught() {
+	void commitInEndedEpochIsDetected() {
 		commit(3);
 		FabricatedReplica other = new FabricatedReplica(0, 1).append(0, 4);
 		fails("S12-OLD-EPOCH-COMMITS", () -> observe(other, other.normal(0, 4)));
 	}
 
 	@Test
-	void commandAfterTheReconfigurationIsCaught() {
+	void commandAfterReconfigurationIsDetected() {
 		commit(3);
 		this.canon.add(new Committed(FabricatedReplica.entry(0, 0, 4, "x"), new View(FabricatedReplica.GROUP, 0, 0)));
 		fails("S12-EPOCH-OF-OP", () -> observe(this.first, this.first.normal(0, 3)));
 	}
 
 	@Test
-	void entryOfAnEpochBeforeItsBeginIsCaught() {
+	void entryBeforeStartOfItsEpochIsDetected() {
 		commit(3);
 		observe(this.first, this.first.normal(0, 3));
-		fails("S12-EPOCH-OF-OP", () -> send(this.first.life(), prepare(1, 0, 1, 3)));
-		fails("S12-EPOCH-OF-OP", () -> send(this.first.life(), prepare(2, 0, 1, 9)));
+		fails("S12-EPOCH-OF-OP", () -> send(this.first.process(), prepare(1, 0, 1, 3)));
+		fails("S12-EPOCH-OF-OP", () -> send(this.first.process(), prepare(2, 0, 1, 9)));
 	}
 
 	@Test
-	void entryAfterTheOneThatEndsTheEpochIsCaught() {
+	void entryAfterEndOfEpochIsDetected() {
 		LogChecker logs = new LogChecker(new CommitChecker(this.disks, this.checker), this.disks);
 		this.first.append(0, 4);
 		fails("S12-LAST-OF-EPOCH",
-				() -> logs.sent(this.first.life(),
+				() -> logs.sent(this.first.process(),
 						new Prepare(FabricatedReplica.header(1, 0, 1), false, CrashVector.of(), new Viewstamp(0, 0, 2),
 								0, List.of(this.first.entry(3), this.first.entry(4)))));
 	}
 
 	@Test
-	void memberThatComesAgainIsCaught() {
+	void reusedMemberIdIsDetected() {
 		commit(3);
 		Configuration again = members(2, 0, 1, 2);
 		this.first.enter(NEXT).reconfigure(0, again);
@@ -114,39 +114,39 @@ class EpochCheckerTests {
 	}
 
 	@Test
-	void outsiderThatIsNormalOrVotesIsCaught() {
+	void nonMemberThatIsNormalOrVotesIsDetected() {
 		commit(3);
 		FabricatedReplica out = new FabricatedReplica(0, 1).append(0, 2).reconfigure(0, NEXT).enter(NEXT);
 		fails("S12-NOT-A-MEMBER", () -> observe(out, out.normal(0, 3)));
-		fails("S12-NOT-A-MEMBER", () -> send(out.life(), promise(0)));
+		fails("S12-NOT-A-MEMBER", () -> send(out.process(), doViewChange(0)));
 	}
 
 	@Test
-	void memberThatSpeaksWithoutTheBeginOfTheEpochIsCaught() {
+	void senderWithoutEpochStartIsDetected() {
 		commit(3);
 		observe(this.first, this.first.normal(0, 3));
 		FabricatedReplica empty = new FabricatedReplica(2, 1).append(0, 2).enter(NEXT);
-		fails("S12-HAS-EPOCH-START", () -> send(empty.life(), promise(2)));
+		fails("S12-HAS-EPOCH-START", () -> send(empty.process(), doViewChange(2)));
 		fails("S12-HAS-EPOCH-START",
-				() -> send(empty.life(), new EpochStarted(FabricatedReplica.header(1, 2, 0, 1), false)));
+				() -> send(empty.process(), new EpochStarted(FabricatedReplica.header(1, 2, 0, 1), false)));
 	}
 
 	@Test
-	void anotherLifeThatIsPrimaryOfTheFirstViewIsCaught() {
+	void unlistedIncarnationAsFirstPrimaryIsDetected() {
 		commit(3);
 		FabricatedReplica again = new FabricatedReplica(1, 2).append(0, 2).reconfigure(0, NEXT).enter(NEXT);
 		fails("S12-LISTED-LIFE", () -> observe(again, again.normal(0, 3)));
 	}
 
 	@Test
-	void completeWithoutCheckEpochIsCaught() {
+	void completionWithoutCheckEpochIsDetected() {
 		commit(3);
 		this.first.enter(NEXT).withPhase(Phase.COMPLETE);
 		fails("S12-COMPLETE", () -> observe(this.first, this.first.normal(0, 3)));
 	}
 
 	@Test
-	void retiredBeforeOthersHaveTheStateIsCaught() {
+	void retirementBeforeNewMembersHaveStateIsDetected() {
 		commit(3);
 		FabricatedReplica out = new FabricatedReplica(0, 1).append(0, 2).reconfigure(0, NEXT).enter(NEXT);
 		fails("S12-RETIRED-EARLY", () -> observe(out, out.retired(3)));
@@ -157,18 +157,18 @@ class EpochCheckerTests {
 		CommitChecker commits = new CommitChecker(this.disks, this.checker);
 		for (int id = 1; id <= 2; id++) {
 			FabricatedReplica member = new FabricatedReplica(id, 1).append(0, 2).reconfigure(0, NEXT);
-			commits.started(member.life());
+			commits.started(member.process());
 			ReplicaReport report = member.normal(0, 0);
-			commits.observe(member.life(), report);
-			member.life().setLast(report);
+			commits.observe(member.process(), report);
+			member.process().setLast(report);
 		}
 		FabricatedReplica one = new FabricatedReplica(3, 1).append(0, 2).reconfigure(0, NEXT);
-		commits.started(one.life());
-		commits.observe(one.life(), one.viewChange(0, 3));
+		commits.started(one.process());
+		commits.observe(one.process(), one.viewChange(0, 3));
 		one.enter(NEXT).append(0, 4);
-		one.life().setLast(one.normal(0, 3));
-		commits.observe(one.life(), one.normal(0, 3));
-		fails("S2-HELD-BY-QUORUM", () -> commits.observe(one.life(), one.normal(0, 4)));
+		one.process().setLast(one.normal(0, 3));
+		commits.observe(one.process(), one.normal(0, 3));
+		fails("S2-HELD-BY-QUORUM", () -> commits.observe(one.process(), one.normal(0, 4)));
 	}
 
 	private static Configuration members(long epoch, int... ids) {
@@ -180,16 +180,16 @@ class EpochCheckerTests {
 			this.canon.add(new Committed(this.first.entry(this.canon.size() + 1),
 					new View(FabricatedReplica.GROUP, this.first.epoch(), 0)));
 		}
-		FabricatedReplica founder = new FabricatedReplica(0, 1);
-		this.checker.observe(founder.life(), founder.normal(0, 0), List.of());
+		FabricatedReplica initialMember = new FabricatedReplica(0, 1);
+		this.checker.observe(initialMember.process(), initialMember.normal(0, 0), List.of());
 	}
 
 	private void observe(FabricatedReplica replica, ReplicaReport report) {
-		this.checker.observe(replica.life(), report, this.canon);
+		this.checker.observe(replica.process(), report, this.canon);
 	}
 
-	private void send(Life life, PeerMessage message) {
-		this.checker.sent(life, message);
+	private void send(Incarnation sender, PeerMessage message) {
+		this.checker.sent(sender, message);
 		this.checker.checkSent();
 	}
 
@@ -198,7 +198,7 @@ class EpochCheckerTests {
 				new Viewstamp(epoch, view, op - 1), 0, List.of(FabricatedReplica.entry(epoch, view, op, "x")));
 	}
 
-	private static DoViewChange promise(int from) {
+	private static DoViewChange doViewChange(int from) {
 		return new DoViewChange(FabricatedReplica.header(1, from, 1, 1), CrashVector.of(new long[4]), 0, History.EMPTY,
 				0);
 	}

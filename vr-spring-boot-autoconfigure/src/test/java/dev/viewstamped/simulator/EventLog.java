@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventLog {
 
-	private static final int KEPT = 60;
+	private static final int MAX_EVENTS = 60;
 
 	private final SimulatedTime time;
 
@@ -35,11 +35,11 @@ final class EventLog {
 
 	/**
 	 * Record an event that concerns a packet.
-	 * @param what a description of the event
+	 * @param description a description of the event
 	 * @param packet the packet
 	 */
-	void packet(String what, Packet packet) {
-		add(new Event(this.step, this.time.nowNanos(), what, packet));
+	void packet(String description, Packet packet) {
+		add(new Event(this.step, this.time.nowNanos(), description, packet));
 		mix(packet.from());
 		mix(packet.to());
 		mix(packet.message().getClass().getSimpleName().hashCode());
@@ -56,15 +56,15 @@ final class EventLog {
 	void ignored(int memberId, PeerMessage message, String reason) {
 		Packet packet = new Packet(message.header().from(), memberId, message, false, (arrived) -> {
 		});
-		keep(new Event(this.step, this.time.nowNanos(), "ignored, " + reason, packet));
+		retain(new Event(this.step, this.time.nowNanos(), "ignored, " + reason, packet));
 	}
 
 	/**
 	 * Record an event.
-	 * @param what a description of the event
+	 * @param description a description of the event
 	 */
-	void note(String what) {
-		add(new Event(this.step, this.time.nowNanos(), what, null));
+	void note(String description) {
+		add(new Event(this.step, this.time.nowNanos(), description, null));
 	}
 
 	/**
@@ -103,12 +103,12 @@ final class EventLog {
 
 	private void add(Event event) {
 		mix(event.timeNanos());
-		mix(event.what().hashCode());
-		keep(event);
+		mix(event.description().hashCode());
+		retain(event);
 	}
 
-	private void keep(Event event) {
-		if (this.last.size() == KEPT) {
+	private void retain(Event event) {
+		if (this.last.size() == MAX_EVENTS) {
 			this.last.removeFirst();
 		}
 		this.last.addLast(event);
@@ -121,11 +121,12 @@ final class EventLog {
 		return report.configuration().epoch();
 	}
 
-	private record Event(long step, long timeNanos, String what, @Nullable Packet packet) {
+	private record Event(long step, long timeNanos, String description, @Nullable Packet packet) {
 
 		@Override
 		public String toString() {
-			String text = String.format(Locale.ROOT, "%8d %12.6f  %s", this.step, this.timeNanos / 1e9, this.what);
+			String text = String.format(Locale.ROOT, "%8d %12.6f  %s", this.step, this.timeNanos / 1e9,
+					this.description);
 			return (this.packet != null) ? String.format("%-32s %d -> %d  %s", text, this.packet.from(),
 					this.packet.to(), MessageText.describe(this.packet.message())) : text;
 		}

@@ -12,7 +12,7 @@ class EventLogTests {
 	private final Simulator simulator = new Simulator(SimulatorOptions.quiet(1, 3), false);
 
 	@Test
-	void saysWhichMessagesAreIgnoredAndWhy() {
+	void logsIgnoredMessagesWithReason() {
 		this.simulator.start();
 		until("the group is formed", 0);
 		SimulatedReplica primary = this.simulator.cluster().replica(0);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
@@ -39,36 +39,36 @@ final class ExecutionChecker {
 		return this.canons.computeIfAbsent(groupId, (id) -> new CanonicalLog(this.writes));
 	}
 
-	void crashed(Life life) {
-		this.progress.remove(life.memberId());
+	void crashed(Incarnation incarnation) {
+		this.progress.remove(incarnation.memberId());
 	}
 
 	/**
 	 * Check a replica after a step.
-	 * @param life the process
+	 * @param incarnation the process
 	 * @param report the replica's report
-	 * @param executed everything that the process has applied
+	 * @param history everything that the process has applied
 	 */
-	void observe(Life life, ReplicaReport report, Executed executed) {
-		Progress own = this.progress.computeIfAbsent(life.memberId(), (id) -> new Progress());
-		if (executed.restored().count() != own.restored) {
-			checkRestored(own, report, executed.restored());
+	void observe(Incarnation incarnation, ReplicaReport report, AppliedHistory history) {
+		Progress own = this.progress.computeIfAbsent(incarnation.memberId(), (id) -> new Progress());
+		if (history.restored().count() != own.restored) {
+			checkRestored(own, report, history.restored());
 		}
-		while (own.checked < executed.applied().size()) {
-			checkApplied(own, report, executed.applied().get(own.checked++));
+		while (own.checked < history.applied().size()) {
+			checkApplied(own, report, history.applied().get(own.checked++));
 		}
-		checkState(own, report, executed.state());
+		checkState(own, report, history.state());
 		if (!report.groupId().equals(Header.NO_GROUP)) {
-			checkExecuted(own, report);
-			Inside inside = life.inside();
-			if (inside != null && report.executedNumber() > own.tableChecked) {
-				own.tableChecked = report.executedNumber();
+			checkAppliedNumber(own, report);
+			ReplicaInternals inside = incarnation.inside();
+			if (inside != null && report.appliedNumber() > own.tableChecked) {
+				own.tableChecked = report.appliedNumber();
 				checkClientTable(report, inside.clientTableDigest());
 			}
 		}
 	}
 
-	private void checkRestored(Progress own, ReplicaReport report, Restored restored) {
+	private void checkRestored(Progress own, ReplicaReport report, RestoredState restored) {
 		own.restored = restored.count();
 		own.checked = 0;
 		check(restored.opNumber() >= own.lastApplied, "S4-MONOTONE-EXECUTED",
@@ -83,7 +83,7 @@ final class ExecutionChecker {
 	 * Check that applying the entries produced the same state as a model that executes
 	 * their commands in sequence.
 	 */
-	private void checkState(Progress own, ReplicaReport report, @Nullable Restored state) {
+	private void checkState(Progress own, ReplicaReport report, @Nullable RestoredState state) {
 		if (state != null && state.opNumber() > own.stateChecked) {
 			own.stateChecked = state.opNumber();
 			check(state.opNumber() == own.lastApplied && canon(report.groupId()).isState(state), "S9-SAME-STATE",
@@ -116,9 +116,9 @@ final class ExecutionChecker {
 		Applied last = canon.last();
 		check(last == null || last.opNumber() < op, "S1-AGREEMENT", "member %d applied %s at an op that others skipped",
 				id, applied);
-		check(canon.maxExecutedNumber() < op, "S1-AGREEMENT",
+		check(canon.maxAppliedNumber() < op, "S1-AGREEMENT",
 				"member %d applied %s, but another member already applied up to op %d", id, applied,
-				canon.maxExecutedNumber());
+				canon.maxAppliedNumber());
 		if (last != null) {
 			check(applied.timestampNanos() > last.timestampNanos(), "S8-TIMESTAMPS", "%s comes after %s", applied,
 					last);
@@ -136,23 +136,23 @@ final class ExecutionChecker {
 		this.listener.committed(groupId, applied);
 	}
 
-	private void checkExecuted(Progress own, ReplicaReport report) {
+	private void checkAppliedNumber(Progress own, ReplicaReport report) {
 		CanonicalLog canon = canon(report.groupId());
-		canon.executedUpTo(report.executedNumber());
-		check(own.lastApplied <= report.executedNumber(), "S4-APPLIED-EXECUTED",
+		canon.appliedUpTo(report.appliedNumber());
+		check(own.lastApplied <= report.appliedNumber(), "S4-APPLIED-EXECUTED",
 				"member %d applied op %d but reports op %d as applied", report.memberId(), own.lastApplied,
-				report.executedNumber());
-		long last = canon.floor(report.executedNumber());
+				report.appliedNumber());
+		long last = canon.floor(report.appliedNumber());
 		check(last == own.lastApplied, "S1-NO-GAP",
 				"member %d reports op %d as applied, but last applied op %d and skipped op %d", report.memberId(),
-				report.executedNumber(), own.lastApplied, last);
+				report.appliedNumber(), own.lastApplied, last);
 	}
 
 	private void checkClientTable(ReplicaReport report, long digest) {
-		Long known = this.clientTables.putIfAbsent(new TableKey(report.groupId(), report.executedNumber()), digest);
+		Long known = this.clientTables.putIfAbsent(new TableKey(report.groupId(), report.appliedNumber()), digest);
 		check(known == null || known == digest, "S9-SAME-CLIENT-TABLE",
 				"the client table of member %d differs from that of other members at op %d", report.memberId(),
-				report.executedNumber());
+				report.appliedNumber());
 	}
 
 	private static final class Progress {
@@ -169,7 +169,7 @@ final class ExecutionChecker {
 
 	}
 
-	private record TableKey(UUID groupId, long executedNumber) {
+	private record TableKey(UUID groupId, long appliedNumber) {
 
 	}
 

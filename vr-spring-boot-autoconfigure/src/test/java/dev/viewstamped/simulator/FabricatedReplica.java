@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -27,7 +27,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 /**
  * A stub replica in a group of three, whose state is set by the test of a checker.
  */
-final class FabricatedReplica implements Inside {
+final class FabricatedReplica implements ReplicaInternals {
 
 	static final UUID GROUP = new UUID(1, 1);
 
@@ -36,7 +36,7 @@ final class FabricatedReplica implements Inside {
 
 	private static final UUID CLIENT = new UUID(2, 2);
 
-	private final Life life;
+	private final Incarnation process;
 
 	private final List<Entry> log = new ArrayList<>();
 
@@ -52,12 +52,12 @@ final class FabricatedReplica implements Inside {
 
 	private long knownIncarnation = 2;
 
-	FabricatedReplica(int memberId, int lifeNumber) {
-		this.life = new Life(memberId, lifeNumber, this);
+	FabricatedReplica(int memberId, int incarnationNumber) {
+		this.process = new Incarnation(memberId, incarnationNumber, this);
 	}
 
-	Life life() {
-		return this.life;
+	Incarnation process() {
+		return this.process;
 	}
 
 	/**
@@ -106,10 +106,10 @@ final class FabricatedReplica implements Inside {
 		List<Long> incarnations = members.members().stream().map((member) -> 1L).toList();
 		return append(new Entry(this.configuration.epoch(), view, opNumber() + 1, opNumber() + 1, Operation.RECONFIGURE,
 				Header.NO_GROUP, 0, 0, 0,
-				Inside.payload(new Inside.NextEpoch(members, incarnations), this.configuration)));
+				ReplicaInternals.payload(new ReplicaInternals.NextEpoch(members, incarnations), this.configuration)));
 	}
 
-	FabricatedReplica cut(long lastOpNumber) {
+	FabricatedReplica truncate(long lastOpNumber) {
 		while (this.log.size() > lastOpNumber) {
 			this.log.remove(this.log.size() - 1);
 		}
@@ -144,7 +144,7 @@ final class FabricatedReplica implements Inside {
 	 */
 	ReplicaReport normal(long view, long commitNumber) {
 		this.lastNormalView = view;
-		Role role = (this.configuration.primary(view) == this.life.memberId()) ? Role.PRIMARY : Role.BACKUP;
+		Role role = (this.configuration.primary(view) == this.process.memberId()) ? Role.PRIMARY : Role.BACKUP;
 		return report(Status.NORMAL, role, view, commitNumber);
 	}
 
@@ -160,7 +160,7 @@ final class FabricatedReplica implements Inside {
 	}
 
 	private ReplicaReport report(Status status, Role role, long view, long commit) {
-		return new ReplicaReport(GROUP, this.life.memberId(), role, status, view, this.configuration.primary(view),
+		return new ReplicaReport(GROUP, this.process.memberId(), role, status, view, this.configuration.primary(view),
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
 				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
@@ -170,7 +170,7 @@ final class FabricatedReplica implements Inside {
 	}
 
 	ReplicaReport recovering() {
-		return report(this.life.memberId(), Status.RECOVERING, Role.NONE, 0, 0, 0, 0);
+		return report(this.process.memberId(), Status.RECOVERING, Role.NONE, 0, 0, 0, 0);
 	}
 
 	@Override
@@ -180,7 +180,7 @@ final class FabricatedReplica implements Inside {
 
 	@Override
 	public long incarnation() {
-		return this.life.number();
+		return this.process.number();
 	}
 
 	@Override
@@ -256,9 +256,8 @@ final class FabricatedReplica implements Inside {
 		return new Header(GROUP, epoch, view, from, incarnation);
 	}
 
-	static ReplicaReport report(int memberId, Status status, Role role, long view, long op, long commit,
-			long executed) {
-		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, executed,
+	static ReplicaReport report(int memberId, Status status, Role role, long view, long op, long commit, long applied) {
+		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, applied,
 				MEMBERS, new QuorumReport(2, 3), null, List.of(),
 				new ReplicaStatistics(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
 				false);

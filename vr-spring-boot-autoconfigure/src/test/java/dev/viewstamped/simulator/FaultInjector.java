@@ -24,7 +24,7 @@ final class FaultInjector {
 
 	private final DiskFaults disks;
 
-	private final Remainder remainder;
+	private final PermanentFaults remainder;
 
 	private final SortedMap<Kind, Long> counts = new TreeMap<>();
 
@@ -35,7 +35,7 @@ final class FaultInjector {
 		this.workload = workload;
 		this.random = random;
 		this.disks = new DiskFaults(this, cluster, random.split());
-		this.remainder = new Remainder(this, cluster, workload, random.split());
+		this.remainder = new PermanentFaults(this, cluster, workload, random.split());
 	}
 
 	/**
@@ -88,7 +88,7 @@ final class FaultInjector {
 			else if (replica.isPaused()) {
 				replica.resume();
 			}
-			if (!replica.isGone() && (replica.isStopped() || replica.memory().isDiskFailing())) {
+			if (!replica.isGone() && (replica.isStopped() || replica.memberState().isDiskFailing())) {
 				this.disks.repair(replica);
 			}
 		}
@@ -131,22 +131,22 @@ final class FaultInjector {
 	}
 
 	private boolean mustJoin(SimulatedReplica replica) {
-		if (replica.memory().isOnDisk()) {
-			return !replica.isFounder() && !replica.memory().isMemberOnDisk();
+		if (replica.memberState().isOnDisk()) {
+			return !replica.isInitialMember() && !replica.memberState().isMemberOnDisk();
 		}
-		if (!replica.isFounder()) {
+		if (!replica.isInitialMember()) {
 			return true;
 		}
 		boolean found = !this.active && this.cluster.members().contains(replica)
 				&& this.cluster.healed().core().contains(replica);
 		return this.cluster.epochs().latest() > 0
-				&& (this.random.nextBoolean() || !(found || isRememberedByFounders(replica)));
+				&& (this.random.nextBoolean() || !(found || isKnownToInitialMembers(replica)));
 	}
 
-	private boolean isRememberedByFounders(SimulatedReplica except) {
+	private boolean isKnownToInitialMembers(SimulatedReplica except) {
 		return this.cluster.replicas()
 			.stream()
-			.anyMatch((other) -> other != except && other.isFounder() && other.memory().isOfUse());
+			.anyMatch((other) -> other != except && other.isInitialMember() && other.memberState().isReliable());
 	}
 
 	void count(Kind kind) {
@@ -175,7 +175,7 @@ final class FaultInjector {
 		if (!mayCrash(victim)) {
 			return;
 		}
-		if (victim.memory().isOnDisk() && this.random.nextBoolean()) {
+		if (victim.memberState().isOnDisk() && this.random.nextBoolean()) {
 			kill(victim);
 		}
 		else {
@@ -197,7 +197,8 @@ final class FaultInjector {
 	 * Return whether the group tolerates the loss of a member's in-memory state.
 	 */
 	boolean mayCrash(SimulatedReplica victim) {
-		return victim.memory().isOnDisk() || (!victim.memory().isDown() && this.cluster.groups().mayLose(victim));
+		return victim.memberState().isOnDisk()
+				|| (!victim.memberState().isDown() && this.cluster.groups().mayLose(victim));
 	}
 
 	/**
@@ -217,7 +218,7 @@ final class FaultInjector {
 			return;
 		}
 		SimulatedReplica victim = pick(up);
-		int life = victim.life();
+		int incarnation = victim.incarnation();
 		if (victim.isPaused()) {
 			return;
 		}
@@ -229,7 +230,7 @@ final class FaultInjector {
 			victim.pause();
 		}
 		after(() -> {
-			if (victim.life() == life && victim.isPaused()) {
+			if (victim.incarnation() == incarnation && victim.isPaused()) {
 				victim.resume();
 			}
 		});
@@ -295,9 +296,9 @@ final class FaultInjector {
 				return;
 			}
 			int node = this.workload.pick(this.random).node();
-			boolean answers = this.random.nextBoolean();
-			to = answers ? node : to;
-			from = answers ? from : node;
+			boolean towardsClient = this.random.nextBoolean();
+			to = towardsClient ? node : to;
+			from = towardsClient ? from : node;
 		}
 		count(Kind.CLOGGED_LINK);
 		this.cluster.log().note("link " + from + " -> " + to + " is clogged");
@@ -347,8 +348,8 @@ final class FaultInjector {
 	}
 
 	private long durationNanos() {
-		long most = 3 * this.cluster.options().viewChangeTimeoutNanos();
-		return this.random.nextLong(1_000_000, this.random.nextBoolean() ? most : most / 6);
+		long maxNanos = 3 * this.cluster.options().viewChangeTimeoutNanos();
+		return this.random.nextLong(1_000_000, this.random.nextBoolean() ? maxNanos : maxNanos / 6);
 	}
 
 	private void repeat(long intervalNanos, Runnable fault) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-import dev.viewstamped.simulator.PacketScript.Place;
+import dev.viewstamped.simulator.PacketScript.Selector;
 import dev.viewstamped.simulator.PacketSimulator.Direction;
 import dev.viewstamped.simulator.PacketSimulator.Verdict;
 
@@ -50,14 +50,14 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 * Make all clients issue commands and queries continuously.
 	 */
 	public S busy() {
-		return tell(this.simulator.workload()::goOn);
+		return perform(this.simulator.workload()::resume);
 	}
 
 	/**
 	 * Stop the clients from issuing further calls on their own.
 	 */
 	public S idle() {
-		return tell(this.simulator.workload()::stop);
+		return perform(this.simulator.workload()::stop);
 	}
 
 	public S pause(int... members) {
@@ -78,17 +78,17 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	/**
 	 * Ask a primary to transfer leadership, as an operator would.
 	 */
-	public S handOver(int member) {
-		return tell(() -> replica(member).handOver());
+	public S transferLeadership(int member) {
+		return perform(() -> replica(member).transferLeadership());
 	}
 
 	/**
 	 * Notify a replica that no process is listening at a member's address any more.
 	 * @param member the member that is gone
-	 * @param hearer the replica to notify
+	 * @param recipient the replica to notify
 	 */
-	public S gone(int member, int hearer) {
-		return tell(() -> replica(hearer).onPeerGone(member));
+	public S reportGone(int member, int recipient) {
+		return perform(() -> replica(recipient).onPeerGone(member));
 	}
 
 	/**
@@ -127,7 +127,7 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 * @param others the other members
 	 */
 	public S disconnect(int member, int... others) {
-		return tell(() -> {
+		return perform(() -> {
 			for (int other : others) {
 				this.simulator.cluster().packets().block(member, other);
 				this.simulator.cluster().packets().block(other, member);
@@ -141,16 +141,16 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 * @param viewChangeTimeouts the size of the jump, negative for a jump backwards
 	 */
 	public S clockJumps(int member, double viewChangeTimeouts) {
-		return tell(
+		return perform(
 				() -> replica(member).clock().jumpWallClock((long) (viewChangeTimeouts * this.simulator.timeouts(1))));
 	}
 
 	/**
 	 * Run a custom action on the cluster.
-	 * @param what the action
+	 * @param action the action
 	 */
-	public S happens(Consumer<Cluster> what) {
-		return tell(() -> what.accept(this.simulator.cluster()));
+	public S happens(Consumer<Cluster> action) {
+		return perform(() -> action.accept(this.simulator.cluster()));
 	}
 
 	/**
@@ -159,20 +159,20 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 */
 	public S slow(double heartbeats) {
 		long nanos = (long) (heartbeats * this.simulator.timeouts(1) / 10);
-		return tell(() -> this.simulator.cluster()
+		return perform(() -> this.simulator.cluster()
 			.packets()
 			.setOptions(new PacketOptions(nanos, nanos / 10, 0, 0, 0, 0, 0, 10_000)));
 	}
 
 	public S heal() {
-		return tell(() -> this.simulator.cluster().packets().heal());
+		return perform(() -> this.simulator.cluster().packets().heal());
 	}
 
 	/**
 	 * Hold back messages from one member to another.
 	 */
 	public S hold(int from, int to, Class<?>... kinds) {
-		return tell(() -> this.script.add(Place.of(from, to, kinds), Verdict.HOLD));
+		return perform(() -> this.script.add(Selector.of(from, to, kinds), Verdict.HOLD));
 	}
 
 	/**
@@ -180,21 +180,21 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 * each.
 	 */
 	public S copy(int from, int to, Class<?>... kinds) {
-		return tell(() -> this.script.add(Place.of(from, to, kinds), Verdict.COPY));
+		return perform(() -> this.script.add(Selector.of(from, to, kinds), Verdict.COPY));
 	}
 
 	/**
 	 * Drop messages from one member to another.
 	 */
 	public S drop(int from, int to, Class<?>... kinds) {
-		return tell(() -> this.script.add(Place.of(from, to, kinds), Verdict.DROP));
+		return perform(() -> this.script.add(Selector.of(from, to, kinds), Verdict.DROP));
 	}
 
 	/**
 	 * Stop holding and dropping messages. Messages that are already held stay held.
 	 */
 	public S pass() {
-		return tell(this.script::clear);
+		return perform(this.script::clear);
 	}
 
 	/**
@@ -208,13 +208,13 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	 * Release the held messages from one member to another.
 	 */
 	public S release(int from, int to, Class<?>... kinds) {
-		return tell(() -> {
-			check(this.script.isHeld(Place.of(from, to, kinds)), "STORY", "a message should be held");
-			this.script.release(Place.of(from, to, kinds));
+		return perform(() -> {
+			check(this.script.isHeld(Selector.of(from, to, kinds)), "STORY", "a message should be held");
+			this.script.release(Selector.of(from, to, kinds));
 		});
 	}
 
-	final S tell(Runnable action) {
+	final S perform(Runnable action) {
 		this.simulator.checked(action);
 		return self();
 	}
@@ -224,11 +224,11 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	private S each(int[] members, Consumer<SimulatedReplica> action) {
-		return tell(() -> Arrays.stream(members).mapToObj(this::replica).forEach(action));
+		return perform(() -> Arrays.stream(members).mapToObj(this::replica).forEach(action));
 	}
 
 	private S cut(int member, Direction direction) {
-		return tell(() -> this.simulator.cluster()
+		return perform(() -> this.simulator.cluster()
 			.packets()
 			.partition(List.of(member), this.simulator.cluster().others(member), direction));
 	}

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
-import dev.viewstamped.internal.protocol.replica.Inside;
-import dev.viewstamped.internal.protocol.replica.Inside.NextEpoch;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals.NextEpoch;
 import dev.viewstamped.simulator.CommitChecker.Committed;
 
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class GroupEpochs {
 	 * of its members.
 	 * @param configuration the configuration that a member reports
 	 */
-	void begunWith(Configuration configuration) {
+	void recordInitialConfiguration(Configuration configuration) {
 		if (configuration.epoch() == 0 && this.configurations.putIfAbsent(0L, configuration) == null) {
 			configuration.members().forEach((member) -> this.everMembers.add(member.memberId()));
 		}
@@ -107,7 +107,7 @@ final class GroupEpochs {
 			Entry entry = canon.get(this.known++).entry();
 			check(entry.epoch() == latest(), "S12-EPOCH-OF-OP", "%s is committed in epoch %d", entry, latest());
 			if (entry.operation() == Operation.RECONFIGURE) {
-				begin(entry);
+				startEpoch(entry);
 			}
 			else if (entry.operation() == Operation.CHECK_EPOCH) {
 				this.checked.add(entry.epoch());
@@ -115,8 +115,8 @@ final class GroupEpochs {
 		}
 	}
 
-	private void begin(Entry entry) {
-		NextEpoch next = Inside.nextEpoch(entry);
+	private void startEpoch(Entry entry) {
+		NextEpoch next = ReplicaInternals.nextEpoch(entry);
 		long epoch = next.configuration().epoch();
 		check(epoch == entry.epoch() + 1, "S12-EPOCH-OF-OP", "%s starts epoch %d", entry, epoch);
 		Configuration before = this.configurations.get(entry.epoch());
@@ -146,15 +146,15 @@ final class GroupEpochs {
 	 * @param start the message
 	 */
 	void checkStart(StartEpoch start) {
-		Configuration said = start.membership().configuration();
-		Configuration members = this.configurations.get(said.epoch());
-		check(members != null && said.epoch() == start.header().epoch(), "S12-EFFECT-AT-COMMIT",
+		Configuration announced = start.membership().configuration();
+		Configuration members = this.configurations.get(announced.epoch());
+		check(members != null && announced.epoch() == start.header().epoch(), "S12-EFFECT-AT-COMMIT",
 				"%s was sent, but the latest epoch is %d", start, latest());
-		check(members == null || EpochChecker.hasSameIds(members, said), "S12-ONE-CONFIGURATION",
+		check(members == null || EpochChecker.hasSameIds(members, announced), "S12-ONE-CONFIGURATION",
 				"%s was sent, but the members are %s", start, members);
-		Long op = this.starts.get(said.epoch());
-		check(said.epoch() == 0 || (op != null && start.history().opNumber() == op
-				&& start.history().viewstamp(op).epoch() == said.epoch() - 1), "S12-EPOCH-START",
+		Long op = this.starts.get(announced.epoch());
+		check(announced.epoch() == 0 || (op != null && start.history().opNumber() == op
+				&& start.history().viewstamp(op).epoch() == announced.epoch() - 1), "S12-EPOCH-START",
 				"%s was sent, but the epoch started with op %d", start, op);
 	}
 

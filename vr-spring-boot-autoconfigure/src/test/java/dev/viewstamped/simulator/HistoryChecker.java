@@ -9,11 +9,11 @@ import java.util.function.Function;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.simulator.Invocation.Outcome;
-import dev.viewstamped.simulator.Seen.Anybody;
-import dev.viewstamped.simulator.Seen.Observer;
-import dev.viewstamped.simulator.Seen.Reader;
-import dev.viewstamped.simulator.Seen.Source;
-import dev.viewstamped.simulator.Seen.Writer;
+import dev.viewstamped.simulator.SeenOpNumbers.AnyClient;
+import dev.viewstamped.simulator.SeenOpNumbers.Observer;
+import dev.viewstamped.simulator.SeenOpNumbers.Reader;
+import dev.viewstamped.simulator.SeenOpNumbers.Source;
+import dev.viewstamped.simulator.SeenOpNumbers.Writer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +25,13 @@ import static dev.viewstamped.simulator.InvariantViolation.check;
  */
 final class HistoryChecker implements StateChecker.Listener {
 
-	private static final Anybody ANYBODY = new Anybody();
+	private static final AnyClient ANYBODY = new AnyClient();
 
 	private final Function<UUID, CanonicalLog> canons;
 
 	private final Map<String, Invocation> commands = new HashMap<>();
 
-	private final Seen seen = new Seen();
+	private final SeenOpNumbers seen = new SeenOpNumbers();
 
 	private final @Nullable HistorySample sample;
 
@@ -97,7 +97,7 @@ final class HistoryChecker implements StateChecker.Listener {
 	 * @param result the result
 	 */
 	void acknowledged(Invocation invocation, UUID groupId, Viewstamp viewstamp, String result) {
-		end(invocation, Outcome.OK);
+		complete(invocation, Outcome.OK);
 		Applied applied = this.canons.apply(groupId).get(viewstamp.opNumber());
 		check(applied != null && applied.command().equals(invocation.text()), "S2-ACKNOWLEDGED",
 				"%s was acknowledged as %s, but that position holds %s", invocation, viewstamp, applied);
@@ -108,7 +108,7 @@ final class HistoryChecker implements StateChecker.Listener {
 		this.seen.see(ANYBODY, groupId, viewstamp.opNumber());
 		this.seen.see(new Writer(invocation.client()), groupId, viewstamp.opNumber());
 		if (this.sample != null) {
-			this.sample.answered(invocation, groupId, SimulatedHandler.withoutToken(result));
+			this.sample.completed(invocation, groupId, SimulatedHandler.withoutToken(result));
 		}
 	}
 
@@ -120,16 +120,16 @@ final class HistoryChecker implements StateChecker.Listener {
 	 * @param opNumber the op-number of the state that was read
 	 * @param result the result
 	 */
-	void answered(Invocation invocation, Source source, UUID groupId, long opNumber, String result) {
-		end(invocation, Outcome.OK);
+	void queryCompleted(Invocation invocation, Source source, UUID groupId, long opNumber, String result) {
+		complete(invocation, Outcome.OK);
 		CanonicalLog canon = this.canons.apply(groupId);
-		check(opNumber <= canon.maxExecutedNumber(), "S13-READ-COMMITTED",
+		check(opNumber <= canon.maxAppliedNumber(), "S13-READ-COMMITTED",
 				"%s was served at op %d, but only op %d has been applied", invocation, opNumber,
-				canon.maxExecutedNumber());
+				canon.maxAppliedNumber());
 		String expected = canon.valueAt(invocation.text().substring("get ".length()), opNumber);
 		check(expected.equals(result), "S13-READ-VALUE", "%s returned '%s' at op %d, but the value there is '%s'",
 				invocation, result, opNumber, expected);
-		Seen before = invocation.before();
+		SeenOpNumbers before = invocation.before();
 		if (invocation.consistency() == Consistency.STALE) {
 			check(opNumber >= before.by(source, groupId), "S13-STALE-MONOTONE",
 					"%s was served at op %d by %s, which had already served op %d", invocation, opNumber, source,
@@ -148,7 +148,7 @@ final class HistoryChecker implements StateChecker.Listener {
 		}
 		this.seen.see(new Reader(invocation.client()), groupId, opNumber);
 		if (this.sample != null) {
-			this.sample.answered(invocation, groupId, result);
+			this.sample.completed(invocation, groupId, result);
 		}
 	}
 
@@ -184,7 +184,7 @@ final class HistoryChecker implements StateChecker.Listener {
 	 * @param invocation the call
 	 */
 	void didNotHappen(Invocation invocation) {
-		end(invocation, Outcome.DID_NOT_HAPPEN);
+		complete(invocation, Outcome.DID_NOT_HAPPEN);
 		check(invocation.committedAt() == 0, "S10-DID-NOT-HAPPEN",
 				"%s was reported as not applied, but was committed at op %d", invocation, invocation.committedAt());
 	}
@@ -194,7 +194,7 @@ final class HistoryChecker implements StateChecker.Listener {
 	 * @param invocation the call
 	 */
 	void unknown(Invocation invocation) {
-		end(invocation, Outcome.UNKNOWN);
+		complete(invocation, Outcome.UNKNOWN);
 	}
 
 	int pending() {
@@ -209,11 +209,11 @@ final class HistoryChecker implements StateChecker.Listener {
 		return this.readOutcomes.getOrDefault(outcome, 0);
 	}
 
-	private void end(Invocation invocation, Outcome outcome) {
+	private void complete(Invocation invocation, Outcome outcome) {
 		check(invocation.outcome() == Outcome.PENDING, "S10-ONE-ANSWER", "%s completed a second time: %s", invocation,
 				outcome);
 		count(invocation, Outcome.PENDING, -1);
-		invocation.end(outcome);
+		invocation.complete(outcome);
 		count(invocation, outcome, 1);
 	}
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.simulator.Seen.Source;
+import dev.viewstamped.simulator.SeenOpNumbers.Source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -27,31 +27,31 @@ class HistoryCheckerTests {
 	private final HistoryChecker history = new HistoryChecker((group) -> this.canon, this.sample);
 
 	@Test
-	void goodHistoryPasses() {
+	void validHistoryPasses() {
 		Invocation put = command("put a x");
 		commit(1, "put a x");
 		acknowledge(put, 1);
 		Invocation lost = command("put a y");
 		Invocation read = read(Consistency.LINEARIZABLE);
 		commit(4, "put a y");
-		this.history.answered(read, ZERO, GROUP, 2, "1:x");
+		this.history.queryCompleted(read, ZERO, GROUP, 2, "1:x");
 		this.history.unknown(lost);
 		this.history.didNotHappen(command("put a never"));
-		this.history.answered(read(Consistency.STALE), ZERO, GROUP, 0, "none");
-		this.history.answered(read(Consistency.LINEARIZABLE), ZERO, GROUP, 4, "2:y");
+		this.history.queryCompleted(read(Consistency.STALE), ZERO, GROUP, 0, "none");
+		this.history.queryCompleted(read(Consistency.LINEARIZABLE), ZERO, GROUP, 4, "2:y");
 		assertThat(this.history.pending()).isZero();
 		assertThat(this.history.reads(Invocation.Outcome.OK)).isEqualTo(3);
 	}
 
 	@Test
-	void acknowledgedCommandThatWasNotExecutedIsFound() {
+	void acknowledgementOfUnappliedCommandIsDetected() {
 		Invocation put = command("put a x");
 		assertFails("S2-ACKNOWLEDGED",
 				() -> this.history.acknowledged(put, GROUP, new Viewstamp(0, 0, 1), "none -> 1:x"));
 	}
 
 	@Test
-	void acknowledgedCommandThatIsAnotherOneIsFound() {
+	void acknowledgementWithViewstampOfOtherCommandIsDetected() {
 		command("put a x");
 		Invocation put = command("put a y");
 		commit(1, "put a x");
@@ -60,14 +60,14 @@ class HistoryCheckerTests {
 	}
 
 	@Test
-	void wrongReplyIsFound() {
+	void wrongReplyIsDetected() {
 		Invocation put = command("put a x");
 		commit(1, "put a x");
 		assertFails("S10-REPLY", () -> this.history.acknowledged(put, GROUP, new Viewstamp(0, 0, 1), "wrong"));
 	}
 
 	@Test
-	void secondAnswerIsFound() {
+	void duplicateReplyIsDetected() {
 		Invocation put = command("put a x");
 		commit(1, "put a x");
 		acknowledge(put, 1);
@@ -75,7 +75,7 @@ class HistoryCheckerTests {
 	}
 
 	@Test
-	void orderAgainstRealTimeIsFound() {
+	void realTimeOrderViolationIsDetected() {
 		Invocation first = command("put a x");
 		commit(5, "put a x");
 		acknowledge(first, 5);
@@ -85,24 +85,24 @@ class HistoryCheckerTests {
 	}
 
 	@Test
-	void commandThatNobodyIssuedIsFound() {
+	void phantomCommandIsDetected() {
 		assertFails("S1-NO-PHANTOM", () -> commit(1, "put a x"));
 	}
 
 	@Test
-	void executionOfACommandThatDidNotHappenIsFound() {
+	void commitOfCommandReportedAsNotExecutedIsDetected() {
 		this.history.didNotHappen(command("put a x"));
 		assertFails("S10-DID-NOT-HAPPEN", () -> commit(1, "put a x"));
 	}
 
 	@Test
-	void executionOfACommandThatNobodyKnowsIsFound() {
+	void commitOfUnknownCommandIsDetected() {
 		command("nonsense a x");
 		assertFails("S10-REFUSED", () -> commit(1, "nonsense a x"));
 	}
 
 	@Test
-	void executionOfACommandThatIsTooLargeIsFound() {
+	void commitOfOversizedCommandIsDetected() {
 		String longest = "put a " + "x".repeat(SimulatorOptions.MAX_COMMAND_BYTES - 6);
 		command(longest);
 		commit(1, longest);
@@ -111,79 +111,81 @@ class HistoryCheckerTests {
 	}
 
 	@Test
-	void denialOfAnExecutedCommandIsFound() {
+	void committedCommandReportedAsNotExecutedIsDetected() {
 		Invocation put = command("put a x");
 		commit(1, "put a x");
 		assertFails("S10-DID-NOT-HAPPEN", () -> this.history.didNotHappen(put));
 	}
 
 	@Test
-	void staleLinearizableReadIsFound() {
+	void staleLinearizableReadIsDetected() {
 		Invocation put = command("put a x");
 		commit(1, "put a x");
 		acknowledge(put, 1);
 		Invocation read = read(Consistency.LINEARIZABLE);
-		assertFails("S13-LINEARIZABLE-READ", () -> this.history.answered(read, ZERO, GROUP, 0, "none"));
+		assertFails("S13-LINEARIZABLE-READ", () -> this.history.queryCompleted(read, ZERO, GROUP, 0, "none"));
 	}
 
 	@Test
-	void readThatGoesBackBehindAnotherReadIsFound() {
+	void readOlderThanEarlierReadIsDetected() {
 		command("put a x");
 		commit(1, "put a x");
-		this.history.answered(read(Consistency.LINEARIZABLE), ZERO, GROUP, 1, "1:x");
+		this.history.queryCompleted(read(Consistency.LINEARIZABLE), ZERO, GROUP, 1, "1:x");
 		Invocation read = read(Consistency.LINEARIZABLE);
-		assertFails("S13-LINEARIZABLE-READ", () -> this.history.answered(read, ZERO, GROUP, 0, "none"));
+		assertFails("S13-LINEARIZABLE-READ", () -> this.history.queryCompleted(read, ZERO, GROUP, 0, "none"));
 	}
 
 	@Test
-	void valueThatNeverWasIsFound() {
+	void readOfUnwrittenValueIsDetected() {
 		command("put a x");
 		commit(1, "put a x");
-		assertFails("S13-READ-VALUE", () -> this.history.answered(read(Consistency.STALE), ZERO, GROUP, 1, "1:y"));
+		assertFails("S13-READ-VALUE",
+				() -> this.history.queryCompleted(read(Consistency.STALE), ZERO, GROUP, 1, "1:y"));
 	}
 
 	@Test
-	void readOfTheFutureIsFound() {
-		assertFails("S13-READ-COMMITTED", () -> this.history.answered(read(Consistency.STALE), ZERO, GROUP, 7, "none"));
+	void readOfUncommittedStateIsDetected() {
+		assertFails("S13-READ-COMMITTED",
+				() -> this.history.queryCompleted(read(Consistency.STALE), ZERO, GROUP, 7, "none"));
 	}
 
 	@Test
-	void causalReadOfAnEarlierStateIsFound() {
+	void causalReadOlderThanItsTokenIsDetected() {
 		command("put a x");
 		commit(1, "put a x");
 		Invocation read = this.history.invoke(1, "get a", Consistency.CAUSAL, 1);
-		assertFails("S13-CAUSAL-READ", () -> this.history.answered(read, ZERO, GROUP, 0, "none"));
+		assertFails("S13-CAUSAL-READ", () -> this.history.queryCompleted(read, ZERO, GROUP, 0, "none"));
 	}
 
 	@Test
-	void causalReadWithoutOnesOwnWriteIsFound() {
+	void causalReadThatMissesOwnWriteIsDetected() {
 		Invocation put = command("put a x");
 		commit(1, "put a x");
 		acknowledge(put, 1);
 		Invocation read = read(Consistency.CAUSAL);
-		assertFails("S13-READ-YOUR-WRITES", () -> this.history.answered(read, ZERO, GROUP, 0, "none"));
+		assertFails("S13-READ-YOUR-WRITES", () -> this.history.queryCompleted(read, ZERO, GROUP, 0, "none"));
 		Invocation another = this.history.invoke(2, "get a", Consistency.CAUSAL, 0);
-		this.history.answered(another, ZERO, GROUP, 0, "none");
+		this.history.queryCompleted(another, ZERO, GROUP, 0, "none");
 	}
 
 	@Test
-	void causalReadOfLessThanWasReadIsFound() {
+	void nonMonotonicCausalReadIsDetected() {
 		command("put a x");
 		commit(1, "put a x");
-		this.history.answered(read(Consistency.STALE), ZERO, GROUP, 1, "1:x");
+		this.history.queryCompleted(read(Consistency.STALE), ZERO, GROUP, 1, "1:x");
 		Invocation read = read(Consistency.CAUSAL);
-		assertFails("S13-MONOTONE-READS", () -> this.history.answered(read, ZERO, GROUP, 0, "none"));
+		assertFails("S13-MONOTONE-READS", () -> this.history.queryCompleted(read, ZERO, GROUP, 0, "none"));
 	}
 
 	@Test
-	void staleReadsOfAProcessThatGoBackAreFound() {
+	void nonMonotonicStaleReadsFromOneProcessAreDetected() {
 		command("put a x");
 		commit(1, "put a x");
-		this.history.answered(read(Consistency.STALE), ZERO, GROUP, 1, "1:x");
-		this.history.answered(read(Consistency.STALE), new Source(1, 1), GROUP, 0, "none");
-		this.history.answered(read(Consistency.STALE), new Source(0, 2), GROUP, 0, "none");
+		this.history.queryCompleted(read(Consistency.STALE), ZERO, GROUP, 1, "1:x");
+		this.history.queryCompleted(read(Consistency.STALE), new Source(1, 1), GROUP, 0, "none");
+		this.history.queryCompleted(read(Consistency.STALE), new Source(0, 2), GROUP, 0, "none");
 		Invocation read = read(Consistency.STALE);
-		assertFails("S13-STALE-MONOTONE", () -> this.history.answered(read, ZERO, GROUP, 0, "none"));
+		assertFails("S13-STALE-MONOTONE", () -> this.history.queryCompleted(read, ZERO, GROUP, 0, "none"));
 	}
 
 	@Test
@@ -193,16 +195,16 @@ class HistoryCheckerTests {
 		acknowledge(put, 1);
 		this.history.unknown(command("put a y"));
 		this.history.didNotHappen(command("put a z"));
-		this.history.answered(read(Consistency.LINEARIZABLE), ZERO, GROUP, 1, "1:x");
+		this.history.queryCompleted(read(Consistency.LINEARIZABLE), ZERO, GROUP, 1, "1:x");
 		assertThat(this.sample.check()).isZero();
 	}
 
 	@Test
-	void sampleThatNoOrderExplainsIsFound() {
-		this.sample.invoked(new Invocation(1, "put a x", null, 0, new Seen()));
-		Invocation read = new Invocation(1, "get a", Consistency.LINEARIZABLE, 0, new Seen());
+	void nonLinearizableSampleIsDetected() {
+		this.sample.invoked(new Invocation(1, "put a x", null, 0, new SeenOpNumbers()));
+		Invocation read = new Invocation(1, "get a", Consistency.LINEARIZABLE, 0, new SeenOpNumbers());
 		this.sample.invoked(read);
-		this.sample.answered(read, GROUP, "1:y");
+		this.sample.completed(read, GROUP, "1:y");
 		assertFails("S13-LINEARIZABLE", this.sample::check);
 	}
 
@@ -225,7 +227,7 @@ class HistoryCheckerTests {
 		replay.call(new Viewstamp(0, 0, opNumber), opNumber, command);
 		Applied applied = replay.applied().get(replay.applied().size() - 1);
 		this.canon.append(applied);
-		this.canon.executedUpTo(opNumber);
+		this.canon.appliedUpTo(opNumber);
 		this.history.committed(GROUP, applied);
 	}
 

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistorySample {
 
-	private static final int CALLS_OF_A_KEY = 100;
+	private static final int MAX_CALLS_PER_KEY = 100;
 
-	private static final int STATES = 20_000;
+	private static final int MAX_STATES = 20_000;
 
 	private final Map<String, List<Invocation>> invocations = new TreeMap<>();
 
@@ -44,7 +44,7 @@ final class HistorySample {
 		}
 		List<Invocation> calls = this.invocations.computeIfAbsent(KeyModel.keyOf(invocation.text()),
 				(key) -> new ArrayList<>());
-		if (calls.size() < CALLS_OF_A_KEY) {
+		if (calls.size() < MAX_CALLS_PER_KEY) {
 			calls.add(invocation);
 			this.times.put(invocation, new Times(++this.now));
 		}
@@ -54,20 +54,20 @@ final class HistorySample {
 	 * Record the result of a call. Once the sample for a key is full, further results
 	 * count as unknown, because they may depend on calls outside the sample.
 	 * @param invocation the call
-	 * @param answeredBy the group that responded
+	 * @param respondingGroup the group that responded
 	 * @param result the result
 	 */
-	void answered(Invocation invocation, UUID answeredBy, String result) {
+	void completed(Invocation invocation, UUID respondingGroup, String result) {
 		// A group that lost its state is succeeded by one that starts empty
-		this.abandoned |= this.groupId != null && !this.groupId.equals(answeredBy);
-		this.groupId = answeredBy;
+		this.abandoned |= this.groupId != null && !this.groupId.equals(respondingGroup);
+		this.groupId = respondingGroup;
 		Times known = this.times.get(invocation);
 		List<Invocation> calls = this.invocations.get(KeyModel.keyOf(invocation.text()));
 		if (SimulatedHandler.isUnchanged(result)) {
 			// The command was executed but changed nothing
 			this.times.remove(invocation);
 		}
-		else if (known != null && calls != null && calls.size() < CALLS_OF_A_KEY) {
+		else if (known != null && calls != null && calls.size() < MAX_CALLS_PER_KEY) {
 			known.returned = ++this.now;
 			known.result = result;
 		}
@@ -87,7 +87,7 @@ final class HistorySample {
 					calls.add(new Call(invocation.text(), known.result, known.invoked, known.returned));
 				}
 			}
-			Verdict verdict = this.abandoned ? Verdict.UNDECIDED : new LinearizabilitySearch(STATES).search(calls);
+			Verdict verdict = this.abandoned ? Verdict.UNDECIDED : new LinearizabilitySearch(MAX_STATES).search(calls);
 			InvariantViolation.check(verdict != Verdict.NOT_LINEARIZABLE, "S13-LINEARIZABLE",
 					"no order of these calls explains their results: %s", calls);
 			undecided += (verdict == Verdict.UNDECIDED) ? 1 : 0;

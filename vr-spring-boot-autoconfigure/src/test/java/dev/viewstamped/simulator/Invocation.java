@@ -17,7 +17,7 @@ public final class Invocation {
 
 	private final int client;
 
-	private final Seen before;
+	private final SeenOpNumbers before;
 
 	private Outcome outcome = Outcome.PENDING;
 
@@ -31,7 +31,7 @@ public final class Invocation {
 	 * @param afterOpNumber for a causal read, the op-number that must be visible
 	 * @param before the op-numbers that had been observed when the call was made
 	 */
-	Invocation(int client, String text, @Nullable Consistency consistency, long afterOpNumber, Seen before) {
+	Invocation(int client, String text, @Nullable Consistency consistency, long afterOpNumber, SeenOpNumbers before) {
 		this.client = client;
 		this.text = text;
 		this.consistency = consistency;
@@ -59,7 +59,7 @@ public final class Invocation {
 	 * Return the op-numbers that had been observed when the call was made.
 	 * @return a snapshot taken at that time
 	 */
-	Seen before() {
+	SeenOpNumbers before() {
 		return this.before;
 	}
 
@@ -67,7 +67,7 @@ public final class Invocation {
 		return this.outcome;
 	}
 
-	public void end(Outcome outcome) {
+	public void complete(Outcome outcome) {
 		this.outcome = outcome;
 	}
 

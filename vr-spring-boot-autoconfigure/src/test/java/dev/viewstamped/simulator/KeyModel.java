@@ -9,7 +9,7 @@ final class KeyModel {
 
 	static final String INITIAL = "none";
 
-	private static final int KEPT_CHARACTERS = 40;
+	private static final int MAX_CHARACTERS = 40;
 
 	private KeyModel() {
 	}
@@ -26,7 +26,7 @@ final class KeyModel {
 		return switch (words[0]) {
 			case "get" -> new Step(state, state);
 			case "put" -> written(state, argument);
-			case "append" -> written(state, state.equals(INITIAL) ? argument : end(text(state) + "+" + argument));
+			case "append" -> written(state, state.equals(INITIAL) ? argument : tail(text(state) + "+" + argument));
 			case "change" -> (version(state) == Long.parseLong(words[2])) ? written(state, argument)
 					: new Step(state, state + " -> unchanged");
 			// The service rejects any other command
@@ -73,8 +73,8 @@ final class KeyModel {
 		return state.substring(state.indexOf(':') + 1);
 	}
 
-	private static String end(String text) {
-		return text.substring(Math.max(0, text.length() - KEPT_CHARACTERS));
+	private static String tail(String text) {
+		return text.substring(Math.max(0, text.length() - MAX_CHARACTERS));
 	}
 
 	/**

@@ -22,7 +22,7 @@ class LinearizabilitySearchTests {
 	private final LinearizabilitySearch search = new LinearizabilitySearch(100_000);
 
 	@Test
-	void callsOneAfterTheOther() {
+	void sequentialCallsAreLinearizable() {
 		assertThat(verdict(Call.known("put k a", "none -> 1:a", 1, 2), Call.known("get k", "1:a", 3, 4),
 				Call.known("append k b", "1:a -> 2:a+b", 5, 6), Call.known("change k 2 c", "2:a+b -> 3:c", 7, 8)))
 			.isEqualTo(Verdict.LINEARIZABLE);
@@ -36,26 +36,26 @@ class LinearizabilitySearchTests {
 	}
 
 	@Test
-	void readOfTheValueBeforeIsFound() {
+	void staleReadIsDetected() {
 		assertThat(verdict(Call.known("put k a", "none -> 1:a", 1, 2), Call.known("get k", "none", 3, 4)))
 			.isEqualTo(Verdict.NOT_LINEARIZABLE);
 	}
 
 	@Test
-	void readsThatSeeAWriteAndThenNotAreFound() {
+	void writeThatDisappearsBetweenReadsIsDetected() {
 		assertThat(verdict(Call.known("put k a", "none -> 1:a", 1, 10), Call.known("get k", "1:a", 2, 3),
 				Call.known("get k", "none", 4, 5)))
 			.isEqualTo(Verdict.NOT_LINEARIZABLE);
 	}
 
 	@Test
-	void lostUpdateIsFound() {
+	void lostUpdateIsDetected() {
 		assertThat(verdict(Call.known("put k a", "none -> 1:a", 1, 4), Call.known("put k b", "none -> 1:b", 2, 3)))
 			.isEqualTo(Verdict.NOT_LINEARIZABLE);
 	}
 
 	@Test
-	void valueThatNobodyWroteIsFound() {
+	void unwrittenValueIsDetected() {
 		assertThat(verdict(Call.known("get k", "1:a", 1, 2))).isEqualTo(Verdict.NOT_LINEARIZABLE);
 	}
 
@@ -74,20 +74,20 @@ class LinearizabilitySearchTests {
 	}
 
 	@Test
-	void unknownCallThatTakesEffectTwiceIsFound() {
+	void unknownCallThatTakesEffectTwiceIsDetected() {
 		assertThat(verdict(Call.unknown("append k a", 1), Call.known("get k", "1:a", 5, 6),
 				Call.known("get k", "2:a+a", 7, 8)))
 			.isEqualTo(Verdict.NOT_LINEARIZABLE);
 	}
 
 	@Test
-	void unknownCallThatTakesEffectBeforeItIsMadeIsFound() {
+	void unknownCallThatTakesEffectBeforeInvocationIsDetected() {
 		assertThat(verdict(Call.known("get k", "1:a", 1, 2), Call.unknown("put k a", 3)))
 			.isEqualTo(Verdict.NOT_LINEARIZABLE);
 	}
 
 	@Test
-	void searchGivesUp() {
+	void searchIsUndecidedAtStateLimit() {
 		List<Call> calls = new ArrayList<>();
 		for (int i = 0; i < 12; i++) {
 			calls.add(Call.unknown("append k " + i, 1));
@@ -110,7 +110,7 @@ class LinearizabilitySearchTests {
 	}
 
 	@Test
-	void modelIsThatOfTheStateMachine() {
+	void modelMatchesStateMachine() {
 		Random random = new Random(3);
 		RecordingStateMachine machine = new RecordingStateMachine();
 		String state = KeyModel.INITIAL;

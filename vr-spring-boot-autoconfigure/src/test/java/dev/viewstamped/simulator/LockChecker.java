@@ -39,29 +39,29 @@ final class LockChecker {
 	/**
 	 * Record that a process learned that it holds a lock.
 	 */
-	void granted(UUID groupId, String lock, long fencingNumber, Holder holder) {
-		@Nullable Grant before = this.latest.put(groupId + lock, new Grant(fencingNumber, holder));
+	void granted(UUID groupId, String lock, long fencingToken, Holder holder) {
+		@Nullable Grant before = this.latest.put(groupId + lock, new Grant(fencingToken, holder));
 		if (before != null) {
-			check(fencingNumber > before.fencingNumber, "S19-FENCING",
-					"'%s' was granted with fencing token %d after token %d", lock, fencingNumber, before.fencingNumber);
-			check(!before.holder.isAlive() || !before.holder.user.holds(before.fencingNumber), "S19-ONE-HOLDER",
+			check(fencingToken > before.fencingToken, "S19-FENCING",
+					"'%s' was granted with fencing token %d after token %d", lock, fencingToken, before.fencingToken);
+			check(!before.holder.isAlive() || !before.holder.user.holds(before.fencingToken), "S19-ONE-HOLDER",
 					"'%s' was granted with token %d to member %d while member %d still holds it with token %d", lock,
-					fencingNumber, holder.process.memberId(), before.holder.process.memberId(), before.fencingNumber);
+					fencingToken, holder.process.memberId(), before.holder.process.memberId(), before.fencingToken);
 		}
 	}
 
 	/**
 	 * A process that uses locks.
 	 */
-	record Holder(SimulatedReplica process, int life, LockUser user) {
+	record Holder(SimulatedReplica process, int incarnation, LockUser user) {
 
 		private boolean isAlive() {
-			return this.process.isUp() && this.process.life() == this.life;
+			return this.process.isUp() && this.process.incarnation() == this.incarnation;
 		}
 
 	}
 
-	private record Grant(long fencingNumber, Holder holder) {
+	private record Grant(long fencingToken, Holder holder) {
 
 	}
 

@@ -20,7 +20,7 @@ import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -44,9 +44,9 @@ final class LogChecker {
 
 	private final Map<View, ViewLog> logs = new HashMap<>();
 
-	private final Map<EntryKey, Link> entries = new HashMap<>();
+	private final Map<EntryKey, ChainedEntry> entries = new HashMap<>();
 
-	private final Map<Sender, DoViewChange> promises = new HashMap<>();
+	private final Map<Sender, DoViewChange> doViewChanges = new HashMap<>();
 
 	/**
 	 * Create a checker.
@@ -60,10 +60,10 @@ final class LogChecker {
 
 	/**
 	 * Check a message that a replica sent.
-	 * @param life the sender, or {@code null} if unknown
+	 * @param process the sender, or {@code null} if unknown
 	 * @param message the message
 	 */
-	void sent(@Nullable Life life, PeerMessage message) {
+	void sent(@Nullable Incarnation process, PeerMessage message) {
 		Header header = message.header();
 		View view = View.of(header);
 		if (message instanceof Prepare prepare) {
@@ -83,27 +83,27 @@ final class LogChecker {
 			log(view).startedWith(response.history());
 			checkComplete(header, response.history());
 		}
-		else if (message instanceof DoViewChange promise) {
-			promised(header, promise);
+		else if (message instanceof DoViewChange doViewChange) {
+			checkDoViewChange(header, doViewChange);
 		}
 		else if (message instanceof ConfirmViewOk || message instanceof GetReadIndex) {
-			DoViewChange promise = this.promises.get(Sender.of(header));
-			check(promise == null || !view.isBefore(View.of(promise.header())), "S5-NO-ACK-AFTER-PROMISE",
-					"member %d sent %s after %s", header.from(), message, promise);
+			DoViewChange doViewChange = this.doViewChanges.get(Sender.of(header));
+			check(doViewChange == null || !view.isBefore(View.of(doViewChange.header())), "S5-NO-ACK-AFTER-PROMISE",
+					"member %d sent %s after %s", header.from(), message, doViewChange);
 		}
 		else if (message instanceof PrepareOk ok) {
-			acknowledged(life, view, ok);
+			acknowledged(process, view, ok);
 		}
 	}
 
 	/**
 	 * Check a replica after a step.
-	 * @param life the process, which still has the report of the previous step
+	 * @param process the process, which still has the report of the previous step
 	 * @param report the new report
 	 */
-	void observe(Life life, ReplicaReport report) {
-		ReplicaReport last = life.last();
-		boolean hadState = last != null && Life.hasState(last);
+	void observe(Incarnation process, ReplicaReport report) {
+		ReplicaReport last = process.last();
+		boolean hadState = last != null && Incarnation.hasState(last);
 		if (report.status() != Status.NORMAL) {
 			boolean sameEpoch = last != null && last.configuration().epoch() == report.configuration().epoch();
 			check(!hadState || !sameEpoch || report.opNumber() >= opNumber(last), "S11-LOG-KEPT",
@@ -117,10 +117,10 @@ final class LogChecker {
 			check(report.opNumber() >= opNumber(last), "S11-LOG-KEPT", "member %d went from op %d to %d in %s",
 					report.memberId(), opNumber(last), report.opNumber(), view);
 		}
-		Inside inside = life.inside();
+		ReplicaInternals inside = process.inside();
 		if (inside != null && isSettled(report)) {
 			ViewLog log = log(view);
-			if (!sameView || !life.settlesIn(view)) {
+			if (!sameView || !process.settlesIn(view)) {
 				log.learn(inside.history());
 			}
 			else {
@@ -138,7 +138,7 @@ final class LogChecker {
 	 */
 	private boolean isSettled(ReplicaReport report) {
 		DiskModel disk = this.disks.disk(report.memberId());
-		PersistentState durable = (disk != null) ? disk.kept().promises() : null;
+		PersistentState durable = (disk != null) ? disk.contents().persistentState() : null;
 		return disk == null || (durable != null && durable.groupId().equals(report.groupId())
 				&& !View.ofLog(durable).isBefore(View.of(report)));
 	}
@@ -147,14 +147,14 @@ final class LogChecker {
 		return (report != null) ? report.opNumber() : 0;
 	}
 
-	private void promised(Header header, DoViewChange promise) {
-		log(new View(header.groupId(), header.epoch(), promise.lastNormalView())).learn(promise.history());
-		DoViewChange before = this.promises.put(Sender.of(header), promise);
+	private void checkDoViewChange(Header header, DoViewChange doViewChange) {
+		log(new View(header.groupId(), header.epoch(), doViewChange.lastNormalView())).learn(doViewChange.history());
+		DoViewChange before = this.doViewChanges.put(Sender.of(header), doViewChange);
 		View view = View.of(header);
 		check(before == null || !view.isBefore(View.of(before.header())), "S5-PROMISE-KEPT",
-				"member %d sent %s after %s", header.from(), promise, before);
-		check(before == null || !View.of(before.header()).equals(view) || same(before, promise),
-				"S5-SAME-DO-VIEW-CHANGE", "member %d sent %s and %s", header.from(), before, promise);
+				"member %d sent %s after %s", header.from(), doViewChange, before);
+		check(before == null || !View.of(before.header()).equals(view) || same(before, doViewChange),
+				"S5-SAME-DO-VIEW-CHANGE", "member %d sent %s and %s", header.from(), before, doViewChange);
 	}
 
 	/**
@@ -162,17 +162,18 @@ final class LogChecker {
 	 * from disk may have a lower commit-number and a newer crash vector than its
 	 * predecessor.
 	 */
-	private boolean same(DoViewChange before, DoViewChange promise) {
-		return before.equals(promise) || (this.disks.disk(promise.header().from()) != null
-				&& before.history().equals(promise.history()) && before.lastNormalView() == promise.lastNormalView());
+	private boolean same(DoViewChange before, DoViewChange doViewChange) {
+		return before.equals(doViewChange) || (this.disks.disk(doViewChange.header().from()) != null
+				&& before.history().equals(doViewChange.history())
+				&& before.lastNormalView() == doViewChange.lastNormalView());
 	}
 
-	private void acknowledged(@Nullable Life life, View view, PrepareOk ok) {
+	private void acknowledged(@Nullable Incarnation process, View view, PrepareOk ok) {
 		Header header = ok.header();
-		DoViewChange promise = this.promises.get(Sender.of(header));
-		check(promise == null || !view.isBefore(View.of(promise.header())), "S5-NO-ACK-AFTER-PROMISE",
-				"member %d sent PrepareOk in %s after %s", header.from(), view, promise);
-		Inside inside = (life != null) ? life.inside() : null;
+		DoViewChange doViewChange = this.doViewChanges.get(Sender.of(header));
+		check(doViewChange == null || !view.isBefore(View.of(doViewChange.header())), "S5-NO-ACK-AFTER-PROMISE",
+				"member %d sent PrepareOk in %s after %s", header.from(), view, doViewChange);
+		ReplicaInternals inside = (process != null) ? process.inside() : null;
 		// A later view's log may replace the log while the acknowledgement waits for the
 		// disk
 		boolean overtaken = inside != null && this.disks.disk(header.from()) != null
@@ -192,14 +193,14 @@ final class LogChecker {
 	private void checkEntries(UUID groupId, Viewstamp parent, List<Entry> sent) {
 		Viewstamp before = parent;
 		for (Entry entry : sent) {
-			Link link = new Link(before, entry);
-			Link known = this.entries.putIfAbsent(new EntryKey(groupId, entry.viewstamp()), link);
+			ChainedEntry chained = new ChainedEntry(before, entry);
+			ChainedEntry known = this.entries.putIfAbsent(new EntryKey(groupId, entry.viewstamp()), chained);
 			if (known != null) {
 				check(known.sameEntry(entry), "S8-SAME-ENTRY", "%s and %s", known.entry(), entry);
 				check(known.parent().equals(before), "S8-SAME-PREFIX", "%s comes after %s and after %s",
 						entry.viewstamp(), known.parent(), before);
 			}
-			Link previous = this.entries.get(new EntryKey(groupId, before));
+			ChainedEntry previous = this.entries.get(new EntryKey(groupId, before));
 			check(previous == null || previous.entry().operation() != Operation.RECONFIGURE
 					|| entry.epoch() > before.epoch(), "S12-LAST-OF-EPOCH", "%s comes after %s, which ends the epoch",
 					entry, before);
@@ -248,7 +249,7 @@ final class LogChecker {
 
 	}
 
-	private record Link(Viewstamp parent, Entry entry) {
+	private record ChainedEntry(Viewstamp parent, Entry entry) {
 
 		boolean sameEntry(Entry other) {
 			Entry mine = this.entry;

@@ -37,7 +37,7 @@ class LogCheckerTests {
 	private final FabricatedReplica two = replica(2);
 
 	@Test
-	void viewChangeThatKeepsWhatWasCommittedPasses() {
+	void viewChangeThatPreservesCommittedEntriesPasses() {
 		prepare(0, 1, 2, 3);
 		observe(this.one, this.one.append(0, 2).normal(0, 0));
 		acknowledge(this.one, 0, 2);
@@ -47,59 +47,59 @@ class LogCheckerTests {
 		observe(this.one, this.one.viewChange(1, 2));
 		startView(1, run(0, 2));
 		observe(this.one, this.one.normal(1, 2));
-		observe(this.zero, this.zero.cut(2).normal(1, 2));
+		observe(this.zero, this.zero.truncate(2).normal(1, 2));
 	}
 
 	@Test
-	void twoLogsInAViewAreFound() {
+	void twoLogsInOneViewAreDetected() {
 		startView(3, run(0, 2), run(1, 4));
 		assertFails("S7-ONE-LOG-IN-VIEW", () -> doViewChange(1, 5, 3, run(0, 3), run(1, 4)));
 	}
 
 	@Test
-	void logThatIsNotThatOfItsViewIsFound() {
+	void logThatDiffersFromItsViewIsDetected() {
 		startView(3, run(0, 2), run(1, 4));
 		assertFails("S7-ONE-LOG-IN-VIEW", () -> observe(this.one, this.one.append(0, 3).normal(3, 0)));
 	}
 
 	@Test
-	void viewThatStartsWithTwoLogsIsFound() {
+	void viewThatStartsWithTwoLogsIsDetected() {
 		startView(3, run(0, 2));
 		assertFails("S3-ONE-STARTING-LOG", () -> startView(3, run(0, 3)));
 	}
 
 	@Test
-	void twoEntriesWithOneViewstampAreFound() {
+	void twoEntriesWithSameViewstampAreDetected() {
 		prepare(0, 1);
 		assertFails("S8-SAME-ENTRY", () -> sent(
 				new NewState(header(1, 0), Viewstamp.ZERO, List.of(FabricatedReplica.entry(0, 1, "other")), 0)));
 	}
 
 	@Test
-	void entryWithTwoPredecessorsIsFound() {
+	void entryWithTwoPredecessorsIsDetected() {
 		sent(new NewState(header(1, 4), new Viewstamp(0, 0, 1), List.of(FabricatedReplica.entry(2, 2, "x")), 0));
 		assertFails("S8-SAME-PREFIX", () -> sent(
 				new NewState(header(1, 4), new Viewstamp(0, 1, 1), List.of(FabricatedReplica.entry(2, 2, "x")), 0)));
 	}
 
 	@Test
-	void viewWithoutACommittedEntryIsFound() {
+	void viewThatLacksCommittedEntryIsDetected() {
 		observe(this.one, this.one.append(0, 2).normal(0, 0));
 		observe(this.zero, this.zero.append(0, 2).normal(0, 2));
 		assertFails("S2-VIEW-HAS-COMMITTED", () -> startView(1, run(0, 1)));
 	}
 
 	@Test
-	void viewNeedNotHaveWhatALaterOneCommitted() {
+	void viewMayLackEntriesCommittedInLaterView() {
 		observe(this.one, this.one.append(0, 2).normal(3, 0));
 		observe(this.zero, this.zero.append(0, 2).normal(3, 2));
 		startView(1, run(0, 1));
 	}
 
 	@Test
-	void logThatShrinksWithinAViewIsFound() {
+	void logThatShrinksWithinViewIsDetected() {
 		observe(this.one, this.one.append(0, 2).normal(0, 0));
-		this.one.cut(1);
+		this.one.truncate(1);
 		assertFails("S11-LOG-KEPT", () -> observe(this.one, this.one.normal(0, 0)));
 		assertFails("S11-LOG-KEPT", () -> observe(this.one, this.one.viewChange(1, 0)));
 	}
@@ -114,41 +114,41 @@ class LogCheckerTests {
 		observe(this.one, this.one.append(0, 3).normal(0, 0));
 		observe(this.two, this.two.append(0, 1).reconfigure(1, next).normal(1, 0));
 		observe(this.zero, this.zero.append(0, 1).reconfigure(1, next).normal(1, 2));
-		observe(this.one, this.one.cut(1).reconfigure(1, next).enter(next).viewChange(1, 2));
+		observe(this.one, this.one.truncate(1).reconfigure(1, next).enter(next).viewChange(1, 2));
 	}
 
 	@Test
-	void twoDoViewChangesForAViewAreFound() {
+	void conflictingDoViewChangesAreDetected() {
 		doViewChange(1, 1, 0, run(0, 2));
 		assertFails("S5-SAME-DO-VIEW-CHANGE", () -> doViewChange(1, 1, 0, run(0, 3)));
 	}
 
 	@Test
-	void promiseForAnEarlierViewIsFound() {
+	void doViewChangeForEarlierViewIsDetected() {
 		doViewChange(1, 3, 0, run(0, 2));
 		assertFails("S5-PROMISE-KEPT", () -> doViewChange(1, 2, 0, run(0, 2)));
 	}
 
 	@Test
-	void acknowledgementAfterAPromiseIsFound() {
+	void acknowledgementAfterDoViewChangeIsDetected() {
 		doViewChange(1, 3, 0, run(0, 2));
 		assertFails("S5-NO-ACK-AFTER-PROMISE", () -> sent(new PrepareOk(header(1, 2), 2)));
 	}
 
 	@Test
-	void acknowledgementOfWhatIsNotInTheLogIsFound() {
+	void acknowledgementOfMissingEntryIsDetected() {
 		observe(this.one, this.one.append(0, 2).normal(0, 0));
 		assertFails("S6-ACKNOWLEDGED-IS-HELD", () -> acknowledge(this.one, 0, 3));
 	}
 
 	@Test
-	void acknowledgementInAViewWhoseLogIsNotThereIsFound() {
+	void acknowledgementWithoutLogOfViewIsDetected() {
 		observe(this.one, this.one.append(0, 2).normal(0, 0));
 		assertFails("S6-ACKNOWLEDGED-IS-HELD", () -> acknowledge(this.one, 2, 2));
 	}
 
 	@Test
-	void acknowledgementOfAnotherEntryIsFound() {
+	void acknowledgementOfDifferentEntryIsDetected() {
 		startView(3, run(0, 1), run(1, 2));
 		this.one.append(0, 2).normal(3, 0);
 		assertFails("S6-ACKNOWLEDGED-IS-HELD", () -> acknowledge(this.one, 3, 2));
@@ -172,7 +172,7 @@ class LogCheckerTests {
 	}
 
 	private void acknowledge(FabricatedReplica replica, long view, long opNumber) {
-		this.checker.sent(replica.life(), new PrepareOk(header(replica.life().memberId(), view), opNumber));
+		this.checker.sent(replica.process(), new PrepareOk(header(replica.process().memberId(), view), opNumber));
 	}
 
 	private void sent(PeerMessage message) {
@@ -180,14 +180,14 @@ class LogCheckerTests {
 	}
 
 	private void observe(FabricatedReplica replica, ReplicaReport report) {
-		this.checker.observe(replica.life(), report);
-		replica.life().setLast(report);
-		this.commits.observe(replica.life(), report);
+		this.checker.observe(replica.process(), report);
+		replica.process().setLast(report);
+		this.commits.observe(replica.process(), report);
 	}
 
 	private FabricatedReplica replica(int memberId) {
 		FabricatedReplica replica = new FabricatedReplica(memberId, 1);
-		this.commits.started(replica.life());
+		this.commits.started(replica.process());
 		return replica;
 	}
 

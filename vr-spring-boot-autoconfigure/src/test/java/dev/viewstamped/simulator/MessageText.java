@@ -144,11 +144,11 @@ final class MessageText {
 
 	private static String pageDetail(PeerMessage message) {
 		if (message instanceof GetPages get) {
-			return " of " + get.checkpoint().viewstamp() + ", request " + get.question() + " for " + get.pages();
+			return " of " + get.checkpoint().viewstamp() + ", request " + get.requestNumber() + " for " + get.pages();
 		}
 		if (message instanceof NewPages pages) {
 			return " of " + pages.checkpoint().viewstamp() + ", " + pages.pages().size() + " pages for request "
-					+ pages.question() + ", " + pages.bytes() + " bytes";
+					+ pages.requestNumber() + ", " + pages.bytes() + " bytes";
 		}
 		if (message instanceof NewCheckpoint checkpoint) {
 			return " " + text(checkpoint.checkpoint());
@@ -162,7 +162,7 @@ final class MessageText {
 
 	private static String recoveryDetail(PeerMessage message) {
 		if (message instanceof HelloResponse response) {
-			return " " + response.standing();
+			return " " + response.status();
 		}
 		if (message instanceof IncarnationResponse response) {
 			return " cv " + response.crashVector();

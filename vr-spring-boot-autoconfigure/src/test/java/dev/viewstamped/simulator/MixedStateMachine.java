@@ -56,7 +56,7 @@ final class MixedStateMachine implements StateMachine {
 		return (message[0] == 0) ? this.service : this.recorder;
 	}
 
-	private StateMachine ofEntry(byte[] payload) {
+	private StateMachine serviceForEntry(byte[] payload) {
 		return isRecorded(payload) ? this.recorder : this.service;
 	}
 
@@ -88,13 +88,13 @@ final class MixedStateMachine implements StateMachine {
 	}
 
 	@Override
-	public byte[] giveUp() {
-		return Objects.requireNonNull(this.running, "No command is running").giveUp();
+	public byte[] abort() {
+		return Objects.requireNonNull(this.running, "No command is running").abort();
 	}
 
 	@Override
 	public void appended(long opNumber, byte[] payload) {
-		ofEntry(payload).appended(opNumber, payload);
+		serviceForEntry(payload).appended(opNumber, payload);
 	}
 
 	@Override
@@ -105,7 +105,7 @@ final class MixedStateMachine implements StateMachine {
 
 	@Override
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
-		byte[] reply = ofEntry(payload).apply(viewstamp, timestampNanos, payload);
+		byte[] reply = serviceForEntry(payload).apply(viewstamp, timestampNanos, payload);
 		if (!isRecorded(payload)) {
 			this.process.applied(viewstamp.opNumber(), WriteSet.decode(payload));
 		}

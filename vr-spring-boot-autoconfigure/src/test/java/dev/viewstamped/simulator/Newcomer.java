@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.client.Joiner.Joined;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.simulator.ClientLinks.LinkEnd;
+import dev.viewstamped.simulator.ClientConnections.ClientEndpoint;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * replicas. It locates the group and either finds its member ID or requests one. This
  * class simulates the part of the runtime that drives {@link Joiner}.
  */
-final class Newcomer implements LinkEnd, ClientNetwork {
+final class Newcomer implements ClientEndpoint, ClientNetwork {
 
 	private static final long TICK_NANOS = 20_000_000;
 
-	private static final int MAX_TOLD = 3;
+	private static final int MAX_EXTRA_SEEDS = 3;
 
 	private final String address;
 
@@ -36,13 +36,13 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 
 	private final int node;
 
-	private UUID boot = new UUID(0, 0);
+	private UUID processId = new UUID(0, 0);
 
 	private @Nullable Joiner joiner;
 
 	private @Nullable Targets targets;
 
-	private int life;
+	private int incarnation;
 
 	Newcomer(String address, Cluster cluster, SplittableRandom random) {
 		this.address = address;
@@ -56,19 +56,19 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 	 * current or former replicas.
 	 */
 	void start() {
-		this.life++;
-		this.boot = new UUID(this.random.nextLong(), this.random.nextLong());
+		this.incarnation++;
+		this.processId = new UUID(this.random.nextLong(), this.random.nextLong());
 		List<SimulatedReplica> some = new ArrayList<>(this.cluster.present());
-		while (some.size() > MAX_TOLD) {
+		while (some.size() > MAX_EXTRA_SEEDS) {
 			some.remove(this.random.nextInt(some.size()));
 		}
 		some.addAll(this.cluster.members());
-		Set<String> told = new TreeSet<>(some.stream().map(SimulatedReplica::address).toList());
-		told.remove(this.address);
-		this.targets = new Targets(this.cluster, this, List.copyOf(told));
-		this.joiner = new Joiner(this, this.cluster.newClock(), this.random.split(), this.address, this.boot);
+		Set<String> seedAddresses = new TreeSet<>(some.stream().map(SimulatedReplica::address).toList());
+		seedAddresses.remove(this.address);
+		this.targets = new Targets(this.cluster, this, List.copyOf(seedAddresses));
+		this.joiner = new Joiner(this, this.cluster.newClock(), this.random.split(), this.address, this.processId);
 		this.cluster.log().note("a process at " + this.address + " starts to join");
-		tick(this.life);
+		tick(this.incarnation);
 	}
 
 	/**
@@ -76,11 +76,11 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 	 */
 	void crash() {
 		this.cluster.log().note("the joining process at " + this.address + " crashes");
-		end();
+		stop();
 	}
 
-	private void end() {
-		known().disconnect();
+	private void stop() {
+		requireTargets().disconnect();
 		this.joiner = null;
 	}
 
@@ -100,67 +100,67 @@ final class Newcomer implements LinkEnd, ClientNetwork {
 	@Override
 	public void onMessage(SimulatedReplica replica, ClientMessage message) {
 		Joiner current = this.joiner;
-		int target = known().indexOf(replica);
+		int target = requireTargets().indexOf(replica);
 		if (current != null && target >= 0) {
 			current.onMessage(target, message);
-			considerEnd(current);
+			startReplicaIfJoined(current);
 		}
 	}
 
 	@Override
 	public int targets() {
-		return known().count();
+		return requireTargets().count();
 	}
 
 	@Override
 	public boolean isConnected(int target) {
-		return known().isConnected(target);
+		return requireTargets().isConnected(target);
 	}
 
 	@Override
 	public int memberId(int target) {
-		return known().memberId(target);
+		return requireTargets().memberId(target);
 	}
 
 	@Override
 	public boolean send(int target, ClientMessage message) {
-		known().send(target, message);
+		requireTargets().send(target, message);
 		return true;
 	}
 
 	@Override
-	public void follow(List<Member> members) {
-		known().follow(members.stream().filter((member) -> !member.address().equals(this.address)).toList());
+	public void updateTargets(List<Member> members) {
+		requireTargets().follow(members.stream().filter((member) -> !member.address().equals(this.address)).toList());
 	}
 
-	private Targets known() {
+	private Targets requireTargets() {
 		return Objects.requireNonNull(this.targets, "The process was never started");
 	}
 
-	private void considerEnd(Joiner current) {
+	private void startReplicaIfJoined(Joiner current) {
 		Joined joined = current.joined();
 		if (joined == null) {
 			return;
 		}
-		end();
+		stop();
 		this.cluster.newcomers().remove(this);
 		SimulatedReplica replica = this.cluster.assigned(joined.memberId(), this.address);
 		this.cluster.progress().count(Progress.Kind.JOINED, 1);
-		replica.startIn(joined.location(), this.boot);
+		replica.startIn(joined.location(), this.processId);
 		this.cluster.processes().started(replica);
 	}
 
-	private void tick(int ticked) {
+	private void tick(int scheduledIncarnation) {
 		Joiner current = this.joiner;
-		if (current == null || this.life != ticked) {
+		if (current == null || this.incarnation != scheduledIncarnation) {
 			return;
 		}
 		if (this.random.nextInt(4) == 0) {
-			known().connect();
+			requireTargets().connect();
 		}
 		current.tick();
-		considerEnd(current);
-		this.cluster.events().after(TICK_NANOS, () -> tick(ticked));
+		startReplicaIfJoined(current);
+		this.cluster.events().after(TICK_NANOS, () -> tick(scheduledIncarnation));
 	}
 
 }

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator;
 
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.replica.Glance;
+import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
@@ -14,13 +14,13 @@ final class Observation {
 
 	private final SimulatedReplica process;
 
-	private final Place place;
+	private final Placement placement;
 
 	private final Cluster cluster;
 
 	private @Nullable ReplicaReport lastReport;
 
-	private @Nullable Glance glance;
+	private @Nullable ReplicaChangeDetector glance;
 
 	/** Whether time has passed since the last report was taken. */
 	private boolean outdated;
@@ -29,16 +29,16 @@ final class Observation {
 
 	private int restored;
 
-	Observation(SimulatedReplica process, Place place, Cluster cluster) {
+	Observation(SimulatedReplica process, Placement placement, Cluster cluster) {
 		this.process = process;
-		this.place = place;
+		this.placement = placement;
 		this.cluster = cluster;
 	}
 
 	/**
 	 * Reset the state for a new incarnation.
 	 */
-	void begin() {
+	void reset() {
 		this.lastReport = null;
 		this.glance = null;
 		this.outdated = false;
@@ -63,7 +63,7 @@ final class Observation {
 	 */
 	ReplicaReport report() {
 		ReplicaReport report = known();
-		Glance current = this.glance;
+		ReplicaChangeDetector current = this.glance;
 		if (this.outdated && current != null) {
 			report = current.report();
 			this.lastReport = report;
@@ -75,11 +75,12 @@ final class Observation {
 	/**
 	 * Observe the replica after a step.
 	 */
-	void stepped() {
-		Glance current = (this.glance != null) ? this.glance : new Glance(this.process.replica());
+	void onStep() {
+		ReplicaChangeDetector current = (this.glance != null) ? this.glance
+				: new ReplicaChangeDetector(this.process.replica());
 		this.glance = current;
 		long changesNow = this.process.stateMachine().changes();
-		boolean same = current.isSame() && changesNow == this.changes;
+		boolean same = current.isUnchanged() && changesNow == this.changes;
 		this.changes = changesNow;
 		if (same && this.lastReport != null && this.cluster.checker().observeSame(this.process.memberId())) {
 			this.outdated = true;
@@ -87,34 +88,34 @@ final class Observation {
 		else {
 			changed();
 		}
-		this.cluster.stepped(this.process);
+		this.cluster.onStep(this.process);
 		follow();
 	}
 
 	private void changed() {
 		ReplicaReport report = this.process.replica().report();
-		Executed executed = this.process.stateMachine().executed();
+		AppliedHistory history = this.process.stateMachine().appliedHistory();
 		this.cluster.log().noteChange(this.lastReport, report);
-		int restoredNow = executed.restored().count();
-		this.cluster.progress().stepped(this.lastReport, report, restoredNow - this.restored);
+		int restoredNow = history.restored().count();
+		this.cluster.progress().onStep(this.lastReport, report, restoredNow - this.restored);
 		this.restored = restoredNow;
 		this.lastReport = report;
 		this.outdated = false;
-		int life = this.process.life();
-		if (report.status() == Status.NORMAL && this.process.memory().becomesNormal(report.configuration().epoch())
-				&& life > 1) {
+		int incarnation = this.process.incarnation();
+		if (report.status() == Status.NORMAL && this.process.memberState().becomesNormal(report.configuration().epoch())
+				&& incarnation > 1) {
 			this.cluster.recovered();
 		}
-		this.cluster.checker().observe(this.process.memberId(), life, report, executed);
+		this.cluster.checker().observe(this.process.memberId(), incarnation, report, history);
 	}
 
 	private void follow() {
-		GroupLocation elsewhere = this.process.replica().relocation();
-		if (elsewhere != null) {
-			int life = this.process.life();
+		GroupLocation relocation = this.process.replica().relocation();
+		if (relocation != null) {
+			int incarnation = this.process.incarnation();
 			this.cluster.events().after(0, () -> {
-				if (this.process.isUp() && this.process.life() == life) {
-					this.place.follow(elsewhere);
+				if (this.process.isUp() && this.process.incarnation() == incarnation) {
+					this.placement.follow(relocation);
 				}
 			});
 		}

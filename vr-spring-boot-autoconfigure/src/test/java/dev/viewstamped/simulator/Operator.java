@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.simulator.ClientLinks.LinkEnd;
+import dev.viewstamped.simulator.ClientConnections.ClientEndpoint;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ import static dev.viewstamped.simulator.InvariantViolation.check;
  * A simulated operator who starts new machines, requests reconfigurations and leadership
  * transfers, and shuts down retired replicas.
  */
-final class Operator implements LinkEnd {
+final class Operator implements ClientEndpoint {
 
 	private static final int MAX_JOINING = 4;
 
@@ -90,15 +90,15 @@ final class Operator implements LinkEnd {
 
 	private void act() {
 		switch (this.random.nextInt(10)) {
-			case 0, 1, 2 -> growPark();
-			case 3 -> handOver();
-			case 4 -> switchOffRetired();
-			case 5 -> askNonsense();
+			case 0, 1, 2 -> addMachines();
+			case 3 -> transferLeadership();
+			case 4 -> shutDownRetired();
+			case 5 -> sendInvalidRequest();
 			default -> change();
 		}
 	}
 
-	private void growPark() {
+	private void addMachines() {
 		long joining = this.cluster.newcomers().size()
 				+ this.cluster.present().stream().filter(this::isStandby).count();
 		for (int i = this.random.nextInt(1, 4); i > 0 && joining < MAX_JOINING; i--) {
@@ -130,34 +130,34 @@ final class Operator implements LinkEnd {
 	boolean isStandby(SimulatedReplica replica) {
 		return replica.isUp() && this.cluster.members()
 			.stream()
-			.anyMatch((member) -> member.isUp() && member.known()
+			.anyMatch((member) -> member.isUp() && member.cachedReport()
 				.membership()
 				.standbys()
 				.stream()
 				.anyMatch((standby) -> standby.memberId() == replica.memberId()));
 	}
 
-	private void handOver() {
+	private void transferLeadership() {
 		if (this.random.nextBoolean()) {
 			SimulatedReplica primary = this.cluster.primary();
 			if (primary != null) {
 				this.cluster.log().note("member " + primary.memberId() + " is asked to transfer the leadership");
-				primary.handOver();
+				primary.transferLeadership();
 			}
 			return;
 		}
-		send(new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.HAND_OVER, 0, List.of()));
+		send(new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of()));
 	}
 
-	private void switchOffRetired() {
+	private void shutDownRetired() {
 		for (SimulatedReplica replica : this.cluster.present()) {
-			if (replica.isUp() && replica.known().status() == Status.RETIRED && this.random.nextBoolean()) {
-				replica.goAway();
+			if (replica.isUp() && replica.cachedReport().status() == Status.RETIRED && this.random.nextBoolean()) {
+				replica.decommission();
 			}
 		}
 	}
 
-	private void askNonsense() {
+	private void sendInvalidRequest() {
 		List<String> members = new ArrayList<>(addresses(this.cluster.members()));
 		long epoch = this.cluster.epochs().latest();
 		switch (this.random.nextInt(4)) {
@@ -177,7 +177,7 @@ final class Operator implements LinkEnd {
 		List<String> target = target();
 		if (target.size() >= MIN_MEMBERS && target.size() <= MAX_MEMBERS
 				&& !new TreeSet<>(target).equals(new TreeSet<>(addresses(this.cluster.members())))) {
-			ask(target);
+			requestReconfiguration(target);
 		}
 	}
 
@@ -185,8 +185,8 @@ final class Operator implements LinkEnd {
 	 * Request a reconfiguration, retrying until there is a reply.
 	 * @param addresses the addresses of the new members
 	 */
-	void ask(List<String> addresses) {
-		ask(addresses, null);
+	void requestReconfiguration(List<String> addresses) {
+		requestReconfiguration(addresses, null);
 	}
 
 	/**
@@ -195,7 +195,7 @@ final class Operator implements LinkEnd {
 	 * @param addresses the addresses of the new members
 	 * @param first the replica to try first, or {@code null} for any
 	 */
-	void ask(List<String> addresses, @Nullable SimulatedReplica first) {
+	void requestReconfiguration(List<String> addresses, @Nullable SimulatedReplica first) {
 		long epoch = this.cluster.epochs().latest();
 		if (epoch < 0 || !this.cluster.groups().isSafe(addresses)) {
 			return;
@@ -229,7 +229,7 @@ final class Operator implements LinkEnd {
 			}
 			case 4 -> result = others;
 			case 5 -> {
-				result.removeIf((member) -> !member.isUp() || member.memory().isDown());
+				result.removeIf((member) -> !member.isUp() || member.memberState().isDown());
 				result.addAll(others.subList(0, Math.min(others.size(), this.random.nextInt(3))));
 			}
 			default -> {
@@ -252,7 +252,7 @@ final class Operator implements LinkEnd {
 		return replicas.stream().map(SimulatedReplica::address).toList();
 	}
 
-	private void tryPending(OperatorRequest request, @Nullable SimulatedReplica asked) {
+	private void tryPending(OperatorRequest request, @Nullable SimulatedReplica recipient) {
 		if (this.pending != request) {
 			return;
 		}
@@ -260,8 +260,8 @@ final class Operator implements LinkEnd {
 			this.pending = null;
 			return;
 		}
-		if (asked != null) {
-			send(request, asked);
+		if (recipient != null) {
+			send(request, recipient);
 		}
 		else {
 			send(request);
@@ -281,8 +281,8 @@ final class Operator implements LinkEnd {
 	}
 
 	private void send(OperatorRequest request, SimulatedReplica replica) {
-		long origin = this.cluster.links().open(this, replica);
-		this.cluster.links().send(origin, request);
+		long origin = this.cluster.connections().open(this, replica);
+		this.cluster.connections().send(origin, request);
 	}
 
 	/**

@@ -78,7 +78,7 @@ final class PacketCounts {
 
 	private static PacketCount toCount(long[] fates) {
 		return new PacketCount(get(fates, Fate.SENT), get(fates, Fate.LOST), get(fates, Fate.CUT),
-				get(fates, Fate.OVERFLOWN), get(fates, Fate.DELAYED), get(fates, Fate.DUPLICATED),
+				get(fates, Fate.OVERFLOWED), get(fates, Fate.DELAYED), get(fates, Fate.DUPLICATED),
 				get(fates, Fate.CLOGGED), get(fates, Fate.REORDERED));
 	}
 
@@ -91,7 +91,7 @@ final class PacketCounts {
 	 */
 	enum Fate {
 
-		SENT, LOST, CUT, OVERFLOWN, DELAYED, DUPLICATED, CLOGGED, REORDERED
+		SENT, LOST, CUT, OVERFLOWED, DELAYED, DUPLICATED, CLOGGED, REORDERED
 
 	}
 

@@ -31,8 +31,8 @@ final class PacketScript implements PacketSimulator.Filter {
 		this.clientNode = clientNode;
 	}
 
-	void add(Place place, Verdict verdict) {
-		this.rules.add(new Rule(place, verdict));
+	void add(Selector selector, Verdict verdict) {
+		this.rules.add(new Rule(selector, verdict));
 	}
 
 	void clear() {
@@ -42,25 +42,25 @@ final class PacketScript implements PacketSimulator.Filter {
 	@Override
 	public Verdict judge(Packet packet) {
 		for (Rule rule : this.rules) {
-			if (matches(packet, rule.place())) {
+			if (matches(packet, rule.selector())) {
 				return rule.verdict();
 			}
 		}
 		return Verdict.PASS;
 	}
 
-	boolean isHeld(Place place) {
-		return this.packets.held().stream().anyMatch((packet) -> matches(packet, place));
+	boolean isHeld(Selector selector) {
+		return this.packets.held().stream().anyMatch((packet) -> matches(packet, selector));
 	}
 
-	void release(Place place) {
-		this.packets.release((packet) -> matches(packet, place));
+	void release(Selector selector) {
+		this.packets.release((packet) -> matches(packet, selector));
 	}
 
-	private boolean matches(Packet packet, Place place) {
-		boolean kind = place.kinds().isEmpty()
-				|| place.kinds().stream().anyMatch((type) -> type.isInstance(packet.message()));
-		return isAt(place.from(), packet.from()) && isAt(place.to(), packet.to()) && kind;
+	private boolean matches(Packet packet, Selector selector) {
+		boolean kind = selector.kinds().isEmpty()
+				|| selector.kinds().stream().anyMatch((type) -> type.isInstance(packet.message()));
+		return isAt(selector.from(), packet.from()) && isAt(selector.to(), packet.to()) && kind;
 	}
 
 	private boolean isAt(int named, int node) {
@@ -74,15 +74,15 @@ final class PacketScript implements PacketSimulator.Filter {
 	 * @param to the receiver, or -1 for any
 	 * @param kinds the message types, or an empty list for all
 	 */
-	record Place(int from, int to, List<Class<?>> kinds) {
+	record Selector(int from, int to, List<Class<?>> kinds) {
 
-		static Place of(int from, int to, Class<?>... kinds) {
-			return new Place(from, to, Arrays.asList(kinds));
+		static Selector of(int from, int to, Class<?>... kinds) {
+			return new Selector(from, to, Arrays.asList(kinds));
 		}
 
 	}
 
-	private record Rule(Place place, Verdict verdict) {
+	private record Rule(Selector selector, Verdict verdict) {
 
 	}
 

@@ -183,7 +183,7 @@ public final class PacketSimulator {
 
 	private void enqueue(Packet packet, Link link, long position) {
 		if (link.packets >= this.options.linkCapacity()) {
-			this.counts.count(Fate.OVERFLOWN, packet);
+			this.counts.count(Fate.OVERFLOWED, packet);
 			this.log.packet("overflow", packet);
 			return;
 		}

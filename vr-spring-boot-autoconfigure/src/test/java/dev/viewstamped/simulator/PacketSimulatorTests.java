@@ -37,14 +37,14 @@ class PacketSimulatorTests {
 	}
 
 	@Test
-	void lossyNetworkLosesAndRepeats() {
+	void lossyNetworkDropsAndDuplicatesPackets() {
 		PacketSimulator packets = simulator(new PacketOptions(1, 1, 0.1, MILLI, 0.2, 0.2, 0.5, PACKETS));
 		sendAll(packets, true);
 		run();
-		assertThat(packets.counts().total().vanished()).isBetween(100L, 300L);
+		assertThat(packets.counts().total().undelivered()).isBetween(100L, 300L);
 		assertThat(packets.counts().total().duplicated()).isBetween(80L, 250L);
 		assertThat((long) this.received.size())
-			.isEqualTo(PACKETS - packets.counts().total().vanished() + packets.counts().total().duplicated());
+			.isEqualTo(PACKETS - packets.counts().total().undelivered() + packets.counts().total().duplicated());
 	}
 
 	@Test
@@ -92,7 +92,7 @@ class PacketSimulatorTests {
 	}
 
 	@Test
-	void cloggedLinkDeliversAllAtTheEnd() {
+	void cloggedLinkDeliversBacklogWhenClogEnds() {
 		PacketSimulator packets = simulator(PacketOptions.reliable());
 		packets.clog(0, 1, 50 * MILLI);
 		send(packets, 0, 1, 1, true);
@@ -106,7 +106,7 @@ class PacketSimulatorTests {
 	}
 
 	@Test
-	void linkThatIsUncloggedDeliversSoon() {
+	void uncloggedLinkDeliversPromptly() {
 		PacketSimulator packets = simulator(PacketOptions.reliable());
 		packets.clog(0, 1, 10_000 * MILLI);
 		send(packets, 0, 1, 1, true);
@@ -118,7 +118,7 @@ class PacketSimulatorTests {
 	}
 
 	@Test
-	void linkThatIsCloggedAndCutLosesWhatItHolds() {
+	void cuttingCloggedLinkDropsItsBacklog() {
 		PacketSimulator packets = simulator(PacketOptions.reliable());
 		packets.clog(0, 1, 50 * MILLI);
 		packets.block(0, 1);

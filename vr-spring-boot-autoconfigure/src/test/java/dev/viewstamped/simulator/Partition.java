@@ -32,7 +32,7 @@ final class Partition {
 	 */
 	static Partition random(int members, RandomGenerator random) {
 		Shape[] possible = Arrays.stream(Shape.values())
-			.filter((shape) -> shape.leastMembers <= members)
+			.filter((shape) -> shape.minMembers <= members)
 			.toArray(Shape[]::new);
 		Shape shape = possible[random.nextInt(possible.length)];
 		// Three members in a two-way ring would be fully connected
@@ -50,24 +50,24 @@ final class Partition {
 	 * @return the partition
 	 */
 	static Partition of(Shape shape, Direction direction, int members, RandomGenerator random) {
-		int[] places = shuffled(members, random);
+		int[] positions = shuffled(members, random);
 		// Members with the same side number stay connected
 		int[] sides = new int[members];
 		for (int member = 0; member < members; member++) {
 			sides[member] = switch (shape) {
-				case LINK, ISOLATION -> (places[member] == 0) ? 0 : 1;
-				case HALVES, BRIDGE -> (places[member] < members / 2) ? 0 : 1;
-				case RANDOM -> (places[member] < 2) ? places[member] : random.nextInt(2);
-				case RING -> places[member];
+				case LINK, ISOLATION -> (positions[member] == 0) ? 0 : 1;
+				case HALVES, BRIDGE -> (positions[member] < members / 2) ? 0 : 1;
+				case RANDOM -> (positions[member] < 2) ? positions[member] : random.nextInt(2);
+				case RING -> positions[member];
 			};
 		}
 		boolean[][] cut = new boolean[members][members];
 		for (int from = 0; from < members; from++) {
 			for (int to = 0; to < members; to++) {
 				boolean apart = sides[from] != sides[to] && switch (shape) {
-					case LINK -> places[from] + places[to] == 1;
-					case BRIDGE -> places[from] != 0 && places[to] != 0;
-					case RING -> !areNeighbours(places[from], places[to], members, direction);
+					case LINK -> positions[from] + positions[to] == 1;
+					case BRIDGE -> positions[from] != 0 && positions[to] != 0;
+					case RING -> !areNeighbours(positions[from], positions[to], members, direction);
 					case ISOLATION, HALVES, RANDOM -> true;
 				};
 				cut[from][to] = apart && (shape == Shape.RING || isCut(sides[from] < sides[to], direction));
@@ -163,10 +163,10 @@ final class Partition {
 		 */
 		RING(3);
 
-		private final int leastMembers;
+		private final int minMembers;
 
-		Shape(int leastMembers) {
-			this.leastMembers = leastMembers;
+		Shape(int minMembers) {
+			this.minMembers = minMembers;
 		}
 
 	}

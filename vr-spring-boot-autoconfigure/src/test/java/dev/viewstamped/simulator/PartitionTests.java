@@ -20,18 +20,18 @@ class PartitionTests {
 	private final SplittableRandom random = new SplittableRandom(1);
 
 	@Test
-	void linkIsCutBetweenTwo() {
+	void linkShapeCutsOnePairOfMembers() {
 		assertThat(cuts(of(Shape.LINK, Direction.BOTH, 5), 5)).isEqualTo(2);
 		assertThat(cuts(of(Shape.LINK, Direction.FROM_SOME, 5), 5)).isEqualTo(1);
 	}
 
 	@Test
-	void isolatedMemberIsDeafOrMuteOrBoth() {
+	void isolationCutsInboundOrOutboundOrBoth() {
 		assertThat(cuts(of(Shape.ISOLATION, Direction.BOTH, 5), 5)).isEqualTo(8);
 		Partition mute = of(Shape.ISOLATION, Direction.FROM_SOME, 5);
-		assertThat(IntStream.range(0, 5).filter((member) -> sent(mute, member, 5) == 4)).hasSize(1);
+		assertThat(IntStream.range(0, 5).filter((member) -> cutOutbound(mute, member, 5) == 4)).hasSize(1);
 		Partition deaf = of(Shape.ISOLATION, Direction.TO_SOME, 5);
-		assertThat(IntStream.range(0, 5).filter((member) -> sent(deaf, member, 5) == 1)).hasSize(4);
+		assertThat(IntStream.range(0, 5).filter((member) -> cutOutbound(deaf, member, 5) == 1)).hasSize(4);
 	}
 
 	@Test
@@ -48,12 +48,11 @@ class PartitionTests {
 	}
 
 	@Test
-	void bridgeHasOneMemberThatHearsAll() {
+	void bridgeHasOneFullyConnectedMember() {
 		for (Direction direction : Direction.values()) {
 			Partition bridge = of(Shape.BRIDGE, direction, 5);
-			assertThat(
-					IntStream.range(0, 5).filter((member) -> sent(bridge, member, 5) + heard(bridge, member, 5) == 0))
-				.hasSize(1);
+			assertThat(IntStream.range(0, 5)
+				.filter((member) -> cutOutbound(bridge, member, 5) + cutInbound(bridge, member, 5) == 0)).hasSize(1);
 			assertThat(cuts(bridge, 5)).isEqualTo((direction == Direction.BOTH) ? 6 : 3);
 		}
 	}
@@ -63,15 +62,15 @@ class PartitionTests {
 		Partition ring = of(Shape.RING, Direction.BOTH, 5);
 		Partition oneWay = of(Shape.RING, Direction.FROM_SOME, 5);
 		for (int member = 0; member < 5; member++) {
-			assertThat(sent(ring, member, 5)).isEqualTo(2);
-			assertThat(heard(ring, member, 5)).isEqualTo(2);
-			assertThat(sent(oneWay, member, 5)).isEqualTo(3);
-			assertThat(heard(oneWay, member, 5)).isEqualTo(3);
+			assertThat(cutOutbound(ring, member, 5)).isEqualTo(2);
+			assertThat(cutInbound(ring, member, 5)).isEqualTo(2);
+			assertThat(cutOutbound(oneWay, member, 5)).isEqualTo(3);
+			assertThat(cutInbound(oneWay, member, 5)).isEqualTo(3);
 		}
 	}
 
 	@Test
-	void anyPartitionCutsSomethingAndNobodyFromItself() {
+	void everyPartitionCutsSomeLinkButNoLoopback() {
 		Set<Shape> shapes = EnumSet.noneOf(Shape.class);
 		for (int members = 2; members <= 7; members++) {
 			for (int i = 0; i < 200; i++) {
@@ -89,14 +88,14 @@ class PartitionTests {
 	}
 
 	private static long cuts(Partition partition, int members) {
-		return IntStream.range(0, members).mapToLong((from) -> sent(partition, from, members)).sum();
+		return IntStream.range(0, members).mapToLong((from) -> cutOutbound(partition, from, members)).sum();
 	}
 
-	private static long sent(Partition partition, int from, int members) {
+	private static long cutOutbound(Partition partition, int from, int members) {
 		return IntStream.range(0, members).filter((to) -> partition.cuts(from, to)).count();
 	}
 
-	private static long heard(Partition partition, int to, int members) {
+	private static long cutInbound(Partition partition, int to, int members) {
 		return IntStream.range(0, members).filter((from) -> partition.cuts(from, to)).count();
 	}
 

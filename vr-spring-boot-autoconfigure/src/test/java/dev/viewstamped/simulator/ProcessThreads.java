@@ -22,7 +22,7 @@ final class ProcessThreads {
 
 	private final SimulatedReplica process;
 
-	private final int life;
+	private final int incarnation;
 
 	/**
 	 * Create the threads for the current process of a member.
@@ -34,7 +34,7 @@ final class ProcessThreads {
 		this.process = process;
 		this.cluster = cluster;
 		this.random = random;
-		this.life = process.life();
+		this.incarnation = process.incarnation();
 	}
 
 	BackgroundExecutor background() {
@@ -62,7 +62,7 @@ final class ProcessThreads {
 	}
 
 	private void ifAlive(Runnable action) {
-		if (this.process.life() == this.life) {
+		if (this.process.incarnation() == this.incarnation) {
 			action.run();
 		}
 	}

@@ -24,20 +24,21 @@ final class Progress {
 	 * @param now the current report
 	 * @param restored the number of times that the state was restored during the step
 	 */
-	void stepped(@Nullable ReplicaReport before, ReplicaReport now, int restored) {
+	void onStep(@Nullable ReplicaReport before, ReplicaReport now, int restored) {
 		if (before == null) {
 			return;
 		}
-		count(Kind.CHECKPOINT_TAKEN, now.figures().checkpoints().taken() - before.figures().checkpoints().taken());
-		count(Kind.LOG_CUT,
-				(now.figures().firstOpNumber() > before.figures().firstOpNumber() && restored == 0) ? 1 : 0);
+		count(Kind.CHECKPOINT_TAKEN,
+				now.statistics().checkpoints().taken() - before.statistics().checkpoints().taken());
+		count(Kind.LOG_TRUNCATED,
+				(now.statistics().firstOpNumber() > before.statistics().firstOpNumber() && restored == 0) ? 1 : 0);
 		count(Kind.TRANSFER_FINISHED, restored);
-		count(Kind.EPOCH_BEGUN, now.configuration().epoch() - before.configuration().epoch());
+		count(Kind.EPOCH_STARTED, now.configuration().epoch() - before.configuration().epoch());
 		count(Kind.RETIRED, (now.status() == Status.RETIRED && before.status() != Status.RETIRED) ? 1 : 0);
-		TransferReport last = before.figures().transfer();
-		TransferReport transfer = now.figures().transfer();
+		TransferReport last = before.statistics().transfer();
+		TransferReport transfer = now.statistics().transfer();
 		if (transfer != null && last == null) {
-			count(Kind.TRANSFER_BEGUN, 1);
+			count(Kind.TRANSFER_STARTED, 1);
 		}
 		else if (transfer != null && last != null) {
 			count(Kind.TRANSFER_MOVED, (transfer.opNumber() != last.opNumber()) ? 1 : 0);
@@ -60,9 +61,9 @@ final class Progress {
 	 */
 	enum Kind {
 
-		CHECKPOINT_TAKEN, LOG_CUT, TRANSFER_BEGUN, TRANSFER_MOVED, PAGE_FETCHED, TRANSFER_FINISHED, DISK_TAKEN_UP,
-		DISK_NOT_TRUSTED, JOINED, EPOCH_BEGUN, RELOCATED, RETIRED, COMMAND_BESIDE_THE_LOOP, COMMAND_GIVEN_UP,
-		COMMAND_OVER_QUOTA, UPGRADE_BEGUN, ALARM_HEARD, LOCK_TAKEN;
+		CHECKPOINT_TAKEN, LOG_TRUNCATED, TRANSFER_STARTED, TRANSFER_MOVED, PAGE_FETCHED, TRANSFER_FINISHED,
+		RESUMED_FROM_DISK, DISK_NOT_TRUSTED, JOINED, EPOCH_STARTED, RELOCATED, RETIRED, COMMAND_OFF_THE_LOOP,
+		COMMAND_ABORTED, COMMAND_OVER_QUOTA, UPGRADE_STARTED, ALARM_OBSERVED, LOCK_TAKEN;
 
 		String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

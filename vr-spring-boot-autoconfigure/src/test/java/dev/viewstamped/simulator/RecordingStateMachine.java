@@ -41,11 +41,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordingStateMachine implements StateMachine {
 
-	private static final int BESIDE_THE_LOOP = 3;
+	private static final int OFF_LOOP_INTERVAL = 3;
 
 	private final StateMaps maps = new StateMaps();
 
-	private final SpeculativeState head = new SpeculativeState(this.maps);
+	private final SpeculativeState speculativeState = new SpeculativeState(this.maps);
 
 	private final Ballast writes;
 
@@ -59,7 +59,7 @@ public final class RecordingStateMachine implements StateMachine {
 
 	private StateDigest digest = new StateDigest();
 
-	private Restored restored = Restored.NOTHING;
+	private RestoredState restored = RestoredState.NOTHING;
 
 	private Supplier<List<Entry>> unapplied = List::of;
 
@@ -116,7 +116,7 @@ public final class RecordingStateMachine implements StateMachine {
 	 * speculative state.
 	 * @param entries supplies the entries
 	 */
-	void checkHeadWith(Supplier<List<Entry>> entries) {
+	void checkSpeculativeStateWith(Supplier<List<Entry>> entries) {
 		this.unapplied = entries;
 	}
 
@@ -154,7 +154,7 @@ public final class RecordingStateMachine implements StateMachine {
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.restore(snapshot);
-		this.head.forget();
+		this.speculativeState.forget();
 		this.changes++;
 		this.applied.clear();
 		this.digest = new StateDigest();
@@ -165,7 +165,7 @@ public final class RecordingStateMachine implements StateMachine {
 		if (known != null) {
 			this.digest.setHistory(SimulatedHandler.number(known));
 		}
-		this.restored = new Restored(this.restored.count() + 1, appliedNumber(), this.digest.history(),
+		this.restored = new RestoredState(this.restored.count() + 1, appliedNumber(), this.digest.history(),
 				this.digest.contents());
 	}
 
@@ -209,48 +209,48 @@ public final class RecordingStateMachine implements StateMachine {
 
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
-		checkHead();
+		checkSpeculativeState();
 		this.levels.accept(invocation.level());
-		Snapshot state = this.head.maps().snapshot();
+		Snapshot state = this.speculativeState.maps().snapshot();
 		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
-				this.head.maps().size());
+				this.speculativeState.maps().size());
 		String text = text(command);
-		if (!this.detachesCommands || this.detachable++ % BESIDE_THE_LOOP != 0) {
+		if (!this.detachesCommands || this.detachable++ % OFF_LOOP_INTERVAL != 0) {
 			return HandlerResult.of(handler.execute(text));
 		}
-		this.counter.accept(Progress.Kind.COMMAND_BESIDE_THE_LOOP);
+		this.counter.accept(Progress.Kind.COMMAND_OFF_THE_LOOP);
 		this.running = new Running(handler, text);
-		return HandlerResult.by(() -> handler.execute(text));
+		return HandlerResult.deferred(() -> handler.execute(text));
 	}
 
 	@Override
-	public byte[] giveUp() {
-		Running given = Objects.requireNonNull(this.running, "No command is running");
+	public byte[] abort() {
+		Running aborted = Objects.requireNonNull(this.running, "No command is running");
 		this.running = null;
-		this.counter.accept(Progress.Kind.COMMAND_GIVEN_UP);
-		return given.handler.giveUp(given.command);
+		this.counter.accept(Progress.Kind.COMMAND_ABORTED);
+		return aborted.handler.abort(aborted.command);
 	}
 
 	@Override
 	public void appended(long opNumber, byte[] payload) {
-		this.head.appended(opNumber, payload);
+		this.speculativeState.appended(opNumber, payload);
 	}
 
 	@Override
 	public void forgetAppended() {
-		this.head.forget();
+		this.speculativeState.forget();
 	}
 
 	/**
 	 * Check that the speculative state equals the applied state plus the unapplied
 	 * entries, by rebuilding it from scratch.
 	 */
-	private void checkHead() {
+	private void checkSpeculativeState() {
 		StateMaps expected = new StateMaps();
 		expected.restore(this.maps.snapshot());
 		this.unapplied.get().forEach((entry) -> WriteSet.decode(entry.payload()).applyTo(expected));
 		for (String map : List.of(SimulatedHandler.VALUES, SimulatedHandler.HISTORY)) {
-			Cursor actual = this.head.maps().map(map).entries().cursor(null, null);
+			Cursor actual = this.speculativeState.maps().map(map).entries().cursor(null, null);
 			Cursor wanted = expected.map(map).entries().cursor(null, null);
 			boolean more = true;
 			while (more) {
@@ -270,12 +270,12 @@ public final class RecordingStateMachine implements StateMachine {
 		}
 		String key = WriteSet.decode(payload).command().split(" ")[1];
 		Value before = value(key);
-		List<String> heavy = new ArrayList<>();
-		this.writes.write(viewstamp.opNumber(), timestampNanos, (ballast, text) -> heavy.add(ballast));
-		List<String> ballast = heavy.stream().distinct().toList();
+		List<String> ballastKeys = new ArrayList<>();
+		this.writes.write(viewstamp.opNumber(), timestampNanos, (ballast, text) -> ballastKeys.add(ballast));
+		List<String> ballast = ballastKeys.stream().distinct().toList();
 		List<@Nullable String> ballastBefore = ballast.stream().map(this::ballast).toList();
 		long bytesBefore = this.countedBytes;
-		WriteSet call = this.head.apply(viewstamp.opNumber(), payload);
+		WriteSet call = this.speculativeState.apply(viewstamp.opNumber(), payload);
 		changed(key, before, value(key));
 		for (int i = 0; i < ballast.size(); i++) {
 			changed(ballast.get(i), ballastBefore.get(i), ballast(ballast.get(i)));
@@ -332,7 +332,7 @@ public final class RecordingStateMachine implements StateMachine {
 	public HandlerResult answer(byte[] query) {
 		Snapshot state = snapshot();
 		return (!this.detachesQueries || this.detachable++ % 2 == 0) ? HandlerResult.of(query(query, state))
-				: HandlerResult.by(() -> query(query, state));
+				: HandlerResult.deferred(() -> query(query, state));
 	}
 
 	private static byte[] query(byte[] query, Snapshot state) {
@@ -365,11 +365,11 @@ public final class RecordingStateMachine implements StateMachine {
 	 * Return everything that was applied, and the resulting state.
 	 * @return a view of the history
 	 */
-	Executed executed() {
+	AppliedHistory appliedHistory() {
 		long opNumber = this.applied.isEmpty() ? this.restored.opNumber()
 				: this.applied.get(this.applied.size() - 1).opNumber();
-		return new Executed(this.restored, applied(),
-				new Restored(0, opNumber, this.digest.history(), this.digest.contents()));
+		return new AppliedHistory(this.restored, applied(),
+				new RestoredState(0, opNumber, this.digest.history(), this.digest.contents()));
 	}
 
 	/**

@@ -20,7 +20,7 @@ class RecordingStateMachineTests {
 	}
 
 	@Test
-	void appendKeepsWhatWasThere() {
+	void appendExtendsExistingValue() {
 		apply(1, "append a x");
 		assertThat(apply(2, "append a y")).isEqualTo("1:x -> 2:x+y");
 	}
@@ -33,13 +33,13 @@ class RecordingStateMachineTests {
 	}
 
 	@Test
-	void unknownCommandIsUnknown() {
+	void unknownCommandIsNotRecognized() {
 		assertThat(this.stateMachine.knows(RecordingStateMachine.bytes("nonsense a x"))).isFalse();
 		assertThat(this.stateMachine.knows(RecordingStateMachine.bytes("put a x"))).isTrue();
 	}
 
 	@Test
-	void digestTellsHistoriesApart() {
+	void digestDistinguishesDifferentHistories() {
 		RecordingStateMachine same = new RecordingStateMachine();
 		RecordingStateMachine other = new RecordingStateMachine();
 		apply(1, "put a x");

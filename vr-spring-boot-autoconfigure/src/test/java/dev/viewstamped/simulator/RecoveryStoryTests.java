@@ -17,18 +17,18 @@ class RecoveryStoryTests {
 	 * The responding members change their view while member 2 is fetching the log.
 	 */
 	@Test
-	void memberRecoversThoughThePrimaryCrashesMeanwhile() {
-		Story.formed(5)
+	void memberRecoversWhenPrimaryCrashesDuringRecovery() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(2)
 			.drop(-1, 2, NewState.class)
 			.restart(2)
 			.later(0.2)
-			.look(2, (report) -> assertThat(report.status()).isEqualTo(Status.RECOVERING))
+			.inspect(2, (report) -> assertThat(report.status()).isEqualTo(Status.RECOVERING))
 			.crash(0)
 			.write()
-			.answered()
+			.succeeds()
 			.pass()
 			.eventually("member 2 recovers", (cluster) -> cluster.replica(2).isNormal())
 			.restart(0)

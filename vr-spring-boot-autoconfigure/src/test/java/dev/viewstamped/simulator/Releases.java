@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 import dev.viewstamped.GroupCondition.Code;
-import dev.viewstamped.internal.io.wire.OlderLink;
+import dev.viewstamped.internal.io.wire.OlderVersionConnection;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
@@ -42,7 +42,7 @@ public final class Releases {
 
 	private final Map<Integer, Integer> required = new TreeMap<>();
 
-	private final OlderLink olderLink = new OlderLink(Versions.OLDEST_PROTOCOL);
+	private final OlderVersionConnection olderConnection = new OlderVersionConnection(Versions.OLDEST_PROTOCOL);
 
 	private boolean mixed;
 
@@ -118,7 +118,7 @@ public final class Releases {
 	 * Return whether a member's release can stay in the group, even if an upgrade in the
 	 * primary's log commits.
 	 */
-	boolean isFit(int memberId) {
+	boolean isCompatible(int memberId) {
 		return !this.mixed || of(memberId).cover(this.checker.raised());
 	}
 
@@ -142,9 +142,9 @@ public final class Releases {
 	/**
 	 * Check a replica after a step.
 	 */
-	void stepped(SimulatedReplica replica) {
+	void onStep(SimulatedReplica replica) {
 		if (this.mixed) {
-			this.checker.stepped(replica);
+			this.checker.onStep(replica);
 		}
 	}
 
@@ -156,16 +156,16 @@ public final class Releases {
 	 * @return the decoded message, or {@code null} if the connection's version cannot
 	 * express it or the two ends cannot connect
 	 */
-	@Nullable PeerMessage read(LinkEnd sender, SimulatedReplica receiver, PeerMessage message) {
+	@Nullable PeerMessage read(ConnectionEnd sender, SimulatedReplica receiver, PeerMessage message) {
 		if (!this.mixed || !receiver.isUp()) {
 			return message;
 		}
-		LinkEnd end = endOf(receiver.memberId());
-		int version = Math.min(sender.able(), end.able());
+		ConnectionEnd end = endOf(receiver.memberId());
+		int version = Math.min(sender.supported(), end.supported());
 		if (version < Math.max(sender.required(), end.required())) {
 			return null;
 		}
-		return (version == Versions.OLDEST_PROTOCOL) ? this.olderLink.carry(message) : message;
+		return (version == Versions.OLDEST_PROTOCOL) ? this.olderConnection.transmit(message) : message;
 	}
 
 	/**
@@ -173,7 +173,7 @@ public final class Releases {
 	 */
 	void deliver(SimulatedReplica receiver, PeerMessage message) {
 		if (this.mixed && message instanceof Ping ping) {
-			this.checker.heard(receiver.memberId(), ping);
+			this.checker.reported(receiver.memberId(), ping);
 		}
 		receiver.replica().onMessage(message);
 	}
@@ -181,9 +181,9 @@ public final class Releases {
 	/**
 	 * Return the connection endpoint of a running replica.
 	 */
-	LinkEnd endOf(int memberId) {
-		return (!this.mixed) ? LinkEnd.FIRST
-				: new LinkEnd(of(memberId).protocol(), this.required.getOrDefault(memberId, 0));
+	ConnectionEnd endOf(int memberId) {
+		return (!this.mixed) ? ConnectionEnd.FIRST
+				: new ConnectionEnd(of(memberId).protocol(), this.required.getOrDefault(memberId, 0));
 	}
 
 	/**
@@ -196,12 +196,12 @@ public final class Releases {
 	/**
 	 * One end of a connection.
 	 *
-	 * @param able the newest protocol version that the process supports
+	 * @param supported the newest protocol version that the process supports
 	 * @param required the oldest protocol version that it accepts
 	 */
-	record LinkEnd(int able, int required) {
+	record ConnectionEnd(int supported, int required) {
 
-		private static final LinkEnd FIRST = new LinkEnd(Versions.OLDEST_PROTOCOL, 0);
+		private static final ConnectionEnd FIRST = new ConnectionEnd(Versions.OLDEST_PROTOCOL, 0);
 
 	}
 

@@ -49,11 +49,11 @@ final class Rollout {
 
 	private void act() {
 		List<SimulatedReplica> up = this.faults.up().stream().filter((replica) -> !replica.isPaused()).toList();
-		List<SimulatedReplica> unfit = up.stream()
-			.filter((replica) -> !this.cluster.releases().isFit(replica.memberId()))
+		List<SimulatedReplica> outdated = up.stream()
+			.filter((replica) -> !this.cluster.releases().isCompatible(replica.memberId()))
 			.toList();
-		if (!unfit.isEmpty() && (!this.rolling || this.random.nextInt(4) == 0)) {
-			replace(unfit.get(0), Releases.NEWEST);
+		if (!outdated.isEmpty() && (!this.rolling || this.random.nextInt(4) == 0)) {
+			replace(outdated.get(0), Releases.NEWEST);
 		}
 		else if (this.rolling && !up.isEmpty()) {
 			if (this.random.nextInt(5) == 0) {

@@ -26,7 +26,7 @@ import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
-import dev.viewstamped.simulator.AlarmChecker.Heard;
+import dev.viewstamped.simulator.AlarmChecker.Observation;
 import dev.viewstamped.simulator.Alarms.Alarm;
 import dev.viewstamped.simulator.Alarms.CancelAlarm;
 import dev.viewstamped.simulator.Alarms.GoOff;
@@ -50,7 +50,7 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 
 	private final Cluster cluster;
 
-	private final int life;
+	private final int incarnation;
 
 	private final RandomGenerator random;
 
@@ -70,24 +70,25 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	 * The op-number of the last command that this process observed, or 0 if it may have
 	 * missed some.
 	 */
-	private long heard;
+	private long lastObserved;
 
 	ServiceProcess(SimulatedReplica process, Cluster cluster) {
 		this.process = process;
 		this.cluster = cluster;
-		this.life = process.life();
-		this.random = new SplittableRandom(cluster.options().seed() * 53 + process.memberId() * 1000L + this.life);
+		this.incarnation = process.incarnation();
+		this.random = new SplittableRandom(
+				cluster.options().seed() * 53 + process.memberId() * 1000L + this.incarnation);
 		this.service = ServiceReplica.of(this::beans);
 		Duration timeout = Duration.ofNanos(cluster.options().requestTimeoutNanos());
 		this.operations = this.service.template(this, timeout);
 		this.dispatcher = new TimerDispatcher(this, timeout, this::isPrimary,
-				() -> process.clock().wallClockNanos() + process.known().figures().clockCorrectionNanos());
-		this.service.service().whenTimersChange(this.dispatcher);
+				() -> process.clock().wallClockNanos() + process.cachedReport().statistics().clockCorrectionNanos());
+		this.service.service().onTimersChanged(this.dispatcher);
 		this.service.service().changes().listen(Objects.requireNonNull(this.alarms).map(), this);
 		new LeaseWatch(this.operations, this::isPrimary, process.clock(),
 				new SimulatedExecutor(process, cluster.events()))
 			.listen(this.service.service().changes(), Objects.requireNonNull(this.locks));
-		this.holder = new LockChecker.Holder(process, this.life,
+		this.holder = new LockChecker.Holder(process, this.incarnation,
 				new LockUser(this.operations, process.clock(), this.random, this::granted));
 		cluster.checker().locks().add(this.holder);
 		tickLater();
@@ -106,12 +107,12 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	}
 
 	private boolean isPrimary() {
-		return this.process.known().role() == Role.PRIMARY;
+		return this.process.cachedReport().role() == Role.PRIMARY;
 	}
 
 	private void tickLater() {
 		this.cluster.events().after(TICK_NANOS, () -> {
-			if (this.process.isUp() && this.process.life() == this.life) {
+			if (this.process.isUp() && this.process.incarnation() == this.incarnation) {
 				if (!this.process.isPaused()) {
 					tick();
 				}
@@ -120,12 +121,12 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 		});
 	}
 
-	private void granted(String lock, long fencingNumber) {
+	private void granted(String lock, long fencingToken) {
 		this.cluster.progress().count(Progress.Kind.LOCK_TAKEN, 1);
 		UUID groupId = groupId();
 		// Run the check as a separate event, because a future would swallow its exception
 		this.cluster.events()
-			.after(0, () -> this.cluster.checker().locks().granted(groupId, lock, fencingNumber, this.holder));
+			.after(0, () -> this.cluster.checker().locks().granted(groupId, lock, fencingToken, this.holder));
 	}
 
 	private UUID groupId() {
@@ -145,13 +146,13 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	}
 
 	@Override
-	public void changed(Change<Long, Alarm> change) {
-		hears(new Heard(change.opNumber(), change.key(), change.after()));
+	public void onChange(Change<Long, Alarm> change) {
+		observe(new Observation(change.opNumber(), change.key(), change.after()));
 	}
 
 	@Override
-	public void restored() {
-		this.heard = 0;
+	public void onRestore() {
+		this.lastObserved = 0;
 	}
 
 	/**
@@ -159,16 +160,16 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	 */
 	void applied(long opNumber, WriteSet call) {
 		if (call.command().equals(GoOff.class.getSimpleName()) && call.reply()[0] != 0) {
-			hears(new Heard(opNumber, 0, null));
+			observe(new Observation(opNumber, 0, null));
 		}
 	}
 
-	private void hears(Heard now) {
+	private void observe(Observation now) {
 		if (now.after() != null && now.after().wentOff() != null) {
-			this.cluster.progress().count(Progress.Kind.ALARM_HEARD, 1);
+			this.cluster.progress().count(Progress.Kind.ALARM_OBSERVED, 1);
 		}
-		this.cluster.checker().alarms().of(groupId()).hears(this.heard, now);
-		this.heard = now.opNumber();
+		this.cluster.checker().alarms().of(groupId()).observe(this.lastObserved, now);
+		this.lastObserved = now.opNumber();
 	}
 
 	@Override

@@ -21,16 +21,16 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.simulator.ClientLinks.LinkEnd;
+import dev.viewstamped.simulator.ClientConnections.ClientEndpoint;
 import dev.viewstamped.simulator.Invocation.Outcome;
-import dev.viewstamped.simulator.Seen.Source;
+import dev.viewstamped.simulator.SeenOpNumbers.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated client. It either runs in its own process and connects to every replica, or
  * runs in a replica's process and starts, pauses and dies with it.
  */
-final class SimulatedClient implements ClientNetwork, LinkEnd {
+final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	private final int node;
 
@@ -40,7 +40,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 
 	private final @Nullable SimulatedReplica home;
 
-	private final int homeLife;
+	private final int homeIncarnation;
 
 	private final Targets targets;
 
@@ -48,9 +48,9 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 
 	private final Set<Invocation> pending = new LinkedHashSet<>();
 
-	private Source answering = new Source(-1, 0);
+	private Source responder = new Source(-1, 0);
 
-	private @Nullable Invocation proof;
+	private @Nullable Invocation probe;
 
 	private boolean dead;
 
@@ -71,12 +71,12 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	SimulatedClient(int node, @Nullable SimulatedReplica home, Cluster cluster, HistoryChecker history, Time time) {
 		this.node = node;
 		this.home = home;
-		this.homeLife = (home != null) ? home.life() : 0;
+		this.homeIncarnation = (home != null) ? home.incarnation() : 0;
 		this.cluster = cluster;
 		this.history = history;
-		List<SimulatedReplica> founders = cluster.replicas()
+		List<SimulatedReplica> initialMembers = cluster.replicas()
 			.subList(0, (home != null) ? 0 : cluster.options().replicas());
-		this.targets = new Targets(cluster, this, founders.stream().map(SimulatedReplica::address).toList());
+		this.targets = new Targets(cluster, this, initialMembers.stream().map(SimulatedReplica::address).toList());
 		RandomGenerator random = cluster.splitRandom();
 		this.session = new ClientSession(cluster.options().clientOptions(), this, time, random, random);
 	}
@@ -105,7 +105,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 			this.repeatedRequests++;
 		}
 		if (this.home != null) {
-			this.cluster.links().sendLocally(this.home, message);
+			this.cluster.connections().sendLocally(this.home, message);
 		}
 		else {
 			this.targets.send(target, message);
@@ -116,7 +116,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	@Override
 	public void onMessage(SimulatedReplica replica, ClientMessage message) {
 		if (!this.dead) {
-			this.answering = new Source(replica.memberId(), replica.life());
+			this.responder = new Source(replica.memberId(), replica.incarnation());
 			if (message instanceof Evicted) {
 				this.evictions++;
 			}
@@ -141,7 +141,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	@Override
-	public void follow(List<Member> members) {
+	public void updateTargets(List<Member> members) {
 		if (this.home == null) {
 			this.targets.follow(members);
 		}
@@ -210,10 +210,10 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	 * @return {@code true} if a command has succeeded
 	 */
 	boolean isServed(Supplier<String> commands) {
-		Invocation last = this.proof;
+		Invocation last = this.probe;
 		if (last == null || (last.outcome() != Outcome.PENDING && last.outcome() != Outcome.OK)) {
 			last = submit(commands.get());
-			this.proof = last;
+			this.probe = last;
 		}
 		return last.outcome() == Outcome.OK;
 	}
@@ -249,7 +249,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	 */
 	boolean isRunning() {
 		return !this.dead && (this.home == null
-				|| (this.home.isUp() && this.home.life() == this.homeLife && !this.home.isPaused()));
+				|| (this.home.isUp() && this.home.incarnation() == this.homeIncarnation && !this.home.isPaused()));
 	}
 
 	boolean isExternal() {
@@ -268,7 +268,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 		return invocation;
 	}
 
-	private boolean ends(Invocation invocation, String how) {
+	private boolean complete(Invocation invocation, String how) {
 		this.cluster.log().note("client " + this.node + " " + invocation + ": " + how);
 		boolean known = this.pending.remove(invocation);
 		InvariantViolation.check(known || this.dead, "S10-ONE-ANSWER", "%s completed a second time: %s", invocation,
@@ -277,7 +277,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 	}
 
 	private void failed(Invocation invocation, VrException ex) {
-		if (!ends(invocation, ex.getClass().getSimpleName())) {
+		if (!complete(invocation, ex.getClass().getSimpleName())) {
 			return;
 		}
 		if (ex instanceof CommandOutcomeUnknownException || ex instanceof CommandFailedException) {
@@ -298,7 +298,7 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 
 		@Override
 		public void succeeded(Reply reply) {
-			if (ends(this.invocation, "executed as " + reply.viewstamp())) {
+			if (complete(this.invocation, "executed as " + reply.viewstamp())) {
 				SimulatedClient client = SimulatedClient.this;
 				client.lastOpNumber = Math.max(client.lastOpNumber, reply.viewstamp().opNumber());
 				UUID groupId = reply.groupId();
@@ -324,10 +324,10 @@ final class SimulatedClient implements ClientNetwork, LinkEnd {
 
 		@Override
 		public void succeeded(QueryReply reply) {
-			if (ends(this.invocation, "answered at op " + reply.opNumber())) {
+			if (complete(this.invocation, "answered at op " + reply.opNumber())) {
 				SimulatedClient client = SimulatedClient.this;
 				client.lastOpNumber = Math.max(client.lastOpNumber, reply.opNumber());
-				client.history.answered(this.invocation, client.answering, reply.groupId(), reply.opNumber(),
+				client.history.queryCompleted(this.invocation, client.responder, reply.groupId(), reply.opNumber(),
 						RecordingStateMachine.text(reply.result()));
 			}
 		}

@@ -17,14 +17,14 @@ final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
 
 	private final SimulatedReplica process;
 
-	private final int life;
+	private final int incarnation;
 
 	private final EventQueue events;
 
 	SimulatedExecutor(SimulatedReplica process, EventQueue events) {
 		super(0);
 		this.process = process;
-		this.life = process.life();
+		this.incarnation = process.incarnation();
 		this.events = events;
 	}
 
@@ -44,7 +44,7 @@ final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
 			if (this.process.isPaused()) {
 				run(action, PAUSE_NANOS);
 			}
-			else if (this.process.isUp() && this.process.life() == this.life) {
+			else if (this.process.isUp() && this.process.incarnation() == this.incarnation) {
 				action.run();
 			}
 		});

@@ -39,7 +39,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	static final byte[] OP_NUMBER = bytes("op");
 
 	/** The result of a command that timed out. */
-	static final String GIVEN_UP = "given up";
+	static final String ABORTED = "given up";
 
 	/** The result of a command that was rejected because of the quota. */
 	static final String STATE_FULL = "state full";
@@ -60,9 +60,9 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 			if (after != null) {
 				record.put(VALUES, key, after.encode(), written);
 			}
-			Map<String, String> heavy = new TreeMap<>();
-			this.writes.write(this.invocation.opNumber(), this.invocation.timestampNanos(), heavy::put);
-			heavy.forEach((name, text) -> record.put(BALLAST, bytes(name), bytes(text),
+			Map<String, String> ballast = new TreeMap<>();
+			this.writes.write(this.invocation.opNumber(), this.invocation.timestampNanos(), ballast::put);
+			ballast.forEach((name, text) -> record.put(BALLAST, bytes(name), bytes(text),
 					this.state.map(BALLAST).get(bytes(name))));
 		};
 		WriteSetWriter trial = new WriteSetWriter(command, key);
@@ -77,8 +77,8 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	 * @param command the command
 	 * @return the payload of its log entry
 	 */
-	byte[] giveUp(String command) {
-		return unchanged(command, GIVEN_UP);
+	byte[] abort(String command) {
+		return unchanged(command, ABORTED);
 	}
 
 	private byte[] unchanged(String command, String result) {
@@ -90,7 +90,7 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 	 * Return whether a result indicates that the command changed no value.
 	 */
 	static boolean isUnchanged(String result) {
-		return result.equals(GIVEN_UP) || result.equals(STATE_FULL);
+		return result.equals(ABORTED) || result.equals(STATE_FULL);
 	}
 
 	private byte[] completed(String command, String result, Consumer<WriteSetWriter> changes) {

@@ -69,9 +69,9 @@ final class SimulatedLanes implements StorageLanes {
 		tasks(lane).addLast(task);
 		// StrictMath gives the same result on every JDK and processor
 		long nanos = (long) (-StrictMath.log(1 - this.random.nextDouble()) * this.meanNanos);
-		long begin = Math.max(this.events.nowNanos(), Objects.requireNonNull(this.busyUntilNanos.get(lane)));
-		this.busyUntilNanos.put(lane, begin + nanos);
-		this.events.after(begin + nanos - this.events.nowNanos(), () -> this.process.accept(() -> runNext(lane)));
+		long startNanos = Math.max(this.events.nowNanos(), Objects.requireNonNull(this.busyUntilNanos.get(lane)));
+		this.busyUntilNanos.put(lane, startNanos + nanos);
+		this.events.after(startNanos + nanos - this.events.nowNanos(), () -> this.process.accept(() -> runNext(lane)));
 	}
 
 	@Override
@@ -107,7 +107,7 @@ final class SimulatedLanes implements StorageLanes {
 	/**
 	 * Run the overdue tasks and resume the normal schedule.
 	 */
-	void goOn() {
+	void resume() {
 		this.hanging = false;
 		List<Lane> due = List.copyOf(this.overdue);
 		this.overdue.clear();

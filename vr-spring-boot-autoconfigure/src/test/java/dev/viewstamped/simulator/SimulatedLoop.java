@@ -23,7 +23,7 @@ final class SimulatedLoop {
 
 	private final Runnable afterStep;
 
-	private final Waiting waiting = new Waiting();
+	private final QueuedInputs waiting = new QueuedInputs();
 
 	private boolean paused;
 
@@ -35,7 +35,6 @@ final class SimulatedLoop {
 
 	/**
 	 * Create a loop.
-	 *
 	 * @param afterStep called after each step of the replica
 	 */
 	SimulatedLoop(SimulatedReplica process, Cluster cluster, RandomGenerator random, SimulatedTime.Clock clock,
@@ -50,7 +49,7 @@ final class SimulatedLoop {
 	/**
 	 * Reset the loop for a new process.
 	 */
-	void begin() {
+	void reset() {
 		this.paused = false;
 		this.flushScheduled = false;
 		this.waiting.clear();
@@ -61,13 +60,13 @@ final class SimulatedLoop {
 	 */
 	void run(Runnable start) {
 		step(start);
-		scheduleTick(this.process.life());
+		scheduleTick(this.process.incarnation());
 	}
 
 	/**
 	 * Stop the loop because the process has ended.
 	 */
-	void end() {
+	void stop() {
 		this.paused = false;
 		this.suspended = false;
 		this.clock.resume();
@@ -95,7 +94,7 @@ final class SimulatedLoop {
 		this.clock.resume();
 		if (noticed && gapNanos > this.cluster.options().viewChangeTimeoutNanos()) {
 			this.waiting.dropMessages();
-			this.cluster.links().closeAll(this.process);
+			this.cluster.connections().closeAll(this.process);
 			step(() -> this.process.replica().onGap());
 		}
 		this.waiting.run(this.process::isUp);
@@ -154,9 +153,9 @@ final class SimulatedLoop {
 			return;
 		}
 		this.flushScheduled = true;
-		int flushedLife = this.process.life();
+		int scheduledIncarnation = this.process.incarnation();
 		this.cluster.events().after(delayNanos, () -> {
-			if (!isIn(flushedLife)) {
+			if (!isCurrent(scheduledIncarnation)) {
 				return;
 			}
 			this.flushScheduled = false;
@@ -167,20 +166,20 @@ final class SimulatedLoop {
 		});
 	}
 
-	private void scheduleTick(int tickedLife) {
+	private void scheduleTick(int scheduledIncarnation) {
 		this.cluster.events().after(TICK_NANOS, () -> {
-			if (!isIn(tickedLife)) {
+			if (!isCurrent(scheduledIncarnation)) {
 				return;
 			}
 			if (!this.paused) {
 				step(this.process.replica()::tick);
 			}
-			scheduleTick(tickedLife);
+			scheduleTick(scheduledIncarnation);
 		});
 	}
 
-	private boolean isIn(int life) {
-		return this.process.isUp() && this.process.life() == life;
+	private boolean isCurrent(int incarnation) {
+		return this.process.isUp() && this.process.incarnation() == incarnation;
 	}
 
 }

@@ -49,7 +49,7 @@ final class SimulatedMachine {
 	 * Open the storage for a process.
 	 * @param process runs a due task unless the process has died
 	 * @param stored called when a flush is durable
-	 * @param failed called when the disk fails
+	 * @param onFailure called when the disk fails
 	 * @return the storage
 	 */
 	Storage open(Consumer<Runnable> process, LongConsumer stored, Consumer<String> failed) {
@@ -71,29 +71,30 @@ final class SimulatedMachine {
 					}
 
 					@Override
-					public void failed(String message) {
+					public void onFailure(String message) {
 						if (isAlive(threads)) {
 							failed.accept(message);
 						}
 					}
 
 					@Override
-					public void noticed(String message) {
+					public void onNotice(String message) {
 						note(message);
 					}
 
 				});
-		return this.model.watch(storage, () -> this.cluster.progress().count(Progress.Kind.DISK_TAKEN_UP, 1), (had) -> {
-			this.cluster.progress().count(Progress.Kind.DISK_NOT_TRUSTED, 1);
-			this.cluster.checker().diskLost(this.memberId, had);
-		});
+		return this.model.watch(storage, () -> this.cluster.progress().count(Progress.Kind.RESUMED_FROM_DISK, 1),
+				(previous) -> {
+					this.cluster.progress().count(Progress.Kind.DISK_NOT_TRUSTED, 1);
+					this.cluster.checker().diskLost(this.memberId, previous);
+				});
 	}
 
 	/**
 	 * Kill the process partway through its writes. The machine keeps running, so all
 	 * completed writes remain readable.
 	 */
-	void processDies() {
+	void killProcess() {
 		SimulatedLanes threads = this.lanes;
 		SimulatedDirectory used = this.directory;
 		this.lanes = null;
@@ -101,15 +102,15 @@ final class SimulatedMachine {
 		if (threads != null && used != null) {
 			threads.die(used);
 		}
-		this.disk.mend();
+		this.disk.repair();
 		this.failing = false;
 	}
 
 	/**
 	 * Crash the machine and its process. Unsynced writes may be lost.
 	 */
-	void stops() {
-		processDies();
+	void crash() {
+		killProcess();
 		this.disk.crash();
 	}
 
@@ -125,11 +126,11 @@ final class SimulatedMachine {
 	/**
 	 * Clear the storage for a new incarnation. No process may be running.
 	 */
-	void startOver() {
+	void clearStorage() {
 		this.disk.replace();
-		Kept had = this.model.startOver();
-		if (had.promises() != null) {
-			this.cluster.checker().diskLost(this.memberId, had);
+		DiskContents previous = this.model.reset();
+		if (previous.persistentState() != null) {
+			this.cluster.checker().diskLost(this.memberId, previous);
 		}
 	}
 
@@ -188,9 +189,9 @@ final class SimulatedMachine {
 	/**
 	 * Resume a hanging disk.
 	 */
-	void goOn() {
+	void resume() {
 		this.failing = false;
-		used().goOn();
+		used().resume();
 	}
 
 	private SimulatedLanes used() {
@@ -221,8 +222,8 @@ final class SimulatedMachine {
 	/**
 	 * Return the contents that are guaranteed to be on disk.
 	 */
-	Kept kept() {
-		return this.model.kept();
+	DiskContents contents() {
+		return this.model.contents();
 	}
 
 	SimulatedStorage disk() {

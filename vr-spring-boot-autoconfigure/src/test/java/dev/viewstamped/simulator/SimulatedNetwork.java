@@ -35,7 +35,7 @@ final class SimulatedNetwork implements Network {
 				"member %d sent to %d %s", this.memberId, memberId, message);
 		this.cluster.checker().sent(message);
 		SimulatedReplica receiver = this.cluster.find(memberId);
-		Releases.LinkEnd sender = this.cluster.releases().endOf(this.memberId);
+		Releases.ConnectionEnd sender = this.cluster.releases().endOf(this.memberId);
 		this.cluster.packets()
 			.send(new Packet(this.memberId, memberId, message, PacketCounts.isRepeatable(message), (arrived) -> {
 				PeerMessage read = (receiver != null)
@@ -64,8 +64,8 @@ final class SimulatedNetwork implements Network {
 	}
 
 	@Override
-	public void listenTo(Member stranger) {
-		this.others.add(stranger.memberId());
+	public void listenTo(Member unknownPeer) {
+		this.others.add(unknownPeer.memberId());
 	}
 
 	/**
@@ -77,7 +77,7 @@ final class SimulatedNetwork implements Network {
 
 	@Override
 	public void reply(long origin, ClientMessage message) {
-		this.cluster.links().reply(this.cluster.replica(this.memberId), origin, message);
+		this.cluster.connections().reply(this.cluster.replica(this.memberId), origin, message);
 	}
 
 }

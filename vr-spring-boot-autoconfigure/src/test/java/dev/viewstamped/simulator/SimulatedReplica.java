@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.Inside;
 import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -36,11 +36,11 @@ public final class SimulatedReplica {
 
 	private final SimulatedLoop loop;
 
-	private final Place place;
+	private final Placement placement;
 
 	private final Observation observation;
 
-	private final Memory memory;
+	private final MemberState memberState;
 
 	private final RandomGenerator backgroundRandom;
 
@@ -50,7 +50,7 @@ public final class SimulatedReplica {
 
 	private @Nullable SimulatedClient localClient;
 
-	private int life;
+	private int incarnation;
 
 	private boolean broken;
 
@@ -65,12 +65,12 @@ public final class SimulatedReplica {
 		this.random = random;
 		this.clock = clock;
 
-		this.place = new Place(this, address, cluster);
-		this.observation = new Observation(this, this.place, cluster);
-		this.loop = new SimulatedLoop(this, cluster, random, clock, this.observation::stepped);
+		this.placement = new Placement(this, address, cluster);
+		this.observation = new Observation(this, this.placement, cluster);
+		this.loop = new SimulatedLoop(this, cluster, random, clock, this.observation::onStep);
 		this.backgroundRandom = new SplittableRandom(cluster.options().seed() * 37 + memberId);
 		this.machine = cluster.options().isDurable(memberId) ? new SimulatedMachine(memberId, cluster) : null;
-		this.memory = new Memory(this, cluster, this.machine);
+		this.memberState = new MemberState(this, cluster, this.machine);
 	}
 
 	/**
@@ -78,8 +78,8 @@ public final class SimulatedReplica {
 	 * earlier process started with.
 	 */
 	public void start() {
-		begin(this.place.options(newBoot()));
-		this.memory.setNeedsRecovery(this.life > 1);
+		startIncarnation(this.placement.options(newProcessId()));
+		this.memberState.setNeedsRecovery(this.incarnation > 1);
 	}
 
 	/**
@@ -87,43 +87,43 @@ public final class SimulatedReplica {
 	 * of a located group. It resumes from its disk only if the disk holds the incarnation
 	 * that the group expects.
 	 * @param found the location of the group
-	 * @param boot the process ID
+	 * @param processId the process ID
 	 */
-	void startIn(GroupLocation found, UUID boot) {
-		boolean goesOn = this.memory.isOfIncarnationIn(found);
-		if (this.machine != null && !goesOn) {
-			this.machine.startOver();
+	void startIn(GroupLocation found, UUID processId) {
+		boolean resumes = this.memberState.isOfIncarnationIn(found);
+		if (this.machine != null && !resumes) {
+			this.machine.clearStorage();
 		}
 		// A standby that was removed may be assigned the same ID again
 		this.gone = false;
-		begin(this.place.options(found, boot));
-		this.memory.setNeedsRecovery(!goesOn && found.membership().configuration().contains(this.memberId));
+		startIncarnation(this.placement.options(found, processId));
+		this.memberState.setNeedsRecovery(!resumes && found.membership().configuration().contains(this.memberId));
 	}
 
 	/**
 	 * Stop this incarnation and its process, as the replica does on its own initiative.
 	 */
 	void leave() {
-		end("ends its incarnation");
+		stopIncarnation("ends its incarnation");
 		this.cluster.processes().crashed(this);
 		if (this.machine != null) {
-			this.machine.processDies();
+			this.machine.killProcess();
 		}
 	}
 
-	UUID newBoot() {
+	UUID newProcessId() {
 		return new UUID(this.random.nextLong(), this.random.nextLong());
 	}
 
-	private void begin(ReplicaOptions options) {
-		this.life++;
-		this.memory.begin();
+	private void startIncarnation(ReplicaOptions options) {
+		this.incarnation++;
+		this.memberState.onStart();
 		this.broken = false;
-		this.loop.begin();
-		this.observation.begin();
+		this.loop.reset();
+		this.observation.reset();
 		this.stateMachine = new RecordingStateMachine(this.cluster.options().ballast(), this.cluster.options().leases(),
-				this.cluster.options().commandsBesideTheLoop(),
-				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId * 1000L + this.life));
+				this.cluster.options().commandsOffTheLoop(),
+				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId * 1000L + this.incarnation));
 		this.network = new SimulatedNetwork(this.memberId, this.cluster);
 		this.network.exchangeWith(options.configuration().members(), Set.of());
 
@@ -132,20 +132,20 @@ public final class SimulatedReplica {
 				this.cluster.splitRandom(), MixedStateMachine.of(this, this.stateMachine, this.cluster),
 				threads.background(), threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
 						(message) -> replica().stop(new Condition.DiskFailed(message, null))));
-		Inside inside = Inside.of(this.replica);
-		this.stateMachine.checkHeadWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
+		ReplicaInternals inside = ReplicaInternals.of(this.replica);
+		this.stateMachine.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
 		this.stateMachine.checkQuotaWith(this.cluster.options().largestStateQuotaBytes());
 		this.stateMachine.checkLevelWith((level) -> this.cluster.releases().checker().executes(this.memberId, level));
 		this.stateMachine.countWith((kind) -> this.cluster.progress().count(kind, 1));
-		this.cluster.log().note("member " + this.memberId + " starts incarnation " + this.life);
-		this.cluster.checker().started(this.memberId, this.life, inside);
+		this.cluster.log().note("member " + this.memberId + " starts incarnation " + this.incarnation);
+		this.cluster.checker().started(this.memberId, this.incarnation, inside);
 		this.loop.run(this.replica::start);
 	}
 
 	/**
 	 * Shut down the replica permanently.
 	 */
-	void goAway() {
+	void decommission() {
 		if (isUp()) {
 			kill();
 			this.cluster.processes().crashed(this);
@@ -167,12 +167,12 @@ public final class SimulatedReplica {
 	/**
 	 * Return whether this replica was a member of the initial configuration.
 	 */
-	boolean isFounder() {
-		return this.place.isFounder();
+	boolean isInitialMember() {
+		return this.placement.isInitialMember();
 	}
 
 	String address() {
-		return this.place.address();
+		return this.placement.address();
 	}
 
 	/**
@@ -187,22 +187,22 @@ public final class SimulatedReplica {
 	 * Handle an unexpected connection from another replica.
 	 * @param other the other replica
 	 */
-	void onStranger(SimulatedReplica other) {
-		this.loop.input(() -> replica().onStranger(new Member(other.memberId(), other.address())));
+	void onUnknownPeer(SimulatedReplica other) {
+		this.loop.input(() -> replica().onUnknownPeer(new Member(other.memberId(), other.address())));
 	}
 
 	/**
 	 * Ask the primary to transfer leadership.
 	 */
-	void handOver() {
-		this.loop.input(() -> replica().handOver());
+	void transferLeadership() {
+		this.loop.input(() -> replica().transferLeadership());
 	}
 
 	/**
 	 * Prevent future processes of this member from bootstrapping a group.
 	 */
-	public void forbidForming() {
-		this.place.forbidForming();
+	public void forbidBootstrap() {
+		this.placement.forbidBootstrap();
 	}
 
 	/**
@@ -210,9 +210,9 @@ public final class SimulatedReplica {
 	 * stays on the disk for the next process, unless the disk is lost.
 	 */
 	public void crash() {
-		end("crashes");
+		stopIncarnation("crashes");
 		if (this.machine != null) {
-			this.machine.stops();
+			this.machine.crash();
 		}
 	}
 
@@ -220,18 +220,18 @@ public final class SimulatedReplica {
 	 * Kill the process but not its machine, so all written data survives.
 	 */
 	public void kill() {
-		end("is killed");
+		stopIncarnation("is killed");
 		if (this.machine != null) {
-			this.machine.processDies();
+			this.machine.killProcess();
 		}
 	}
 
-	private void end(String how) {
+	private void stopIncarnation(String how) {
 		this.cluster.log().note("member " + this.memberId + " " + how);
 		this.replica = null;
-		this.loop.end();
+		this.loop.stop();
 		this.cluster.checker().crashed(this.memberId);
-		this.cluster.links().closeAll(this);
+		this.cluster.connections().closeAll(this);
 	}
 
 	/**
@@ -289,9 +289,9 @@ public final class SimulatedReplica {
 	 * @param message the reply
 	 */
 	public void onReply(ClientMessage message) {
-		int current = this.life;
+		int current = this.incarnation;
 		this.loop.input(() -> {
-			if (this.localClient != null && this.life == current) {
+			if (this.localClient != null && this.incarnation == current) {
 				this.localClient.onMessage(this, message);
 			}
 		});
@@ -305,8 +305,8 @@ public final class SimulatedReplica {
 	 * Return the sequence number of the current process.
 	 * @return the number, starting at 1
 	 */
-	public int life() {
-		return this.life;
+	public int incarnation() {
+		return this.incarnation;
 	}
 
 	public boolean isUp() {
@@ -324,8 +324,8 @@ public final class SimulatedReplica {
 	/**
 	 * Return the tracker of the state that this member holds for the group.
 	 */
-	Memory memory() {
-		return this.memory;
+	MemberState memberState() {
+		return this.memberState;
 	}
 
 	/**
@@ -337,15 +337,15 @@ public final class SimulatedReplica {
 	}
 
 	boolean isStopped() {
-		return isUp() && known().status() == Status.STOPPED;
+		return isUp() && cachedReport().status() == Status.STOPPED;
 	}
 
 	public boolean isNormal() {
-		return isUp() && known().status() == Status.NORMAL;
+		return isUp() && cachedReport().status() == Status.NORMAL;
 	}
 
 	public boolean isNormalIn(long view) {
-		return isNormal() && known().view() == view;
+		return isNormal() && cachedReport().view() == view;
 	}
 
 	public ReplicaReport report() {
@@ -356,7 +356,7 @@ public final class SimulatedReplica {
 	 * Return the cached report, in which ages and other values that change only with time
 	 * may be out of date.
 	 */
-	ReplicaReport known() {
+	ReplicaReport cachedReport() {
 		return this.observation.known();
 	}
 

@@ -265,7 +265,7 @@ final class SimulatedStorage {
 	/**
 	 * Restore the full capacity and cancel any pending sync failure.
 	 */
-	void mend() {
+	void repair() {
 		this.capacityBytes = this.options.capacityBytes();
 		this.failsNextSync = false;
 	}

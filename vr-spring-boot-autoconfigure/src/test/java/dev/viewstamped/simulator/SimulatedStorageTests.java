@@ -28,7 +28,7 @@ class SimulatedStorageTests {
 	private SimulatedStorage storage = storage(StorageOptions.reliable(), 1);
 
 	@Test
-	void whatIsSynchronizedSurvivesEachCrash() throws IOException {
+	void syncedDataSurvivesEveryCrash() throws IOException {
 		for (int seed = 0; seed < SEEDS; seed++) {
 			formatted(StorageOptions.reliable(), seed, 3);
 			this.storage.append("log", sectors(2, 9));
@@ -38,7 +38,7 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void unsynchronizedWriteIsLostTornOrKeptBySectors() throws IOException {
+	void unsyncedWriteSurvivesOrIsLostPerSector() throws IOException {
 		Set<String> outcomes = new TreeSet<>();
 		for (int seed = 0; seed < SEEDS; seed++) {
 			formatted(StorageOptions.reliable(), seed, 3);
@@ -58,7 +58,7 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void appendThatIsTornLeavesLessOrAHole() throws IOException {
+	void tornAppendLeavesShorterFileOrHole() throws IOException {
 		Set<Integer> sizes = new TreeSet<>();
 		boolean hole = false;
 		for (int seed = 0; seed < SEEDS; seed++) {
@@ -73,7 +73,7 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void failedSynchronizationLosesSomeForGood() throws IOException {
+	void failedSyncLosesSomeWritesPermanently() throws IOException {
 		boolean lost = false;
 		for (int seed = 0; seed < SEEDS; seed++) {
 			formatted(StorageOptions.reliable(), seed, 1);
@@ -100,7 +100,7 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void fullDiskTakesOnlyPart() throws IOException {
+	void writeToFullDiskIsPartial() throws IOException {
 		this.storage = storage(new StorageOptions(0, 0, 2 * SECTOR), 1);
 		this.storage.append("log", sectors(1, 1));
 		assertThatIOException().isThrownBy(() -> this.storage.append("log", sectors(2, 2)))
@@ -111,16 +111,16 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void spaceThatIsTakenComesBack() throws IOException {
+	void repairRestoresFreeSpace() throws IOException {
 		formatted(StorageOptions.reliable(), 1, 1);
 		this.storage.fill(10);
 		assertThatIOException().isThrownBy(() -> this.storage.append("log", sectors(1, 2)));
-		this.storage.mend();
+		this.storage.repair();
 		this.storage.append("log", sectors(1, 2));
 	}
 
 	@Test
-	void corruptSectorReadsAsSomethingElse() throws IOException {
+	void corruptSectorReturnsDifferentData() throws IOException {
 		formatted(StorageOptions.reliable(), 1, 3);
 		this.storage.corrupt("log", 1);
 		assertThat(read(0, SECTOR)).isEqualTo(sectors(1, 1));
@@ -157,7 +157,7 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void renameAfterWhichTheDirectoryIsSynchronizedSurvives() throws IOException {
+	void renameSurvivesCrashAfterDirectorySync() throws IOException {
 		for (int seed = 0; seed < SEEDS; seed++) {
 			formatted(StorageOptions.reliable(), seed, 1);
 			this.storage.append("log.new", sectors(1, 2));
@@ -182,7 +182,7 @@ class SimulatedStorageTests {
 	}
 
 	@Test
-	void sameSeedIsTheSameDisk() throws IOException {
+	void sameSeedProducesSameDisk() throws IOException {
 		List<byte[]> left = new ArrayList<>();
 		for (int i = 0; i < 2; i++) {
 			formatted(new StorageOptions(0, 0.5, 1 << 20), 5, 10);

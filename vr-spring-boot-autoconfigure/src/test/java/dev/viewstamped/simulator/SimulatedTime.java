@@ -62,7 +62,7 @@ final class SimulatedTime {
 		private long wallSkewNanos;
 
 		/** The total time for which the monotonic clock was stopped. */
-		private long stoodStillNanos;
+		private long totalSuspendedNanos;
 
 		private long suspendedAtNanos = NEVER;
 
@@ -75,7 +75,7 @@ final class SimulatedTime {
 		@Override
 		public long monotonicNanos() {
 			long elapsed = (this.suspendedAtNanos != NEVER) ? this.suspendedAtNanos : elapsedNanos();
-			return this.monotonicOriginNanos + elapsed - this.stoodStillNanos;
+			return this.monotonicOriginNanos + elapsed - this.totalSuspendedNanos;
 		}
 
 		@Override
@@ -105,7 +105,7 @@ final class SimulatedTime {
 		 */
 		void resume() {
 			if (this.suspendedAtNanos != NEVER) {
-				this.stoodStillNanos += elapsedNanos() - this.suspendedAtNanos;
+				this.totalSuspendedNanos += elapsedNanos() - this.suspendedAtNanos;
 				this.suspendedAtNanos = NEVER;
 			}
 		}

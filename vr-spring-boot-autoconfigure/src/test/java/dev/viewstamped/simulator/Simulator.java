@@ -32,11 +32,11 @@ final class Simulator {
 	 * The number of page responses in a transfer. Each one is a background task on the
 	 * member that serves it.
 	 */
-	private static final int ANSWERS_PER_TRANSFER = 250;
+	private static final int RESPONSES_PER_TRANSFER = 250;
 
 	private static final int SEEDS_PER_SEARCH = 10;
 
-	private static final int SEEDS_PER_LONG_LIFE = 5;
+	private static final int SEEDS_PER_TRUNCATION_CHECK = 5;
 
 	private static final int SEEDS_PER_LAST_CHANGE = 2;
 
@@ -95,7 +95,7 @@ final class Simulator {
 	SimulatorReport run() {
 		checked(() -> {
 			start();
-			if (this.options.faultsInGenesis()) {
+			if (this.options.faultsDuringBootstrap()) {
 				this.faults.start();
 			}
 			else {
@@ -112,18 +112,18 @@ final class Simulator {
 			this.operator.stop();
 			this.rollout.stop();
 			this.faults.stop();
-			returnToOrder();
+			awaitConvergence();
 			if (this.excuse == null) {
-				until("L9-LIVENESS-ALARMS", "all alarms have fired", this.cluster.checker().alarms()::areOver,
+				until("L9-LIVENESS-ALARMS", "all alarms have fired", this.cluster.checker().alarms()::nonePending,
 						timeouts(CONVERGENCE_TIMEOUTS));
 				until("L9-LIVENESS-LOCKS", "every lock request was granted", this.cluster.checker().locks()::areFree,
 						timeouts(CONVERGENCE_TIMEOUTS));
 				serve();
-				if (this.options.seed() % SEEDS_PER_LONG_LIFE == 0) {
-					cutLogs();
+				if (this.options.seed() % SEEDS_PER_TRUNCATION_CHECK == 0) {
+					awaitLogTruncation();
 				}
 				if (this.options.operatorNanos() > 0 && this.options.seed() % SEEDS_PER_LAST_CHANGE == 0) {
-					changeInPeace();
+					reconfigureWithoutFaults();
 				}
 			}
 			this.sample.check();
@@ -137,7 +137,7 @@ final class Simulator {
 	void start() {
 		this.cluster.replicas().forEach(this.faults::restart);
 		this.workload.start();
-		new Strangers(this.cluster).watch();
+		new UnknownPeers(this.cluster).watch();
 	}
 
 	/**
@@ -145,7 +145,7 @@ final class Simulator {
 	 */
 	void converge() {
 		this.faults.stop();
-		returnToOrder();
+		awaitConvergence();
 		InvariantViolation.check(this.excuse == null, "LIVENESS", "the group may not stabilize: %s", this.excuse);
 	}
 
@@ -157,12 +157,12 @@ final class Simulator {
 		return this.excuse;
 	}
 
-	private void returnToOrder() {
+	private void awaitConvergence() {
 		long view = this.cluster.maxView();
 		runFor(timeouts(2));
 		this.workload.stop();
 		this.cluster.checker().alarms().stop();
-		if (comesTo(this.convergence::shortfall)) {
+		if (reaches(this.convergence::shortfall)) {
 			this.convergence.checkViews(this.cluster.maxView() - view);
 		}
 	}
@@ -180,15 +180,14 @@ final class Simulator {
 	 * Check that every log is eventually truncated past its current end while clients
 	 * keep writing.
 	 */
-	void cutLogs() {
+	void awaitLogTruncation() {
 		if (this.options.takesCheckpoints()) {
-			long last = this.cluster.healed().boundToConverge().get(0).known().opNumber();
-			this.workload.goOn();
-			until("L7-LIVENESS-LOG-IS-CUT", "the logs start after op " + last,
-					() -> this.cluster.healed()
-						.boundToConverge()
-						.stream()
-						.allMatch((replica) -> replica.isUp() && replica.known().figures().firstOpNumber() > last),
+			long last = this.cluster.healed().requiredToConverge().get(0).cachedReport().opNumber();
+			this.workload.resume();
+			until("L7-LIVENESS-LOG-IS-CUT", "the logs start after op " + last, () -> this.cluster.healed()
+				.requiredToConverge()
+				.stream()
+				.allMatch((replica) -> replica.isUp() && replica.cachedReport().statistics().firstOpNumber() > last),
 					timeouts(CONVERGENCE_TIMEOUTS));
 			this.workload.stop();
 		}
@@ -199,27 +198,27 @@ final class Simulator {
 	 * any previous reconfiguration is complete, becomes a member along with the healed
 	 * members.
 	 */
-	void changeInPeace() {
-		List<String> newcomers = new ArrayList<>(List.of(joined()));
+	void reconfigureWithoutFaults() {
+		List<String> newcomers = new ArrayList<>(List.of(joinStandby()));
 		while (healedMembers().size() + newcomers.size() < 4) {
-			newcomers.add(joined());
+			newcomers.add(joinStandby());
 		}
 		// An earlier request of the operator may have taken effect by now, and must
 		// complete first
 		long last = this.cluster.epochs().latest();
 		if (last > 0) {
-			completes(last);
+			awaitEpoch(last);
 		}
 		List<String> target = healedMembers();
 		if (target.size() > 3) {
 			target.remove(0);
 		}
 		target.addAll(newcomers);
-		this.operator.ask(target);
-		completes(this.cluster.epochs().latest() + 1);
+		this.operator.requestReconfiguration(target);
+		awaitEpoch(this.cluster.epochs().latest() + 1);
 	}
 
-	private void completes(long epoch) {
+	private void awaitEpoch(long epoch) {
 		until("L6-LIVENESS-CHANGE", "epoch " + epoch + " is complete",
 				() -> this.cluster.epochs().isChecked(epoch) && this.convergence.shortfall() == null,
 				timeouts(CONVERGENCE_TIMEOUTS));
@@ -227,7 +226,7 @@ final class Simulator {
 
 	private List<String> healedMembers() {
 		List<String> addresses = new ArrayList<>();
-		for (SimulatedReplica member : this.cluster.healed().boundToConverge()) {
+		for (SimulatedReplica member : this.cluster.healed().requiredToConverge()) {
 			if (this.cluster.healed().core().contains(member)) {
 				addresses.add(member.address());
 			}
@@ -235,7 +234,7 @@ final class Simulator {
 		return addresses;
 	}
 
-	private String joined() {
+	private String joinStandby() {
 		String address = this.operator.newAddress();
 		this.cluster.join(address);
 		until("L6-LIVENESS-JOINED", address + " is a standby", () -> {
@@ -245,7 +244,7 @@ final class Simulator {
 		return address;
 	}
 
-	private boolean comesTo(Supplier<@Nullable Shortfall> goal) {
+	private boolean reaches(Supplier<@Nullable Shortfall> goal) {
 		long limitNanos = timeouts(CONVERGENCE_TIMEOUTS) + transferNanos();
 		long limit = this.time.nowNanos() + limitNanos;
 		Shortfall shortfall = goal.get();
@@ -297,8 +296,8 @@ final class Simulator {
 	 */
 	private long transferNanos() {
 		long fetching = this.cluster
-			.count((replica) -> replica.isUp() && replica.known().status() == Status.RECOVERING);
-		return fetching * ANSWERS_PER_TRANSFER * this.options.backgroundNanos();
+			.count((replica) -> replica.isUp() && replica.cachedReport().status() == Status.RECOVERING);
+		return fetching * RESPONSES_PER_TRANSFER * this.options.backgroundNanos();
 	}
 
 	/**

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param localClients whether each replica's process also hosts a client
  * @param packets the network settings during the fault phase
  * @param faultNanos the duration of the fault phase
- * @param faultsInGenesis whether faults start before the group is bootstrapped
+ * @param faultsDuringBootstrap whether faults start before the group is bootstrapped
  * @param crashIntervalNanos the interval between crashes
  * @param partitionIntervalNanos the interval between partitions
  * @param pauseIntervalNanos the interval between pauses
@@ -53,16 +53,16 @@ import org.jspecify.annotations.Nullable;
  * @param operatorNanos the interval between actions of the simulated operator
  * @param leases whether primaries serve reads under leases, machines can be suspended,
  * and some queries are evaluated off the event loop
- * @param ownBounds whether every second member allows fewer sessions and a smaller window
- * per session
+ * @param mixedSessionLimits whether every second member allows fewer sessions and a
+ * smaller window per session
  */
 record SimulatorOptions(long seed, int replicas, int clients, boolean localClients, PacketOptions packets,
-		long faultNanos, boolean faultsInGenesis, long crashIntervalNanos, long partitionIntervalNanos,
+		long faultNanos, boolean faultsDuringBootstrap, long crashIntervalNanos, long partitionIntervalNanos,
 		long pauseIntervalNanos, long clogIntervalNanos, long clientCrashIntervalNanos, long viewChangeTimeoutNanos,
 		int maxBatch, int maxBatchBytes, int clientWindow, int maxRequestsInFlight, int maxSessions, long maxReplyBytes,
 		long minSessionIdleNanos, double requestProbability, long maxClockSkewNanos, long maxDriftPartsPerMillion,
 		CheckpointOptions checkpoints, Ballast ballast, long backgroundNanos, @Nullable DiskOptions disk,
-		long operatorNanos, boolean leases, boolean ownBounds) {
+		long operatorNanos, boolean leases, boolean mixedSessionLimits) {
 
 	static final int MAX_COMMAND_BYTES = 200;
 
@@ -107,10 +107,10 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		SplittableRandom random = new SplittableRandom(seed);
 		int replicas = SIZES[random.nextInt(SIZES.length)];
 		long timeout = random.nextLong(200, 501) * MILLI;
-		boolean faultsInGenesis = random.nextInt(4) == 0;
+		boolean faultsDuringBootstrap = random.nextInt(4) == 0;
 		// Bootstrap is brief and sends few messages, so only a bad network exercises all
 		// of it
-		double more = faultsInGenesis ? 0.15 : 0;
+		double more = faultsDuringBootstrap ? 0.15 : 0;
 		PacketOptions packets = new PacketOptions(random.nextLong(50_000, MILLI), random.nextLong(100_000, 5 * MILLI),
 				random.nextBoolean() ? random.nextDouble(0.02) : 0, 2 * timeout,
 				more + (random.nextBoolean() ? random.nextDouble(0.2) : 0),
@@ -120,7 +120,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		int maxBatchBytes = (batchRandom.nextInt(4) == 0) ? batchRandom.nextInt(50, 500) : MAX_BATCH_BYTES;
 		return new SimulatorOptions(seed, replicas, random.nextInt(1, 4), random.nextBoolean() || runsService(seed),
 				packets, (random.nextLong(2000, 6000) + (isChanging(seed) ? CHANGING_MILLIS : 0)) * MILLI,
-				faultsInGenesis, rate(random, timeout, 6 * timeout), rate(random, timeout, 6 * timeout),
+				faultsDuringBootstrap, rate(random, timeout, 6 * timeout), rate(random, timeout, 6 * timeout),
 				rate(random, 2 * timeout, 10 * timeout), rate(random, timeout, 6 * timeout),
 				rate(random, 2 * timeout, 10 * timeout), timeout, random.nextInt(1, 20), maxBatchBytes,
 				random.nextInt(1, 16), random.nextInt(4, 64),
@@ -162,7 +162,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @param options the checkpoint settings
 	 */
 	SimulatorOptions with(CheckpointOptions options) {
-		return with(options, this.disk, this.leases, this.ownBounds);
+		return with(options, this.disk, this.leases, this.mixedSessionLimits);
 	}
 
 	/**
@@ -170,32 +170,32 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @param options the disk settings
 	 */
 	SimulatorOptions with(DiskOptions options) {
-		return with(this.checkpoints, options, this.leases, this.ownBounds);
+		return with(this.checkpoints, options, this.leases, this.mixedSessionLimits);
 	}
 
 	/**
 	 * Return a copy of these options with leases.
 	 */
 	SimulatorOptions withLeases() {
-		return with(this.checkpoints, this.disk, true, this.ownBounds);
+		return with(this.checkpoints, this.disk, true, this.mixedSessionLimits);
 	}
 
 	/**
 	 * Return a copy of these options in which members have different session limits.
 	 */
-	SimulatorOptions withOwnBounds() {
+	SimulatorOptions withMixedSessionLimits() {
 		return with(this.checkpoints, this.disk, this.leases, true);
 	}
 
 	private SimulatorOptions with(CheckpointOptions newCheckpoints, @Nullable DiskOptions newDisk, boolean newLeases,
-			boolean newOwnBounds) {
+			boolean newMixedSessionLimits) {
 		return new SimulatorOptions(this.seed, this.replicas, this.clients, this.localClients, this.packets,
-				this.faultNanos, this.faultsInGenesis, this.crashIntervalNanos, this.partitionIntervalNanos,
+				this.faultNanos, this.faultsDuringBootstrap, this.crashIntervalNanos, this.partitionIntervalNanos,
 				this.pauseIntervalNanos, this.clogIntervalNanos, this.clientCrashIntervalNanos,
 				this.viewChangeTimeoutNanos, this.maxBatch, this.maxBatchBytes, this.clientWindow,
 				this.maxRequestsInFlight, this.maxSessions, this.maxReplyBytes, this.minSessionIdleNanos,
 				this.requestProbability, this.maxClockSkewNanos, this.maxDriftPartsPerMillion, newCheckpoints,
-				this.ballast, this.backgroundNanos, newDisk, this.operatorNanos, newLeases, newOwnBounds);
+				this.ballast, this.backgroundNanos, newDisk, this.operatorNanos, newLeases, newMixedSessionLimits);
 	}
 
 	/**
@@ -233,13 +233,13 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		long intervalBytes = (random.nextInt(4) == 0) ? random.nextLong(100, 2000) : Long.MAX_VALUE;
 		long intervalNanos = random.nextBoolean() ? 0 : random.nextLong(timeoutNanos / 4);
 		long stateBytes = 2000 + ballast(seed).bytes();
-		long keptBytes = random.nextBoolean() ? random.nextLong(5000) : Long.MAX_VALUE;
+		long retainedBytes = random.nextBoolean() ? random.nextLong(5000) : Long.MAX_VALUE;
 		// Limit a transfer to about 100 messages, since one member may serve pages to all
 		// others concurrently
 		int pageBytes = (int) (stateBytes / 100)
 				+ ((random.nextInt(3) == 0) ? random.nextInt(50, 500) : random.nextInt(500, 20_000));
 		return new CheckpointOptions(random.nextInt(3, 61), intervalBytes, intervalNanos, random.nextInt(0, 51),
-				keptBytes, maxLogBytes(seed), pageBytes);
+				retainedBytes, maxLogBytes(seed), pageBytes);
 	}
 
 	private static long maxLogBytes(long seed) {
@@ -273,7 +273,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	/**
 	 * Return whether some commands run off the event loop.
 	 */
-	boolean commandsBesideTheLoop() {
+	boolean commandsOffTheLoop() {
 		return this.faultNanos > 0 && random(this.seed, 12).nextBoolean();
 	}
 
@@ -320,20 +320,20 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		return random.nextBoolean() ? random.nextLong(MILLI) : random.nextLong(15 * MILLI);
 	}
 
-	ReplicaOptions replicaOptions(int memberId, UUID boot, IntFunction<String> addresses, boolean mayForm) {
+	ReplicaOptions replicaOptions(int memberId, UUID processId, IntFunction<String> addresses, boolean mayBootstrap) {
 		List<Member> members = new ArrayList<>();
 		for (int id = 0; id < this.replicas; id++) {
 			members.add(new Member(id, addresses.apply(id)));
 		}
-		boolean lessRoom = this.ownBounds && memberId % 2 == 1;
-		int window = lessRoom ? (this.clientWindow + 1) / 2 : this.clientWindow;
-		int sessions = lessRoom ? (this.maxSessions + 1) / 2 : this.maxSessions;
+		boolean lowerLimits = this.mixedSessionLimits && memberId % 2 == 1;
+		int window = lowerLimits ? (this.clientWindow + 1) / 2 : this.clientWindow;
+		int sessions = lowerLimits ? (this.maxSessions + 1) / 2 : this.maxSessions;
 		ReplicaTiming timing = new ReplicaTiming(this.viewChangeTimeoutNanos / 10, this.viewChangeTimeoutNanos,
 				this.leases);
 		ReplicaLimits limits = new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, window,
 				sessions, this.maxReplyBytes, this.minSessionIdleNanos, MAX_COMMAND_BYTES,
 				LONGEST_COMMAND * this.backgroundNanos, stateQuotaBytes(memberId));
-		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits,
+		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				this.checkpoints);
 	}
 
@@ -360,8 +360,8 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		return 5 * this.viewChangeTimeoutNanos;
 	}
 
-	private static long rate(SplittableRandom random, long least, long most) {
-		return (random.nextInt(3) == 0) ? 0 : random.nextLong(least, most);
+	private static long rate(SplittableRandom random, long min, long max) {
+		return (random.nextInt(3) == 0) ? 0 : random.nextLong(min, max);
 	}
 
 }

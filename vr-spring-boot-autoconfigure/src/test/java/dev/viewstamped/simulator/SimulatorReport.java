@@ -90,7 +90,7 @@ record SimulatorReport(SortedMap<Integer, Integer> runsBySize, long steps, Sorte
 		PacketCount all = allPackets();
 		text.append(String.format("  %-24s%,12d%n", "packet lost", all.lost()));
 		text.append(String.format("  %-24s%,12d%n", "packet on a cut link", all.cut()));
-		text.append(String.format("  %-24s%,12d%n", "packet on a full link", all.overflown()));
+		text.append(String.format("  %-24s%,12d%n", "packet on a full link", all.overflowed()));
 		text.append(String.format("  %-24s%,12d%n", "packet long delayed", all.delayed()));
 		text.append(String.format("  %-24s%,12d%n", "packet on a clogged link", all.clogged()));
 		text.append(String.format("  %-24s%,12d%n", "packet duplicated", all.duplicated()));
@@ -99,8 +99,8 @@ record SimulatorReport(SortedMap<Integer, Integer> runsBySize, long steps, Sorte
 		for (String type : PacketCounts.types()) {
 			PacketCount count = packets(type);
 			String duplicated = PacketCounts.isRepeatable(type) ? String.format("%,d", count.duplicated()) : "-";
-			text.append(String.format("  %-24s%,12d%,12d%12s%,12d%n", type, count.sent(), count.vanished(), duplicated,
-					count.reordered()));
+			text.append(String.format("  %-24s%,12d%,12d%12s%,12d%n", type, count.sent(), count.undelivered(),
+					duplicated, count.reordered()));
 		}
 		return text.toString();
 	}

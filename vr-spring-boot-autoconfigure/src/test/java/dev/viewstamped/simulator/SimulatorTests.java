@@ -34,12 +34,12 @@ class SimulatorTests {
 	void everyRunIsSafeAndConverges() {
 		long first = Long.getLong("firstSeed", 1);
 		long seeds = Long.getLong("seeds", SEEDS);
-		long begin = System.nanoTime();
+		long startNanos = System.nanoTime();
 		SimulatorReport total = LongStream.range(first, first + seeds)
 			.parallel()
 			.mapToObj(SimulatorTests::run)
 			.reduce(SimulatorReport.NONE, SimulatorReport::plus);
-		double minutes = (System.nanoTime() - begin) / 60e9;
+		double minutes = (System.nanoTime() - startNanos) / 60e9;
 		System.out.printf("Simulator, seeds %d to %d: %,.0f seeds per minute%n%s%n", first, first + seeds - 1,
 				seeds / minutes, total.text());
 		if (seeds >= COVERING_SEEDS) {
@@ -53,7 +53,7 @@ class SimulatorTests {
 	@ValueSource(
 			longs = { 2833, 3964, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442, 774430, 15010921, 15018055 })
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
-	void runThatOnceFailedIsSafeAndConverges(long seed) {
+	void previouslyFailingRunIsSafeAndConverges(long seed) {
 		assertThat(run(seed).runs()).isEqualTo(1);
 	}
 
@@ -68,7 +68,7 @@ class SimulatorTests {
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	@Tag("slow")
-	void sameSeedIsTheSameRun() {
+	void sameSeedProducesSameRun() {
 		for (long seed = 3; seed <= 5; seed++) {
 			assertThat(run(seed)).isEqualTo(run(seed));
 		}
@@ -92,7 +92,7 @@ class SimulatorTests {
 		for (String type : PacketCounts.types()) {
 			PacketCount count = total.packets(type);
 			assertThat(count.sent()).as("%s sent", type).isPositive();
-			assertThat(count.vanished()).as("%s lost", type).isPositive();
+			assertThat(count.undelivered()).as("%s lost", type).isPositive();
 			assertThat(count.reordered()).as("%s reordered", type).isPositive();
 			if (PacketCounts.isRepeatable(type)) {
 				assertThat(count.duplicated()).as("%s duplicated", type).isPositive();

@@ -8,7 +8,7 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.ViewLog.View;
@@ -29,7 +29,7 @@ final class StateChecker {
 	 */
 	private static final int OWN_ENTRIES = 4;
 
-	private final Map<Integer, Life> lives = new TreeMap<>();
+	private final Map<Integer, Incarnation> incarnations = new TreeMap<>();
 
 	private final DurabilityChecker disks = new DurabilityChecker();
 
@@ -86,9 +86,9 @@ final class StateChecker {
 	 * @param memberId the member ID
 	 * @return the internal state, or {@code null} if the member is not running
 	 */
-	@Nullable Inside inside(int memberId) {
-		Life life = this.lives.get(memberId);
-		return (life != null) ? life.inside() : null;
+	@Nullable ReplicaInternals inside(int memberId) {
+		Incarnation incarnation = this.incarnations.get(memberId);
+		return (incarnation != null) ? incarnation.inside() : null;
 	}
 
 	/**
@@ -122,25 +122,25 @@ final class StateChecker {
 	/**
 	 * Record that a member lost the contents of its disk.
 	 * @param memberId the member
-	 * @param had the lost contents
+	 * @param lostContents the lost contents
 	 */
-	void diskLost(int memberId, Kept had) {
+	void diskLost(int memberId, DiskContents lostContents) {
 		this.changes++;
-		this.commits.diskLost(memberId, had);
+		this.commits.diskLost(memberId, lostContents);
 	}
 
 	/**
 	 * Record that a process started.
 	 * @param memberId the member ID
-	 * @param lifeNumber the sequence number of the process, starting at 1
+	 * @param incarnationNumber the sequence number of the process, starting at 1
 	 * @param inside the internal state of the process, or {@code null} if only its
 	 * reports are checked
 	 */
-	void started(int memberId, int lifeNumber, @Nullable Inside inside) {
+	void started(int memberId, int incarnationNumber, @Nullable ReplicaInternals inside) {
 		this.changes++;
-		Life life = new Life(memberId, lifeNumber, inside);
-		this.lives.put(memberId, life);
-		this.commits.started(life);
+		Incarnation incarnation = new Incarnation(memberId, incarnationNumber, inside);
+		this.incarnations.put(memberId, incarnation);
+		this.commits.started(incarnation);
 	}
 
 	/**
@@ -149,10 +149,10 @@ final class StateChecker {
 	 */
 	void crashed(int memberId) {
 		this.changes++;
-		Life life = this.lives.remove(memberId);
-		if (life != null) {
-			this.commits.crashed(life);
-			this.executions.crashed(life);
+		Incarnation incarnation = this.incarnations.remove(memberId);
+		if (incarnation != null) {
+			this.commits.crashed(incarnation);
+			this.executions.crashed(incarnation);
 		}
 	}
 
@@ -161,11 +161,11 @@ final class StateChecker {
 	 * @param message the message
 	 */
 	void sent(PeerMessage message) {
-		Life life = this.lives.get(message.header().from());
+		Incarnation incarnation = this.incarnations.get(message.header().from());
 		this.views.sent(message);
-		this.epochs.sent(life, message);
-		this.logs.sent(life, message);
-		this.disks.sent((life != null) ? life.inside() : null, message);
+		this.epochs.sent(incarnation, message);
+		this.logs.sent(incarnation, message);
+		this.disks.sent((incarnation != null) ? incarnation.inside() : null, message);
 		this.checkpoints.sent(message);
 	}
 
@@ -176,12 +176,12 @@ final class StateChecker {
 	 * @param delivery performs the delivery
 	 */
 	void deliver(int memberId, PeerMessage message, Runnable delivery) {
-		Life life = this.lives.get(memberId);
-		Inside inside = (life != null) ? life.inside() : null;
-		if (life == null || inside == null || !isFromDeadLife(inside, message)) {
-			if (life != null) {
-				this.views.delivered(life, message);
-				this.epochs.delivered(life, message);
+		Incarnation incarnation = this.incarnations.get(memberId);
+		ReplicaInternals inside = (incarnation != null) ? incarnation.inside() : null;
+		if (incarnation == null || inside == null || !isFromDeadIncarnation(inside, message)) {
+			if (incarnation != null) {
+				this.views.delivered(incarnation, message);
+				this.epochs.delivered(incarnation, message);
 			}
 			delivery.run();
 			return;
@@ -197,31 +197,32 @@ final class StateChecker {
 	/**
 	 * Check a replica whose state was never restored, after a step.
 	 * @param memberId the member ID
-	 * @param lifeNumber the sequence number of the process, starting at 1
+	 * @param incarnationNumber the sequence number of the process, starting at 1
 	 * @param report the replica's report
 	 * @param applied all commands that this incarnation has applied
 	 */
-	void observe(int memberId, int lifeNumber, ReplicaReport report, List<Applied> applied) {
-		observe(memberId, lifeNumber, report, Executed.all(applied));
+	void observe(int memberId, int incarnationNumber, ReplicaReport report, List<Applied> applied) {
+		observe(memberId, incarnationNumber, report, AppliedHistory.all(applied));
 	}
 
 	/**
 	 * Check a replica after a step.
 	 * @param memberId the member ID
-	 * @param lifeNumber the sequence number of the process, starting at 1
+	 * @param incarnationNumber the sequence number of the process, starting at 1
 	 * @param report the replica's report
-	 * @param executed everything that this incarnation has applied
+	 * @param history everything that this incarnation has applied
 	 */
-	void observe(int memberId, int lifeNumber, ReplicaReport report, Executed executed) {
-		Life life = this.lives.computeIfAbsent(memberId, (id) -> new Life(id, lifeNumber, null));
-		checkNumbers(report, life);
-		checkBounds(report, life.last());
-		this.executions.observe(life, report, executed);
-		this.views.observe(life, report, this.lives.values());
-		this.logs.observe(life, report);
-		life.setLast(report);
-		this.commits.observe(life, report);
-		life.setComparedAt(changes());
+	void observe(int memberId, int incarnationNumber, ReplicaReport report, AppliedHistory history) {
+		Incarnation incarnation = this.incarnations.computeIfAbsent(memberId,
+				(id) -> new Incarnation(id, incarnationNumber, null));
+		checkNumbers(report, incarnation);
+		checkBounds(report, incarnation.last());
+		this.executions.observe(incarnation, report, history);
+		this.views.observe(incarnation, report, this.incarnations.values());
+		this.logs.observe(incarnation, report);
+		incarnation.setLast(report);
+		this.commits.observe(incarnation, report);
+		incarnation.setComparedAt(changes());
 	}
 
 	/**
@@ -232,11 +233,11 @@ final class StateChecker {
 	 * @return {@code false} if a full check is needed
 	 */
 	boolean observeSame(int memberId) {
-		Life life = this.lives.get(memberId);
-		if (life == null || !life.isComparedAt(changes())) {
+		Incarnation incarnation = this.incarnations.get(memberId);
+		if (incarnation == null || !incarnation.isComparedAt(changes())) {
 			return false;
 		}
-		this.commits.observeSame(life);
+		this.commits.observeSame(incarnation);
 		return true;
 	}
 
@@ -251,26 +252,26 @@ final class StateChecker {
 
 	// Return whether a message comes from a superseded incarnation. Responses that report
 	// incarnations are exempt, because they are valid regardless of their sender.
-	private static boolean isFromDeadLife(Inside inside, PeerMessage message) {
+	private static boolean isFromDeadIncarnation(ReplicaInternals inside, PeerMessage message) {
 		return message.header().groupId().equals(inside.groupId())
 				&& message.header().incarnation() < inside.knownIncarnation(message.header().from())
 				&& !(message instanceof IncarnationResponse) && !(message instanceof HelloResponse);
 	}
 
-	private static void checkNumbers(ReplicaReport report, Life life) {
+	private static void checkNumbers(ReplicaReport report, Incarnation incarnation) {
 		int id = report.memberId();
-		check(report.executedNumber() <= report.commitNumber() && report.commitNumber() <= report.opNumber(),
-				"S4-EXECUTED-COMMIT-OP", "member %d has applied %d, commit %d, op %d", id, report.executedNumber(),
+		check(report.appliedNumber() <= report.commitNumber() && report.commitNumber() <= report.opNumber(),
+				"S4-EXECUTED-COMMIT-OP", "member %d has applied %d, commit %d, op %d", id, report.appliedNumber(),
 				report.commitNumber(), report.opNumber());
 		check(report.quorum().needed() == report.configuration().size() / 2 + 1, "S2-QUORUM",
 				"member %d uses a quorum of %d out of %d", id, report.quorum().needed(), report.configuration().size());
-		Inside inside = life.inside();
+		ReplicaInternals inside = incarnation.inside();
 		check(inside == null || inside.lastNormalView() <= report.view(), "S4-LOG-VIEW",
 				"member %d is in view %d with a later view's log", id, report.view());
 		if (inside != null) {
-			life.knownLives().observe(inside, report);
+			incarnation.knownIncarnations().observe(inside, report);
 		}
-		ReplicaReport last = life.last();
+		ReplicaReport last = incarnation.last();
 		if (last == null) {
 			return;
 		}
@@ -278,20 +279,20 @@ final class StateChecker {
 				View.of(last), View.of(report));
 		check(report.commitNumber() >= last.commitNumber(), "S4-MONOTONE-COMMIT", "member %d went from commit %d to %d",
 				id, last.commitNumber(), report.commitNumber());
-		check(report.executedNumber() >= last.executedNumber(), "S4-MONOTONE-EXECUTED",
-				"member %d went from applied %d to %d", id, last.executedNumber(), report.executedNumber());
+		check(report.appliedNumber() >= last.appliedNumber(), "S4-MONOTONE-EXECUTED",
+				"member %d went from applied %d to %d", id, last.appliedNumber(), report.appliedNumber());
 	}
 
 	private void checkBounds(ReplicaReport report, @Nullable ReplicaReport last) {
-		check(report.figures().checkpoints().divergences() == 0, "S9-SAME-CHECKPOINT",
+		check(report.statistics().checkpoints().divergences() == 0, "S9-SAME-CHECKPOINT",
 				"member %d finds that its state differs from that of others", report.memberId());
-		check(report.figures().sessions() <= this.limits.sessions(), "S14-BOUNDED", "member %d has %d sessions",
-				report.memberId(), report.figures().sessions());
+		check(report.statistics().sessions() <= this.limits.sessions(), "S14-BOUNDED", "member %d has %d sessions",
+				report.memberId(), report.statistics().sessions());
 		boolean appended = last != null && last.role() == Role.PRIMARY && report.role() == Role.PRIMARY
 				&& View.of(last).equals(View.of(report)) && last.opNumber() < report.opNumber();
-		check(!appended || report.figures().pendingRequests() <= this.limits.requestsInFlight() + OWN_ENTRIES,
+		check(!appended || report.statistics().pendingRequests() <= this.limits.requestsInFlight() + OWN_ENTRIES,
 				"S14-BOUNDED", "member %d, the primary, appended with %d requests in flight", report.memberId(),
-				report.figures().pendingRequests());
+				report.statistics().pendingRequests());
 	}
 
 	/**

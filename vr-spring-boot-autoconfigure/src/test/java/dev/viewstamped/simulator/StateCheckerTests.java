@@ -40,7 +40,7 @@ class StateCheckerTests {
 	private final RecordingStateMachine one = machine("put a x", "put b y", "put a z");
 
 	@Test
-	void goodHistoryPasses() {
+	void validHistoryPasses() {
 		this.checker.observe(0, 1, normal(0, 0, 3), this.one.applied());
 		this.checker.observe(1, 1, normal(1, 0, 2), this.one.applied().subList(0, 2));
 		this.checker.observe(1, 1, normal(1, 0, 3), this.one.applied());
@@ -53,13 +53,13 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void otherCommandAtTheSameOpIsFound() {
+	void differentCommandAtSameOpIsDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 3), this.one.applied());
 		fails("S1-AGREEMENT", 1, normal(1, 0, 3), machine("put a x", "put b other", "put a z"));
 	}
 
 	@Test
-	void otherTimestampIsFound() {
+	void differentTimestampIsDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 1), this.one.applied().subList(0, 1));
 		RecordingStateMachine other = new RecordingStateMachine();
 		other.call(new Viewstamp(0, 0, 1), 99, "put a x");
@@ -67,38 +67,38 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void commandAtAnOpThatOthersExecutedWithoutItIsFound() {
+	void commandAtOpThatOthersSkippedIsDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 5), this.one.applied());
 		RecordingStateMachine other = machine("put a x", "put b y", "put a z", "put c more");
 		fails("S1-AGREEMENT", 1, normal(1, 0, 5), other);
 	}
 
 	@Test
-	void gapIsFound() {
+	void gapInAppliedCommandsIsDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 3), this.one.applied());
 		List<Applied> gap = List.of(this.one.applied().get(0), this.one.applied().get(2));
 		assertFails("S1-NO-GAP", () -> this.checker.observe(1, 1, normal(1, 0, 3), gap));
 	}
 
 	@Test
-	void executedWithoutApplyingIsFound() {
+	void appliedNumberAheadOfStateMachineIsDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 3), this.one.applied());
 		assertFails("S1-NO-GAP", () -> this.checker.observe(1, 1, normal(1, 0, 3), this.one.applied().subList(0, 2)));
 	}
 
 	@Test
-	void commandAppliedTwiceInALifeIsFound() {
+	void commandAppliedTwiceInOneIncarnationIsDetected() {
 		List<Applied> twice = List.of(this.one.applied().get(0), this.one.applied().get(0));
 		assertFails("S10-APPLIED-ONCE", () -> this.checker.observe(1, 1, normal(1, 0, 3), twice));
 	}
 
 	@Test
-	void commandAtTwoOpsIsFound() {
+	void commandAtTwoOpsIsDetected() {
 		fails("S10-EXACTLY-ONCE", 0, normal(0, 0, 2), machine("put a x", "put a x"));
 	}
 
 	@Test
-	void timestampThatDoesNotGrowIsFound() {
+	void nonIncreasingTimestampIsDetected() {
 		RecordingStateMachine machine = new RecordingStateMachine();
 		machine.call(new Viewstamp(0, 0, 1), 5, "put a x");
 		machine.call(new Viewstamp(0, 0, 2), 5, "put a y");
@@ -106,7 +106,7 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void viewThatShrinksInTheLogIsFound() {
+	void decreasingViewInLogIsDetected() {
 		RecordingStateMachine machine = new RecordingStateMachine();
 		machine.call(new Viewstamp(0, 1, 1), 5, "put a x");
 		machine.call(new Viewstamp(0, 0, 2), 6, "put a y");
@@ -114,19 +114,19 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void wrongResultIsFound() {
+	void wrongResultIsDetected() {
 		List<Applied> wrong = List.of(new Applied(new Viewstamp(0, 0, 1), 1, "put a x", "wrong"));
 		assertFails("S9-RESULT", () -> this.checker.observe(0, 1, normal(0, 0, 1), wrong));
 	}
 
 	@Test
-	void commitBeyondTheLogIsFound() {
+	void commitBeyondEndOfLogIsDetected() {
 		assertFails("S4-EXECUTED-COMMIT-OP",
 				() -> this.checker.observe(0, 1, report(0, Status.NORMAL, Role.PRIMARY, 0, 1, 2, 1), List.of()));
 	}
 
 	@Test
-	void numbersThatGoBackAreFound() {
+	void decreasingCountersAreDetected() {
 		this.checker.observe(0, 1, normal(0, 3, 3), this.one.applied());
 		assertFails("S4-MONOTONE-VIEW", () -> this.checker.observe(0, 1, normal(0, 2, 3), this.one.applied()));
 		assertFails("S4-MONOTONE-COMMIT", () -> this.checker.observe(0, 1,
@@ -136,51 +136,51 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void primaryOfAnotherViewIsFound() {
+	void wrongPrimaryForViewIsDetected() {
 		assertFails("S3-PRIMARY-OF-VIEW",
 				() -> this.checker.observe(0, 1, report(0, Status.NORMAL, Role.PRIMARY, 1, 0, 0, 0), List.of()));
 	}
 
 	@Test
-	void primaryOfItsViewInASecondLifeIsFound() {
+	void secondIncarnationAsPrimaryOfSameViewIsDetected() {
 		this.checker.observe(0, 1, normal(0, 3, 0), List.of());
 		this.checker.crashed(0);
 		assertFails("S3-ONE-PRIMARY", () -> this.checker.observe(0, 2, normal(0, 3, 0), List.of()));
 	}
 
 	@Test
-	void twoGroupsAreFound() {
+	void twoGroupsAreDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 0), List.of());
 		assertFails("S12-ONE-GROUP",
 				() -> this.checker.observe(1, 1, withGroup(normal(1, 0, 0), new UUID(2, 2)), List.of()));
 	}
 
 	@Test
-	void changeOfGroupInALifeIsFound() {
+	void groupChangeWithinIncarnationIsDetected() {
 		this.checker.observe(0, 1, normal(0, 0, 0), List.of());
 		assertFails("S12-GROUP",
 				() -> this.checker.observe(0, 1, withGroup(normal(0, 0, 0), new UUID(2, 2)), List.of()));
 	}
 
 	@Test
-	void recoveryBelowAnAcknowledgedViewIsFound() {
+	void recoveryBelowAcknowledgedViewIsDetected() {
 		this.checker.sent(new PrepareOk(new Header(GROUP, 0, 4, 2, 1), 0));
 		assertFails("S15-RECOVERED-VIEW", () -> this.checker.observe(2, 2, normal(2, 3, 0), List.of()));
 	}
 
 	@Test
-	void roleOutsideStatusNormalIsFound() {
+	void roleOutsideNormalStatusIsDetected() {
 		assertFails("S3-ROLE",
 				() -> this.checker.observe(0, 1, report(0, Status.VIEW_CHANGE, Role.PRIMARY, 0, 0, 0, 0), List.of()));
 	}
 
 	@Test
-	void executedBeyondWhatIsReportedIsFound() {
+	void stateMachineAheadOfAppliedNumberIsDetected() {
 		assertFails("S4-APPLIED-EXECUTED", () -> this.checker.observe(0, 1, normal(0, 0, 2), this.one.applied()));
 	}
 
 	@Test
-	void quorumThatIsNoMajorityIsFound() {
+	void quorumSmallerThanMajorityIsDetected() {
 		ReplicaReport report = normal(0, 0, 0);
 		assertFails("S2-QUORUM",
 				() -> this.checker
@@ -191,14 +191,14 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void logOfALaterViewIsFound() {
+	void logOfLaterViewIsDetected() {
 		FabricatedReplica replica = started(1, 1);
 		replica.normal(3, 0);
 		assertFails("S4-LOG-VIEW", () -> this.checker.observe(1, 1, replica.viewChange(2, 0), List.of()));
 	}
 
 	@Test
-	void incarnationThatDoesNotGrowIsFound() {
+	void decreasingIncarnationIsDetected() {
 		FabricatedReplica later = started(1, 2);
 		this.checker.observe(1, 2, later.normal(0, 0), List.of());
 		this.checker.crashed(1);
@@ -207,7 +207,7 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void incarnationThatIsTakenAgainIsFound() {
+	void reusedIncarnationIsDetected() {
 		FabricatedReplica first = started(1, 1);
 		this.checker.observe(1, 1, first.normal(0, 0), List.of());
 		this.checker.crashed(1);
@@ -216,7 +216,7 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void incarnationThatIsForgottenIsFound() {
+	void forgottenIncarnationIsDetected() {
 		FabricatedReplica replica = started(1, 1);
 		this.checker.observe(1, 1, replica.normal(0, 0), List.of());
 		replica.withKnownIncarnation(1);
@@ -224,7 +224,7 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void clientTableThatDiffersIsFound() {
+	void divergentClientTableIsDetected() {
 		FabricatedReplica zero = started(0, 1).append(0, 1).withClientTable(1);
 		FabricatedReplica other = started(1, 1).append(0, 1).withClientTable(2);
 		this.checker.observe(1, 1, FabricatedReplica.report(1, Status.NORMAL, Role.BACKUP, 0, 1, 0, 0), List.of());
@@ -233,7 +233,7 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void messageOfADeadLifeThatChangesSomethingIsFound() {
+	void stateChangeByMessageFromDeadIncarnationIsDetected() {
 		FabricatedReplica replica = started(1, 1);
 		Commit dead = new Commit(FabricatedReplica.header(0, 0, 1), false, CrashVector.of(), 0, 0);
 		this.checker.deliver(1, dead, () -> replica.withClientTable(7));
@@ -243,16 +243,16 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void primaryThatTakesMoreThanItMayIsFound() {
+	void primaryExceedingInFlightLimitIsDetected() {
 		this.checker.observe(0, 1, report(0, Status.NORMAL, Role.PRIMARY, 0, 14, 0, 0), List.of());
 		assertFails("S14-BOUNDED",
 				() -> this.checker.observe(0, 1, report(0, Status.NORMAL, Role.PRIMARY, 0, 15, 0, 0), List.of()));
 	}
 
 	@Test
-	void viewThatNeedsAForgottenPromiseIsFound() {
+	void viewThatReliesOnForgottenDoViewChangeIsDetected() {
 		FabricatedReplica starter = started(1, 1);
-		this.checker.deliver(1, promise(2, 1), () -> {
+		this.checker.deliver(1, doViewChange(2, 1), () -> {
 		});
 		FabricatedReplica recovered = started(2, 2);
 		this.checker.observe(2, 2, recovered.normal(0, 0), List.of());
@@ -261,11 +261,11 @@ class StateCheckerTests {
 	}
 
 	@Test
-	void viewWithPromisesOfAQuorumPasses() {
+	void viewWithQuorumOfDoViewChangesPasses() {
 		FabricatedReplica starter = started(1, 1);
-		this.checker.deliver(1, promise(2, 1), () -> {
+		this.checker.deliver(1, doViewChange(2, 1), () -> {
 		});
-		this.checker.deliver(1, promise(0, 2), () -> {
+		this.checker.deliver(1, doViewChange(0, 2), () -> {
 		});
 		FabricatedReplica recovered = started(2, 2);
 		this.checker.observe(2, 2, recovered.normal(0, 0), List.of());
@@ -273,14 +273,14 @@ class StateCheckerTests {
 		this.checker.observe(1, 1, starter.normal(1, 0), List.of());
 	}
 
-	private static DoViewChange promise(int from, long incarnation) {
+	private static DoViewChange doViewChange(int from, long incarnation) {
 		return new DoViewChange(FabricatedReplica.header(from, 1, incarnation), CrashVector.of(2, 2, 2), 0,
 				History.EMPTY, 0);
 	}
 
-	private FabricatedReplica started(int memberId, int lifeNumber) {
-		FabricatedReplica replica = new FabricatedReplica(memberId, lifeNumber);
-		this.checker.started(memberId, lifeNumber, replica);
+	private FabricatedReplica started(int memberId, int incarnationNumber) {
+		FabricatedReplica replica = new FabricatedReplica(memberId, incarnationNumber);
+		this.checker.started(memberId, incarnationNumber, replica);
 		return replica;
 	}
 
@@ -309,13 +309,13 @@ class StateCheckerTests {
 	}
 
 	private static ReplicaReport report(int memberId, Status status, Role role, long view, long op, long commit,
-			long executed) {
-		return FabricatedReplica.report(memberId, status, role, view, op, commit, executed);
+			long applied) {
+		return FabricatedReplica.report(memberId, status, role, view, op, commit, applied);
 	}
 
 	private static ReplicaReport withGroup(ReplicaReport report, UUID groupId) {
 		return new ReplicaReport(groupId, report.memberId(), report.role(), report.status(), report.view(),
-				report.primary(), report.opNumber(), report.commitNumber(), report.executedNumber(), MEMBERS,
+				report.primary(), report.opNumber(), report.commitNumber(), report.appliedNumber(), MEMBERS,
 				new QuorumReport(2, 3), null, List.of(), ReplicaStatistics.NONE, false);
 	}
 

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.Invocation.Outcome;
-import dev.viewstamped.simulator.PacketScript.Place;
+import dev.viewstamped.simulator.PacketScript.Selector;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story begin(int replicas) {
+	public static Story start(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas));
 	}
 
@@ -57,7 +57,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story beginWithQuotas(int replicas) {
+	public static Story startWithQuotas(int replicas) {
 		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_QUOTA_SEED, replicas));
 	}
 
@@ -66,8 +66,8 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story formed(int replicas) {
-		return begin(replicas).eventuallyFormed(replicas);
+	public static Story bootstrapped(int replicas) {
+		return start(replicas).eventuallyBootstrapped(replicas);
 	}
 
 	/**
@@ -76,8 +76,8 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story formedWithLeases(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).withLeases()).eventuallyFormed(replicas).later(1);
+	public static Story bootstrappedWithLeases(int replicas) {
+		return new Story(SimulatorOptions.quiet(1, replicas).withLeases()).eventuallyBootstrapped(replicas).later(1);
 	}
 
 	/**
@@ -87,8 +87,8 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story formedWithLateCommits(int replicas) {
-		return formedWithLeases(replicas);
+	public static Story bootstrappedWithLateCommits(int replicas) {
+		return bootstrappedWithLeases(replicas);
 	}
 
 	/**
@@ -97,8 +97,8 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story formedWithOwnBounds(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).withOwnBounds()).eventuallyFormed(replicas);
+	public static Story bootstrappedWithMixedSessionLimits(int replicas) {
+		return new Story(SimulatorOptions.quiet(1, replicas).withMixedSessionLimits()).eventuallyBootstrapped(replicas);
 	}
 
 	/**
@@ -108,7 +108,7 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public static Story durableWithLeases(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet()).withLeases())
-			.eventuallyFormed(replicas)
+			.eventuallyBootstrapped(replicas)
 			.eventuallyOnDisk(replicas)
 			.later(1);
 	}
@@ -119,8 +119,8 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @return the story
 	 */
-	public static Story formedWithSingleEntries(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas, 1)).eventuallyFormed(replicas);
+	public static Story bootstrappedWithSingleEntries(int replicas) {
+		return new Story(SimulatorOptions.quiet(1, replicas, 1)).eventuallyBootstrapped(replicas);
 	}
 
 	/**
@@ -129,7 +129,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @return the story
 	 */
 	public static Story durable(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet())).eventuallyFormed(replicas)
+		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet())).eventuallyBootstrapped(replicas)
 			.eventuallyOnDisk(replicas);
 	}
 
@@ -141,9 +141,9 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public static Story durableAtEverySecondMember(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet().atEverySecondMember()))
-			.eventuallyFormed(replicas)
+			.eventuallyBootstrapped(replicas)
 			.eventually("the entry is on their disks",
-					(cluster) -> cluster.count((replica) -> replica.memory().isOnDisk()) == replicas / 2);
+					(cluster) -> cluster.count((replica) -> replica.memberState().isOnDisk()) == replicas / 2);
 	}
 
 	/**
@@ -153,8 +153,8 @@ public final class Story extends ChangeStory<Story> {
 	 * @param intervalOps the number of commands between checkpoints
 	 * @return the story
 	 */
-	public static Story formedWithCheckpoints(int replicas, int intervalOps) {
-		return formedWithCheckpoints(replicas, intervalOps, 0);
+	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps) {
+		return bootstrappedWithCheckpoints(replicas, intervalOps, 0);
 	}
 
 	/**
@@ -162,13 +162,13 @@ public final class Story extends ChangeStory<Story> {
 	 * in small messages.
 	 * @param replicas the group size
 	 * @param intervalOps the number of commands between checkpoints
-	 * @param keptEntries the number of log entries to retain beyond the minimum
+	 * @param retainedEntries the number of log entries to retain beyond the minimum
 	 * @return the story
 	 */
-	public static Story formedWithCheckpoints(int replicas, int intervalOps, int keptEntries) {
-		CheckpointOptions checkpoints = new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, keptEntries, 1 << 20,
+	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
+		CheckpointOptions checkpoints = new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20,
 				Long.MAX_VALUE, 200);
-		return new Story(SimulatorOptions.quiet(1, replicas).with(checkpoints)).eventuallyFormed(replicas);
+		return new Story(SimulatorOptions.quiet(1, replicas).with(checkpoints)).eventuallyBootstrapped(replicas);
 	}
 
 	/**
@@ -177,30 +177,31 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @param maxLogBytes the maximum memory for the log
 	 */
-	public static Story formedWithSmallLogs(int replicas, long maxLogBytes) {
+	public static Story bootstrappedWithSmallLogs(int replicas, long maxLogBytes) {
 		return new Story(SimulatorOptions.quiet(1, replicas)
-			.with(new CheckpointOptions(1, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16))).eventuallyFormed(replicas);
+			.with(new CheckpointOptions(1, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16)))
+			.eventuallyBootstrapped(replicas);
 	}
 
 	/**
 	 * Start a story with a bootstrapped group in durable mode that takes checkpoints.
 	 * @param replicas the group size
 	 * @param intervalOps the number of commands between checkpoints
-	 * @param keptEntries the number of log entries to retain beyond the minimum
+	 * @param retainedEntries the number of log entries to retain beyond the minimum
 	 * @return the story
 	 */
-	public static Story durableWithCheckpoints(int replicas, int intervalOps, int keptEntries) {
+	public static Story durableWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
 		return new Story(SimulatorOptions.quiet(1, replicas)
-			.with(new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, keptEntries, 1 << 20, Long.MAX_VALUE, 200))
-			.with(DiskOptions.quiet())).eventuallyFormed(replicas).eventuallyOnDisk(replicas);
+			.with(new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20, Long.MAX_VALUE, 200))
+			.with(DiskOptions.quiet())).eventuallyBootstrapped(replicas).eventuallyOnDisk(replicas);
 	}
 
 	private Story eventuallyOnDisk(int replicas) {
 		return eventually("the entry is on all disks",
-				(cluster) -> cluster.count((replica) -> replica.memory().isOnDisk()) == replicas);
+				(cluster) -> cluster.count((replica) -> replica.memberState().isOnDisk()) == replicas);
 	}
 
-	private Story eventuallyFormed(int replicas) {
+	private Story eventuallyBootstrapped(int replicas) {
 		return eventually("the group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == replicas);
 	}
 
@@ -208,14 +209,14 @@ public final class Story extends ChangeStory<Story> {
 	 * Wait until a matching message is held.
 	 */
 	public Story eventuallyHeld(int from, int to, Class<?>... kinds) {
-		return eventually("a message is held", (cluster) -> this.script.isHeld(Place.of(from, to, kinds)));
+		return eventually("a message is held", (cluster) -> this.script.isHeld(Selector.of(from, to, kinds)));
 	}
 
 	/**
 	 * Submit a new command from client 0.
 	 */
 	public Story write() {
-		return tell(() -> this.last = client().submit(this.simulator.workload().nextPut()));
+		return perform(() -> this.last = client().submit(this.simulator.workload().nextPut()));
 	}
 
 	/**
@@ -224,7 +225,7 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public Story writes(int commands) {
 		for (int i = 0; i < commands; i++) {
-			write().answered();
+			write().succeeds();
 		}
 		return this;
 	}
@@ -233,7 +234,7 @@ public final class Story extends ChangeStory<Story> {
 	 * Kill the process of client 0 and start a new one.
 	 */
 	public Story restartClient() {
-		return tell(this.simulator.workload()::restartExternal);
+		return perform(this.simulator.workload()::restartExternal);
 	}
 
 	/**
@@ -241,11 +242,11 @@ public final class Story extends ChangeStory<Story> {
 	 * @param clients the number of clients
 	 */
 	public Story crowd(int clients) {
-		return tell(() -> this.simulator.workload().crowd(clients));
+		return perform(() -> this.simulator.workload().crowd(clients));
 	}
 
 	public Story read(Consistency consistency) {
-		return tell(() -> this.last = client().query("get k0", consistency));
+		return perform(() -> this.last = client().query("get k0", consistency));
 	}
 
 	/**
@@ -253,39 +254,39 @@ public final class Story extends ChangeStory<Story> {
 	 * @param member the member
 	 */
 	public Story writeAt(int member) {
-		return tell(() -> this.last = local(member).submit(this.simulator.workload().nextPut()));
+		return perform(() -> this.last = local(member).submit(this.simulator.workload().nextPut()));
 	}
 
 	public Story readAt(int member, Consistency consistency) {
-		return tell(() -> this.last = local(member).query("get k0", consistency));
+		return perform(() -> this.last = local(member).query("get k0", consistency));
 	}
 
 	/**
 	 * Wait for the last call to complete, and assert that it succeeded.
 	 */
-	public Story answered() {
-		return ends(Outcome.OK);
+	public Story succeeds() {
+		return completesWith(Outcome.OK);
 	}
 
 	/**
 	 * Wait for the last call to complete, and assert its outcome.
 	 * @param outcomes the acceptable outcomes
 	 */
-	public Story ends(Outcome... outcomes) {
+	public Story completesWith(Outcome... outcomes) {
 		eventually("the last call completes", (cluster) -> outcome() != Outcome.PENDING);
-		return tell(() -> check(Arrays.asList(outcomes).contains(outcome()), "STORY", "%s should be %s", this.last,
+		return perform(() -> check(Arrays.asList(outcomes).contains(outcome()), "STORY", "%s should be %s", this.last,
 				List.of(outcomes)));
 	}
 
 	/**
 	 * Assert that the last call has already succeeded.
 	 */
-	public Story answeredAlready() {
-		return tell(() -> check(outcome() == Outcome.OK, "STORY", "%s should be answered by now", this.last));
+	public Story hasSucceeded() {
+		return perform(() -> check(outcome() == Outcome.OK, "STORY", "%s should be answered by now", this.last));
 	}
 
 	public Story pending() {
-		return tell(() -> check(outcome() == Outcome.PENDING, "STORY", "%s should be pending", this.last));
+		return perform(() -> check(outcome() == Outcome.PENDING, "STORY", "%s should be pending", this.last));
 	}
 
 	/**
@@ -293,7 +294,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @param viewChangeTimeouts the duration, in view-change timeouts
 	 */
 	public Story later(double viewChangeTimeouts) {
-		return tell(() -> this.simulator.runFor((long) (viewChangeTimeouts * this.simulator.timeouts(1))));
+		return perform(() -> this.simulator.runFor((long) (viewChangeTimeouts * this.simulator.timeouts(1))));
 	}
 
 	public Story eventuallyPrimary(int member) {
@@ -310,7 +311,7 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public Story inherits(int next, int dead, int other) {
 		return drop(dead, -1, Commit.class).write()
-			.answered()
+			.succeeds()
 			.crash(dead)
 			.drop(other, next, PrepareOk.class)
 			.eventuallyPrimary(next);
@@ -336,11 +337,11 @@ public final class Story extends ChangeStory<Story> {
 
 	/**
 	 * Assert that a condition holds now.
-	 * @param what a description of the condition
+	 * @param description a description of the condition
 	 * @param condition the condition
 	 */
-	public Story now(String what, Predicate<Cluster> condition) {
-		return tell(() -> check(condition.test(this.simulator.cluster()), "STORY", "expected: %s", what));
+	public Story now(String description, Predicate<Cluster> condition) {
+		return perform(() -> check(condition.test(this.simulator.cluster()), "STORY", "expected: %s", description));
 	}
 
 	public Story eventuallyCondition(int member, Code code) {
@@ -353,17 +354,17 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Inspect the current report of a member.
 	 * @param member the member
-	 * @param look receives the report
+	 * @param inspect receives the report
 	 */
-	public Story look(int member, Consumer<ReplicaReport> look) {
-		return tell(() -> look.accept(replica(member).report()));
+	public Story inspect(int member, Consumer<ReplicaReport> inspect) {
+		return perform(() -> inspect.accept(replica(member).report()));
 	}
 
 	/**
 	 * Stop all faults and wait for the group to converge.
 	 */
 	public Story converges() {
-		return pass().tell(this.simulator::converge);
+		return pass().perform(this.simulator::converge);
 	}
 
 	public Set<UUID> groups() {
@@ -374,7 +375,7 @@ public final class Story extends ChangeStory<Story> {
 	 * Return the number of commands applied by the group of the members in normal status.
 	 * @return the number of commands
 	 */
-	public int executed() {
+	public int appliedCommands() {
 		return this.simulator.cluster().checker().canon(groups().iterator().next()).size();
 	}
 

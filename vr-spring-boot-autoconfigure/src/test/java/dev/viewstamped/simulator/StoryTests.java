@@ -20,40 +20,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StoryTests {
 
 	@Test
-	void commandIsExecutedByAll() {
-		Story story = Story.formed(3).write().answered().writeAt(2).answered().converges();
-		assertThat(story.executed()).isEqualTo(2);
+	void commandIsAppliedByAllReplicas() {
+		Story story = Story.bootstrapped(3).write().succeeds().writeAt(2).succeeds().converges();
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
-	void readsSeeTheCommandBefore() {
-		Story.formed(3)
+	void readsSeePrecedingCommand() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.read(Consistency.LINEARIZABLE)
-			.answered()
+			.succeeds()
 			.readAt(1, Consistency.LINEARIZABLE)
-			.answered()
+			.succeeds()
 			.readAt(2, Consistency.STALE)
-			.answered()
+			.succeeds()
 			.readAt(2, Consistency.CAUSAL)
-			.answered();
+			.succeeds();
 	}
 
 	@Test
-	void groupOfOneServes() {
-		Story.formed(1).write().answered().readAt(0, Consistency.LINEARIZABLE).answered();
+	void singleMemberGroupServesRequests() {
+		Story.bootstrapped(1).write().succeeds().readAt(0, Consistency.LINEARIZABLE).succeeds();
 	}
 
 	@Test
 	void backupTakesOverWhenThePrimaryCrashes() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(0)
 			.write()
-			.answered()
-			.look(1, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
+			.succeeds()
+			.inspect(1, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
 			.restart(0)
 			.eventually("member 0 recovers", (cluster) -> cluster.replica(0).isNormal())
 			.converges();
@@ -61,53 +61,53 @@ class StoryTests {
 
 	@Test
 	void backupsThatKnowThePrimaryIsGoneDoNotWait() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(0)
 			.writeAt(1)
-			.gone(0, 1)
-			.gone(0, 2)
+			.reportGone(0, 1)
+			.reportGone(0, 2)
 			.later(0.3)
-			.answeredAlready()
-			.look(1, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
+			.hasSucceeded()
+			.inspect(1, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
 			.restart(0)
 			.converges();
 	}
 
 	@Test
 	void backupCrashesAndRecovers() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(2)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(2)
 			.eventually("member 2 recovers", (cluster) -> cluster.replica(2).isNormal())
 			.converges()
-			.look(2, (report) -> assertThat(report.view()).isZero());
+			.inspect(2, (report) -> assertThat(report.view()).isZero());
 	}
 
 	@Test
 	void groupSurvivesTheCrashOfEachMemberInTurn() {
-		Story story = Story.formed(3);
+		Story story = Story.bootstrapped(3);
 		for (int i = 0; i < 20; i++) {
 			int member = i % 3;
 			story.write()
-				.answered()
+				.succeeds()
 				.crash(member)
 				.write()
-				.answered()
+				.succeeds()
 				.restart(member)
 				.eventually("it recovers", (cluster) -> cluster.replica(member).isNormal());
 		}
-		assertThat(story.converges().executed()).isEqualTo(40);
+		assertThat(story.converges().appliedCommands()).isEqualTo(40);
 	}
 
 	@Test
 	void requestWhoseReplyIsLostIsExecutedOnce() {
-		Story story = Story.formed(3)
+		Story story = Story.bootstrapped(3)
 			.drop(1, 0, PrepareOk.class)
 			.isolate(2)
 			.write()
@@ -115,14 +115,14 @@ class StoryTests {
 			.pending()
 			.pass()
 			.heal()
-			.answered()
+			.succeeds()
 			.converges();
-		assertThat(story.executed()).isEqualTo(1);
+		assertThat(story.appliedCommands()).isEqualTo(1);
 	}
 
 	@Test
-	void voteForALaterViewBringsAFormerPrimaryAlong() {
-		Story.formed(3)
+	void formerPrimaryFollowsVoteForLaterView() {
+		Story.bootstrapped(3)
 			.pause(0)
 			.eventually("members 1 and 2 are in view 1",
 					(cluster) -> isPrimary(cluster, 1) && cluster.replica(2).isNormal()
@@ -132,19 +132,19 @@ class StoryTests {
 			.resume(0)
 			.restart(1)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void recoveredReplicaForgetsTheAnswersThatItRecoveredFrom() {
+	void recoveredReplicaDiscardsItsRecoveryResponses() {
 		for (int member : new int[] { 1, 3, 4 }) {
-			Story.formed(5)
+			Story.bootstrapped(5)
 				.crash(2)
 				.restart(2)
 				.eventually("member 2 recovers", (cluster) -> cluster.replica(2).isNormal())
 				.write()
-				.answered()
+				.succeeds()
 				.later(1)
 				.crash(member)
 				.restart(member)
@@ -155,16 +155,16 @@ class StoryTests {
 
 	@Test
 	void replicaThatLacksEntriesFetchesThem() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.drop(-1, 2, Prepare.class)
 			.write()
 			.write()
 			.write()
-			.answered()
-			.eventually("member 2 has the entries", (cluster) -> cluster.replica(2).report().executedNumber() >= 3)
+			.succeeds()
+			.eventually("member 2 has the entries", (cluster) -> cluster.replica(2).report().appliedNumber() >= 3)
 			.drop(-1, 2, Prepare.class, NewState.class, GetState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.simulator.ClientLinks.LinkEnd;
+import dev.viewstamped.simulator.ClientConnections.ClientEndpoint;
 
 /**
  * The addresses that a process outside the group talks to, and its connections to them.
@@ -14,24 +14,24 @@ final class Targets {
 
 	private final Cluster cluster;
 
-	private final LinkEnd end;
+	private final ClientEndpoint endpoint;
 
 	private final List<Target> targets = new ArrayList<>();
 
 	/** The number of initial targets, which are retained regardless of membership. */
-	private final int first;
+	private final int initialCount;
 
 	/**
 	 * Create targets for the given addresses.
 	 * @param cluster the cluster
-	 * @param end the local end of the connections
+	 * @param endpoint the local end of the connections
 	 * @param addresses the addresses
 	 */
-	Targets(Cluster cluster, LinkEnd end, List<String> addresses) {
+	Targets(Cluster cluster, ClientEndpoint endpoint, List<String> addresses) {
 		this.cluster = cluster;
-		this.end = end;
+		this.endpoint = endpoint;
 		addresses.forEach((address) -> this.targets.add(new Target(address)));
-		this.first = addresses.size();
+		this.initialCount = addresses.size();
 	}
 
 	int count() {
@@ -39,7 +39,7 @@ final class Targets {
 	}
 
 	boolean isConnected(int target) {
-		return target < this.targets.size() && this.cluster.links().isOpen(this.targets.get(target).origin);
+		return target < this.targets.size() && this.cluster.connections().isOpen(this.targets.get(target).origin);
 	}
 
 	int memberId(int target) {
@@ -47,7 +47,7 @@ final class Targets {
 	}
 
 	void send(int target, ClientMessage message) {
-		this.cluster.links().send(this.targets.get(target).origin, message);
+		this.cluster.connections().send(this.targets.get(target).origin, message);
 	}
 
 	/**
@@ -72,7 +72,7 @@ final class Targets {
 	void follow(List<Member> members) {
 		List<String> wanted = new ArrayList<>(members.stream().map(Member::address).toList());
 		this.targets.forEach((target) -> wanted.remove(target.address));
-		for (int i = this.first; i < this.targets.size(); i++) {
+		for (int i = this.initialCount; i < this.targets.size(); i++) {
 			String address = this.targets.get(i).address;
 			if (members.stream().noneMatch((member) -> member.address().equals(address))) {
 				disconnect(i);
@@ -93,7 +93,7 @@ final class Targets {
 			Target target = this.targets.get(i);
 			SimulatedReplica replica = isConnected(i) ? null : this.cluster.at(target.address);
 			if (replica != null && !replica.isPaused()) {
-				target.origin = this.cluster.links().open(this.end, replica);
+				target.origin = this.cluster.connections().open(this.endpoint, replica);
 				target.memberId = replica.memberId();
 			}
 		}
@@ -101,7 +101,7 @@ final class Targets {
 
 	void disconnect(int target) {
 		if (target < this.targets.size()) {
-			this.cluster.links().close(this.targets.get(target).origin);
+			this.cluster.connections().close(this.targets.get(target).origin);
 		}
 	}
 

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.jspecify.annotations.Nullable;
@@ -66,12 +66,13 @@ final class UpgradeChecker {
 	 * Record the supported versions in a ping that a replica is about to receive. Late
 	 * pings from an earlier incarnation of the sender are ignored.
 	 */
-	void heard(int memberId, Ping ping) {
+	void reported(int memberId, Ping ping) {
 		Process process = this.processes.get(memberId);
 		if (process != null) {
-			Heard now = new Heard(nowNanos(memberId), ping.build().newest(), ping.header().incarnation());
-			process.heard.merge(ping.header().from(), now,
-					(before, heard) -> (heard.incarnation < before.incarnation) ? before : heard);
+			ReportedVersions now = new ReportedVersions(nowNanos(memberId), ping.build().newest(),
+					ping.header().incarnation());
+			process.reported.merge(ping.header().from(), now,
+					(before, reported) -> (reported.incarnation < before.incarnation) ? before : reported);
 		}
 	}
 
@@ -94,21 +95,21 @@ final class UpgradeChecker {
 	/**
 	 * Check a replica after a step.
 	 */
-	void stepped(SimulatedReplica replica) {
+	void onStep(SimulatedReplica replica) {
 		int id = replica.memberId();
 		Process process = this.processes.get(id);
-		Inside inside = this.cluster.checker().inside(id);
+		ReplicaInternals inside = this.cluster.checker().inside(id);
 		if (process == null || inside == null) {
 			return;
 		}
-		ReplicaReport report = replica.known();
+		ReplicaReport report = replica.cachedReport();
 		Versions now = report.membership().versions();
 		check(now.cover(process.agreed), "S17-VERSIONS-MONOTONE", "member %d went from %s to %s", id, process.agreed,
 				now);
 		process.agreed = now;
 		this.agreed = this.agreed.union(now);
 		if (report.role() == Role.PRIMARY) {
-			long first = Math.max(inside.baseOpNumber(), Math.min(process.lookedAt, inside.opNumber())) + 1;
+			long first = Math.max(inside.baseOpNumber(), Math.min(process.checkedOpNumber, inside.opNumber())) + 1;
 			for (long op = first; op <= inside.opNumber(); op++) {
 				Entry entry = inside.entry(op);
 				if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.RECONFIGURE) {
@@ -122,47 +123,48 @@ final class UpgradeChecker {
 				}
 			}
 		}
-		process.lookedAt = (report.role() == Role.PRIMARY) ? inside.opNumber() : 0;
+		process.checkedOpNumber = (report.role() == Role.PRIMARY) ? inside.opNumber() : 0;
 	}
 
 	private void appended(Process process, ReplicaReport report, Entry entry) {
-		Versions versions = Inside.versions(entry);
+		Versions versions = ReplicaInternals.versions(entry);
 		this.raised = this.raised.union(versions);
-		this.cluster.progress().count(Progress.Kind.UPGRADE_BEGUN, 1);
+		this.cluster.progress().count(Progress.Kind.UPGRADE_STARTED, 1);
 		if (entry.opNumber() == 1 && report.membership().formedGroup()) {
 			// The initial members reported their versions before the group existed
-			report.configuration().members().forEach((member) -> checkFounder(member.memberId(), versions));
+			report.configuration().members().forEach((member) -> checkInitialMember(member.memberId(), versions));
 			return;
 		}
 		for (Member member : report.configuration().members()) {
-			checkHeard(process, report.memberId(), member.memberId(), versions);
+			checkReported(process, report.memberId(), member.memberId(), versions);
 		}
 		long now = nowNanos(report.memberId());
 		for (Standby standby : report.membership().standbys()) {
-			Heard heard = process.heard.get(standby.memberId());
-			long since = (heard != null) ? heard.atNanos : process.startedNanos;
+			ReportedVersions reported = process.reported.get(standby.memberId());
+			long since = (reported != null) ? reported.atNanos : process.startedNanos;
 			if (now - since < GONE_TIMEOUTS * this.cluster.options().viewChangeTimeoutNanos()) {
-				checkHeard(process, report.memberId(), standby.memberId(), versions);
+				checkReported(process, report.memberId(), standby.memberId(), versions);
 			}
 		}
 	}
 
-	private void checkFounder(int memberId, Versions versions) {
+	private void checkInitialMember(int memberId, Versions versions) {
 		Versions newest = this.newestStarted.getOrDefault(memberId, Versions.FIRST);
 		check(newest.cover(versions), "S17-ALL-CAN",
 				"a new group starts with %s, but member %d has never supported more than %s", versions, memberId,
 				newest);
 	}
 
-	private void checkHeard(Process process, int primary, int other, Versions versions) {
+	private void checkReported(Process process, int primary, int other, Versions versions) {
 		if (other == primary) {
 			return;
 		}
-		@Nullable Heard heard = process.heard.get(other);
-		long most = (long) (TOLERANCE * this.cluster.options().viewChangeTimeoutNanos());
-		check(heard != null && nowNanos(primary) - heard.atNanos <= most && heard.newest.cover(versions), "S17-ALL-CAN",
+		@Nullable ReportedVersions reported = process.reported.get(other);
+		long maxAgeNanos = (long) (TOLERANCE * this.cluster.options().viewChangeTimeoutNanos());
+		check(reported != null && nowNanos(primary) - reported.atNanos <= maxAgeNanos
+				&& reported.newest.cover(versions), "S17-ALL-CAN",
 				"member %d upgrades to %s, but its latest report from member %d is %s", primary, versions, other,
-				heard);
+				reported);
 	}
 
 	/**
@@ -176,7 +178,7 @@ final class UpgradeChecker {
 	/**
 	 * The versions that a process reported as supported.
 	 */
-	private record Heard(long atNanos, Versions newest, long incarnation) {
+	private record ReportedVersions(long atNanos, Versions newest, long incarnation) {
 
 	}
 
@@ -187,13 +189,13 @@ final class UpgradeChecker {
 
 		private final long startedNanos;
 
-		private final Map<Integer, Heard> heard = new HashMap<>();
+		private final Map<Integer, ReportedVersions> reported = new HashMap<>();
 
 		private Versions agreed = Versions.FIRST;
 
 		private int level;
 
-		private long lookedAt;
+		private long checkedOpNumber;
 
 		private Process(long startedNanos) {
 			this.startedNanos = startedNanos;

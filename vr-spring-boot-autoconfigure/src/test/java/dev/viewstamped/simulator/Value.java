@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Value(long version, String text) {
 
-	private static final int KEPT_CHARACTERS = 40;
+	private static final int MAX_CHARACTERS = 40;
 
 	private static final String NONE = "none";
 
@@ -58,7 +58,7 @@ record Value(long version, String text) {
 
 	private Value append(String more) {
 		String longer = this.text + "+" + more;
-		return new Value(this.version + 1, longer.substring(Math.max(0, longer.length() - KEPT_CHARACTERS)));
+		return new Value(this.version + 1, longer.substring(Math.max(0, longer.length() - MAX_CHARACTERS)));
 	}
 
 	private static Value replacing(@Nullable Value before, String text) {

@@ -26,16 +26,16 @@ class ViewChangeStoryTests {
 	 * status in view 2, whose log does not contain x.
 	 */
 	@Test
-	void pieceOfTheLogThatAPrimaryHadBeforeItsViewIsNotOfTheView() {
-		Story.formed(5)
+	void entriesFromOldLogOfNewPrimaryAreNotAdopted() {
+		Story.bootstrapped(5)
 			.drop(0, 4, Prepare.class, NewState.class)
 			.writeAt(0)
-			.answered()
+			.succeeds()
 			.drop(0, 1, Prepare.class, NewState.class)
 			.drop(0, 3, Prepare.class, NewState.class)
 			.writeAt(0)
 			.later(0.1)
-			.look(2, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+			.inspect(2, (report) -> assertThat(report.opNumber()).isEqualTo(3))
 			.drop(-1, 2, StartViewChange.class, StartView.class)
 			.crash(0)
 			.drop(-1, 4, NewState.class)
@@ -47,7 +47,7 @@ class ViewChangeStoryTests {
 			.restart(0)
 			.eventually("all but member 2 are in view 1",
 					(cluster) -> cluster.count((replica) -> replica.isNormal() && replica.report().view() == 1) == 4)
-			.look(2, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+			.inspect(2, (report) -> assertThat(report.opNumber()).isEqualTo(3))
 			.crash(1)
 			.pass()
 			.hold(-1, 2, DoViewChange.class)
@@ -62,11 +62,11 @@ class ViewChangeStoryTests {
 			.eventually("members 2 and 4 are in view 2",
 					(cluster) -> isPrimary(cluster, 2) && cluster.replica(4).isNormal()
 							&& cluster.replica(4).report().view() == 2)
-			.look(4, (report) -> assertThat(report.opNumber()).isEqualTo(2))
+			.inspect(4, (report) -> assertThat(report.opNumber()).isEqualTo(2))
 			.release(NewState.class)
 			.later(0.1)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(1)
 			.converges();
 	}

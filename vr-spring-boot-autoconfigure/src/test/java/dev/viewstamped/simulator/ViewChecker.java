@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.message.DoViewChange;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -42,7 +42,7 @@ final class ViewChecker {
 	/** The view in which each incarnation first reached normal status. */
 	private final Map<Process, View> firstViews = new HashMap<>();
 
-	private final Map<Promised, Set<Process>> promises = new HashMap<>();
+	private final Map<Receiver, Set<Process>> doViewChangeSenders = new HashMap<>();
 
 	/**
 	 * Create a checker.
@@ -66,14 +66,14 @@ final class ViewChecker {
 
 	/**
 	 * Record that a message was delivered to a process.
-	 * @param life the process
+	 * @param incarnation the process
 	 * @param message the message
 	 */
-	void delivered(Life life, PeerMessage message) {
-		if (message instanceof DoViewChange promise) {
-			Header header = promise.header();
-			this.promises
-				.computeIfAbsent(new Promised(life.memberId(), life.number(), View.of(header)),
+	void delivered(Incarnation incarnation, PeerMessage message) {
+		if (message instanceof DoViewChange doViewChange) {
+			Header header = doViewChange.header();
+			this.doViewChangeSenders
+				.computeIfAbsent(new Receiver(incarnation.memberId(), incarnation.number(), View.of(header)),
 						(key) -> new HashSet<>())
 				.add(new Process(header.groupId(), header.from(), header.incarnation()));
 		}
@@ -81,21 +81,21 @@ final class ViewChecker {
 
 	/**
 	 * Check a replica after a step.
-	 * @param life the process, which still has the report of the previous step
+	 * @param incarnation the process, which still has the report of the previous step
 	 * @param report the new report
 	 * @param others all processes
 	 */
-	void observe(Life life, ReplicaReport report, Collection<Life> others) {
+	void observe(Incarnation incarnation, ReplicaReport report, Collection<Incarnation> others) {
 		if (report.status() != Status.NORMAL) {
 			check(report.role() == Role.NONE, "S3-ROLE", "member %d is %s in status %s", report.memberId(),
 					report.role(), report.status());
 			return;
 		}
-		checkGroup(life, report, others);
-		checkRole(life, report);
-		if (life.last() == null || life.last().status() != Status.NORMAL) {
-			checkEntered(life, report);
-			checkLeases(life, report, others);
+		checkGroup(incarnation, report, others);
+		checkRole(incarnation, report);
+		if (incarnation.last() == null || incarnation.last().status() != Status.NORMAL) {
+			checkEntered(incarnation, report);
+			checkLeases(incarnation, report, others);
 		}
 	}
 
@@ -103,69 +103,70 @@ final class ViewChecker {
 	 * Check that no primary of an earlier view still holds a lease when a new primary
 	 * takes over.
 	 */
-	private static void checkLeases(Life life, ReplicaReport report, Collection<Life> others) {
-		for (Life other : others) {
-			Inside inside = other.inside();
-			ReplicaReport its = other.last();
-			check(report.role() != Role.PRIMARY || other == life || inside == null || its == null || !inside.hasLease()
-					|| !View.of(its).isBefore(View.of(report)), "S13-ONE-LEASE",
+	private static void checkLeases(Incarnation incarnation, ReplicaReport report, Collection<Incarnation> others) {
+		for (Incarnation other : others) {
+			ReplicaInternals inside = other.inside();
+			ReplicaReport otherReport = other.last();
+			check(report.role() != Role.PRIMARY || other == incarnation || inside == null || otherReport == null
+					|| !inside.hasLease() || !View.of(otherReport).isBefore(View.of(report)), "S13-ONE-LEASE",
 					"member %d becomes primary in %s while member %d has a lease on %s", report.memberId(),
-					View.of(report), other.memberId(), (its != null) ? View.of(its) : null);
+					View.of(report), other.memberId(), (otherReport != null) ? View.of(otherReport) : null);
 		}
 	}
 
-	private static void checkGroup(Life life, ReplicaReport report, Collection<Life> others) {
+	private static void checkGroup(Incarnation incarnation, ReplicaReport report, Collection<Incarnation> others) {
 		int id = report.memberId();
 		UUID groupId = report.groupId();
 		check(!groupId.equals(Header.NO_GROUP), "S12-GROUP", "member %d is normal without a group", id);
-		ReplicaReport last = life.last();
-		check(!Life.hasState(last) || last == null || last.groupId().equals(groupId), "S12-GROUP",
+		ReplicaReport last = incarnation.last();
+		check(!Incarnation.hasState(last) || last == null || last.groupId().equals(groupId), "S12-GROUP",
 				"member %d went from group %s to %s", id, (last != null) ? last.groupId() : null, groupId);
-		for (Life other : others) {
-			ReplicaReport its = other.last();
-			check(its == null || its.status() != Status.NORMAL || its.memberId() == id || its.groupId().equals(groupId),
-					"S12-ONE-GROUP", "member %d is normal in a different group than member %d", id, other.memberId());
+		for (Incarnation other : others) {
+			ReplicaReport otherReport = other.last();
+			check(otherReport == null || otherReport.status() != Status.NORMAL || otherReport.memberId() == id
+					|| otherReport.groupId().equals(groupId), "S12-ONE-GROUP",
+					"member %d is normal in a different group than member %d", id, other.memberId());
 		}
 	}
 
-	private void checkRole(Life life, ReplicaReport report) {
+	private void checkRole(Incarnation incarnation, ReplicaReport report) {
 		int id = report.memberId();
 		boolean primary = report.configuration().primary(report.view()) == id;
 		check(report.role() == (primary ? Role.PRIMARY : Role.BACKUP), "S3-PRIMARY-OF-VIEW",
 				"member %d is %s of view %d", id, report.role(), report.view());
 		View view = View.of(report);
-		if (primary && this.disks.tellsOf(id, view)) {
-			Process me = new Process(report.groupId(), id, life.number());
+		if (primary && this.disks.mayHaveAnnounced(id, view)) {
+			Process me = new Process(report.groupId(), id, incarnation.number());
 			Process other = this.primaries.putIfAbsent(view, me);
 			check(other == null || other.equals(me), "S3-ONE-PRIMARY", "%s and %s are primaries of %s", other, me,
 					view);
 		}
 	}
 
-	private void checkEntered(Life life, ReplicaReport report) {
+	private void checkEntered(Incarnation incarnation, ReplicaReport report) {
 		int id = report.memberId();
 		MemberKey member = new MemberKey(report.groupId(), id);
 		View view = View.of(report);
 		View acknowledged = this.acknowledgedViews.get(member);
 		check(acknowledged == null || !view.isBefore(acknowledged), "S15-RECOVERED-VIEW",
 				"member %d is normal in %s and acknowledged in %s", id, view, acknowledged);
-		Inside inside = life.inside();
+		ReplicaInternals inside = incarnation.inside();
 		if (inside == null) {
 			return;
 		}
 		this.firstViews.putIfAbsent(new Process(report.groupId(), id, inside.incarnation()), view);
-		if (this.entered.add(new Process(report.groupId(), id, life.number()))) {
+		if (this.entered.add(new Process(report.groupId(), id, incarnation.number()))) {
 			Long before = this.incarnations.put(member, inside.incarnation());
 			DiskModel disk = this.disks.disk(id);
-			boolean goesOn = disk != null && disk.isResumed();
-			check(before == null || before < inside.incarnation() || (goesOn && before == inside.incarnation()),
+			boolean resumed = disk != null && disk.isResumed();
+			check(before == null || before < inside.incarnation() || (resumed && before == inside.incarnation()),
 					"S4-MONOTONE-INCARNATION", "member %d has incarnation %d after %d", id, inside.incarnation(),
 					before);
 		}
 		// The first view of an epoch needs no DoViewChange messages
-		if (report.role() == Role.PRIMARY && report.view() > 0 && life.last() != null
-				&& life.last().status() == Status.VIEW_CHANGE) {
-			checkPromises(life, report);
+		if (report.role() == Role.PRIMARY && report.view() > 0 && incarnation.last() != null
+				&& incarnation.last().status() == Status.VIEW_CHANGE) {
+			checkDoViewChangeQuorum(incarnation, report);
 		}
 	}
 
@@ -174,12 +175,12 @@ final class ViewChecker {
 	 * messages. A message is forgotten if a later incarnation of its sender recovered in
 	 * an earlier view.
 	 */
-	private void checkPromises(Life life, ReplicaReport report) {
+	private void checkDoViewChangeQuorum(Incarnation incarnation, ReplicaReport report) {
 		View view = View.of(report);
 		Set<Integer> members = new HashSet<>();
 		members.add(report.memberId());
-		for (Process sender : this.promises.getOrDefault(new Promised(life.memberId(), life.number(), view),
-				Set.of())) {
+		for (Process sender : this.doViewChangeSenders
+			.getOrDefault(new Receiver(incarnation.memberId(), incarnation.number(), view), Set.of())) {
 			boolean forgotten = this.firstViews.entrySet()
 				.stream()
 				.anyMatch((later) -> later.getKey().memberId() == sender.memberId()
@@ -203,7 +204,7 @@ final class ViewChecker {
 
 	}
 
-	private record Promised(int memberId, int life, View view) {
+	private record Receiver(int memberId, int incarnation, View view) {
 
 	}
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.replica.Inside;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
@@ -110,26 +110,27 @@ final class ViewLog {
 		 * @param inside the internal state of the replica
 		 * @return the view
 		 */
-		static View ofLog(Inside inside) {
+		static View ofLog(ReplicaInternals inside) {
 			return new View(inside.groupId(), inside.epoch(), inside.lastNormalView());
 		}
 
 		/**
 		 * Return the view whose log a disk holds.
-		 * @param promises the persistent state on the disk
+		 * @param persistentState the persistent state on the disk
 		 * @return the view
 		 */
-		static View ofLog(PersistentState promises) {
-			return new View(promises.groupId(), promises.configuration().epoch(), promises.lastNormalView());
+		static View ofLog(PersistentState persistentState) {
+			return new View(persistentState.groupId(), persistentState.configuration().epoch(),
+					persistentState.lastNormalView());
 		}
 
 		/**
 		 * Return the current view recorded on a disk.
-		 * @param promises the persistent state on the disk
+		 * @param persistentState the persistent state on the disk
 		 * @return the view
 		 */
-		static View of(PersistentState promises) {
-			return new View(promises.groupId(), promises.configuration().epoch(), promises.view());
+		static View of(PersistentState persistentState) {
+			return new View(persistentState.groupId(), persistentState.configuration().epoch(), persistentState.view());
 		}
 
 		/**

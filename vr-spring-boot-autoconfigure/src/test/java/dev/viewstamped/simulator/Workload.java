@@ -91,7 +91,7 @@ final class Workload implements ProcessListener {
 	/**
 	 * Resume issuing calls.
 	 */
-	void goOn() {
+	void resume() {
 		this.requestProbability = BUSY_PROBABILITY;
 	}
 

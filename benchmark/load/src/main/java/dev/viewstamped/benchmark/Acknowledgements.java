@@ -84,7 +84,7 @@ final class Acknowledgements {
 	 * Finish the measurement. The time since the last acknowledgement also counts as a
 	 * gap.
 	 */
-	void end() {
+	void finish() {
 		long now = System.nanoTime();
 		longGap(this.lastNanos.get(), now);
 		this.elapsedNanos = now - this.startNanos;

@@ -71,7 +71,7 @@ final class Lane {
 				return;
 			}
 		}
-		this.load.ended();
+		this.load.onLaneStopped();
 	}
 
 	private void resume(Long version, Throwable failure) {

@@ -70,7 +70,7 @@ final class Load {
 			acknowledgements.tick();
 		}
 		this.measured = null;
-		acknowledgements.end();
+		acknowledgements.finish();
 		replicaCpu = CpuTime.seconds(this.spec.pids()) - replicaCpu;
 		loadCpu = CpuTime.ownSeconds() - loadCpu;
 		this.stopping = true;
@@ -136,7 +136,7 @@ final class Load {
 		this.firstFailure.compareAndSet(null, failure);
 	}
 
-	void ended() {
+	void onLaneStopped() {
 		this.running.countDown();
 	}
 

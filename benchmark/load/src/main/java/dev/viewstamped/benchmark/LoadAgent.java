@@ -55,10 +55,10 @@ public final class LoadAgent {
 	 */
 	public void run() throws IOException {
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		say("ready");
+		emit("ready");
 		for (String line = in.readLine(); line != null; line = in.readLine()) {
 			if (line.equals("role")) {
-				say("role " + this.role.get());
+				emit("role " + this.role.get());
 			}
 			else {
 				load(LoadSpec.parse(line));
@@ -69,16 +69,16 @@ public final class LoadAgent {
 
 	private void load(LoadSpec spec) {
 		try (Kv kv = this.kvs.create(spec.kv(), spec.lanes())) {
-			LoadResult result = new Load(kv, spec).run(() -> say("measuring"));
-			say("result " + result.format());
+			LoadResult result = new Load(kv, spec).run(() -> emit("measuring"));
+			emit("result " + result.format());
 		}
 		catch (Exception ex) {
 			ex.printStackTrace();
-			say("failed " + ex);
+			emit("failed " + ex);
 		}
 	}
 
-	private void say(String line) {
+	private void emit(String line) {
 		synchronized (this.out) {
 			this.out.println(PREFIX + line);
 			this.out.flush();

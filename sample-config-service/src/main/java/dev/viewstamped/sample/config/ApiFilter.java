@@ -28,7 +28,7 @@ class ApiFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		this.headers.begin(request, response);
+		this.headers.writeInitial(request, response);
 		String path = request.getRequestURI();
 		if (path.indexOf(';') != -1) {
 			refuse("A ';' must be encoded as %3B in a key and is not allowed in a name", request, response);

@@ -35,7 +35,7 @@ class ConfigServerController {
 	 * Prevents {@code /main/orders-dev.yml} from being parsed as an application and a
 	 * profile.
 	 */
-	private static final String NO_FILE = "(?!.*\\.(?:" + EXTENSION + ")$).*";
+	private static final String NOT_A_FILE = "(?!.*\\.(?:" + EXTENSION + ")$).*";
 
 	private final HttpOperations operations;
 
@@ -43,25 +43,26 @@ class ConfigServerController {
 		this.operations = operations;
 	}
 
-	@GetMapping(path = { "/{applications}/{profiles:" + NO_FILE + "}", "/{applications}/{profiles}/{label}" },
+	@GetMapping(path = { "/{applications}/{profiles:" + NOT_A_FILE + "}", "/{applications}/{profiles}/{label}" },
 			produces = { MediaType.APPLICATION_JSON_VALUE, V2_JSON })
 	CloudEnvironment environment(@PathVariable String applications, @PathVariable String profiles,
 			@PathVariable(required = false) @Nullable String label, HttpServletRequest request,
 			HttpServletResponse response) {
-		String names = withSlashes(applications);
+		String names = decodeSlashes(applications);
 		List<String> profileNames = List.of(profiles.split(",", -1));
 		profileNames.forEach((profile) -> Names.require("profile", profile));
 		FindSources query = FindSources.of(List.of(names.split(",")), profileNames);
-		return CloudEnvironment.of(names, profileNames, (label != null) ? withSlashes(label) : null,
-				this.operations.queryAnyCopy(query, request, response));
+		return CloudEnvironment.of(names, profileNames, (label != null) ? decodeSlashes(label) : null,
+				this.operations.queryWithStaleFallback(query, request, response));
 	}
 
 	@GetMapping({ "/" + FILE, "/{label}/" + FILE })
 	ResponseEntity<byte[]> file(@PathVariable String file, @PathVariable String extension,
 			@RequestParam(defaultValue = "true") boolean resolvePlaceholders, HttpServletRequest request,
 			HttpServletResponse response) {
-		FindEntries named = named(file, request, response);
-		CloudEnvironment environment = environment(named.application(), named.profile(), null, request, response);
+		FindEntries parseFileName = parseFileName(file, request, response);
+		CloudEnvironment environment = environment(parseFileName.application(), parseFileName.profile(), null, request,
+				response);
 		SortedMap<String, String> properties = EffectiveProperties.merge(environment.propertySources());
 		PropertyFormat format = PropertyFormat.ofExtension(extension);
 		String content = format
@@ -74,7 +75,7 @@ class ConfigServerController {
 	 * hyphen, unless only a different split has entries, such as the profile
 	 * {@code eu-west} in {@code orders-eu-west}.
 	 */
-	private FindEntries named(String file, HttpServletRequest request, HttpServletResponse response) {
+	private FindEntries parseFileName(String file, HttpServletRequest request, HttpServletResponse response) {
 		List<FindEntries> candidates = new ArrayList<>();
 		for (int hyphen = file.lastIndexOf('-'); hyphen > 0; hyphen = file.lastIndexOf('-', hyphen - 1)) {
 			candidates.add(new FindEntries(file.substring(0, hyphen), file.substring(hyphen + 1)));
@@ -82,7 +83,7 @@ class ConfigServerController {
 		if (candidates.size() == 1 || !Names.isName(file)) {
 			return candidates.get(0);
 		}
-		return this.operations.queryAnyCopy(new FindSources(candidates), request, response)
+		return this.operations.queryWithStaleFallback(new FindSources(candidates), request, response)
 			.listings()
 			.stream()
 			.filter((listing) -> !listing.entries().isEmpty())
@@ -94,8 +95,8 @@ class ConfigServerController {
 	/**
 	 * Decode Spring Cloud Config's escape sequence for a slash in a path segment.
 	 */
-	private static String withSlashes(String text) {
-		return text.replace("(_)", "/");
+	private static String decodeSlashes(String segment) {
+		return segment.replace("(_)", "/");
 	}
 
 }

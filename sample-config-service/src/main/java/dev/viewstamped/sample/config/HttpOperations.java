@@ -41,13 +41,13 @@ class HttpOperations {
 
 	<R> R execute(Command<R> command, HttpServletResponse response) {
 		CommandResult<R> result = this.operations.executeForResult(command);
-		this.headers.executed(result, response);
+		this.headers.writeCommandResult(result, response);
 		return result.value();
 	}
 
 	<R> R query(Query<R> query, ReadOptions options, HttpServletRequest request, HttpServletResponse response) {
 		QueryResult<R> result = queryForResult(query, options, response);
-		this.headers.answered(result, request, response);
+		this.headers.writeQueryResult(result, request, response);
 		return result.value();
 	}
 
@@ -55,7 +55,7 @@ class HttpOperations {
 	 * Run a linearizable query, or fall back to a stale read if there is no quorum. For
 	 * these callers, a result that lacks the latest writes is better than no result.
 	 */
-	<R> R queryAnyCopy(Query<R> query, HttpServletRequest request, HttpServletResponse response) {
+	<R> R queryWithStaleFallback(Query<R> query, HttpServletRequest request, HttpServletResponse response) {
 		if (hasQuorum()) {
 			try {
 				return query(query, ReadOptions.linearizable(), request, response);
@@ -64,9 +64,9 @@ class HttpOperations {
 				logger.debug("Falling back to a stale read because the group did not respond", ex);
 			}
 		}
-		R answer = query(query, ReadOptions.stale(), request, response);
+		R result = query(query, ReadOptions.stale(), request, response);
 		response.setHeader(VrHeaders.CONSISTENCY, "stale");
-		return answer;
+		return result;
 	}
 
 	private boolean hasQuorum() {
@@ -82,7 +82,7 @@ class HttpOperations {
 			if (options.consistency() != Consistency.CAUSAL) {
 				throw ex;
 			}
-			this.headers.refuseToken(response);
+			this.headers.discardToken(response);
 			throw ApiException.badRequest("The header %s is not a token from an earlier response: %s"
 				.formatted(VrHeaders.TOKEN, ex.getMessage()), ex);
 		}

@@ -32,10 +32,10 @@ final class Names {
 		return NAME.matcher(name).matches();
 	}
 
-	static void require(String what, String name) {
+	static void require(String kind, String name) {
 		if (!isName(name)) {
 			throw ApiException.badRequest(
-					"The %s '%s' is not a valid name. Use 1 to 250 letters, digits, ".formatted(what, abbreviate(name))
+					"The %s '%s' is not a valid name. Use 1 to 250 letters, digits, ".formatted(kind, abbreviate(name))
 							+ "'.', '_', '-', '+' or '@'. Spaces are allowed except at the start and end");
 		}
 	}

@@ -21,10 +21,10 @@ public record Precondition(@Nullable Revisions match, @Nullable Revisions noneMa
 	static final Precondition NONE = new Precondition(null, null);
 
 	boolean holdsFor(@Nullable ConfigEntry current) {
-		if (this.match != null && !this.match.contain(current)) {
+		if (this.match != null && !this.match.matches(current)) {
 			return false;
 		}
-		return this.noneMatch == null || !this.noneMatch.contain(current);
+		return this.noneMatch == null || !this.noneMatch.matches(current);
 	}
 
 	/**
@@ -35,7 +35,7 @@ public record Precondition(@Nullable Revisions match, @Nullable Revisions noneMa
 	 */
 	public record Revisions(boolean any, List<Long> values) {
 
-		private boolean contain(@Nullable ConfigEntry entry) {
+		private boolean matches(@Nullable ConfigEntry entry) {
 			return entry != null && (this.any || this.values.contains(entry.revision()));
 		}
 

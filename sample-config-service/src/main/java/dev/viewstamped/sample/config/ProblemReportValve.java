@@ -40,7 +40,7 @@ class ProblemReportValve extends ErrorReportValve {
 		if (status == null || !status.isError() || response.getContentWritten() > 0 || !response.setErrorReported()) {
 			return;
 		}
-		this.headers.ifAvailable((available) -> available.begin(request, response));
+		this.headers.ifAvailable((available) -> available.writeInitial(request, response));
 		response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
 		response.setCharacterEncoding("UTF-8");
 		try {

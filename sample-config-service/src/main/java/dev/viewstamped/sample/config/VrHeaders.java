@@ -46,7 +46,7 @@ class VrHeaders {
 	 * Write the initial headers: the replica, and the token for the state that the caller
 	 * is known to have seen. Handling the request may replace the token.
 	 */
-	void begin(HttpServletRequest request, HttpServletResponse response) {
+	void writeInitial(HttpServletRequest request, HttpServletResponse response) {
 		describeReplica(response);
 		String token = request.getHeader(TOKEN);
 		boolean echoed = token != null && ECHOED.matcher(token).matches();
@@ -56,11 +56,11 @@ class VrHeaders {
 	/**
 	 * Replace the caller's token in the response, because it is invalid.
 	 */
-	void refuseToken(HttpServletResponse response) {
+	void discardToken(HttpServletResponse response) {
 		response.setHeader(TOKEN, latestToken());
 	}
 
-	void executed(CommandResult<?> result, HttpServletResponse response) {
+	void writeCommandResult(CommandResult<?> result, HttpServletResponse response) {
 		seen(result.token(), result.token(), response);
 		response.setHeader(OP, Long.toString(result.viewstamp().opNumber()));
 	}
@@ -69,14 +69,14 @@ class VrHeaders {
 	 * Write the token for the latest state that the caller has seen. A stale read may
 	 * return an older state than the caller saw before.
 	 */
-	void answered(QueryResult<?> result, HttpServletRequest request, HttpServletResponse response) {
+	void writeQueryResult(QueryResult<?> result, HttpServletRequest request, HttpServletResponse response) {
 		seen(result.token(), later(request.getHeader(TOKEN), result.token()), response);
 	}
 
-	private void seen(String here, String byCaller, HttpServletResponse response) {
-		this.latestToken = here;
+	private void seen(String localToken, String callerToken, HttpServletResponse response) {
+		this.latestToken = localToken;
 		describeReplica(response);
-		response.setHeader(TOKEN, byCaller);
+		response.setHeader(TOKEN, callerToken);
 	}
 
 	private static String later(@Nullable String before, String now) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.ArgumentCaptor;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.web.util.UriUtils;
@@ -53,7 +53,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void putWhenKeyIsNewCreates() {
+	void putWhenKeyIsNewCreatesEntry() {
 		HttpResponse<String> response = this.http.putBody(this.pair + "/db.url",
 				"{\"value\":\"jdbc:a\",\"comment\":\"first\"}");
 		assertThat(response.statusCode()).isEqualTo(201);
@@ -75,7 +75,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void putWhenKeyExistsChanges() {
+	void putWhenKeyExistsUpdatesEntry() {
 		this.http.put(this.pair + "/a", "1");
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "2");
 		assertThat(response.statusCode()).isEqualTo(200);
@@ -88,7 +88,7 @@ class ConfigControllerTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "hosts[0]", "routes[0].predicates[1]", "paths[/api/**]", "paths[//]", "a b", " a ", "a,b",
 			"a;b", "a:b", "a+b", "100%", "%2F", "\\d+", "été", "\uD83D\uDE00", "a?b#c", "a=\"b\"", "..", "a\tb" })
-	void putWhenKeyIsOneOfSpringIsFoundUnderIt(String key) {
+	void putAcceptsAnySpringPropertyKey(String key) {
 		String path = this.pair + "/" + UriUtils.encode(key, StandardCharsets.UTF_8);
 		assertThat(this.http.put(path, "1").statusCode()).isEqualTo(201);
 		assertThat(Http.json(this.http.get(path)).get("key").stringValue()).isEqualTo(key);
@@ -98,7 +98,7 @@ class ConfigControllerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "eu-west", "a+b", "a@b", "a.b_c", "billing service", "été", "٣" })
-	void putWhenNameIsOneOfSpringIsFoundUnderIt(String name) {
+	void putAcceptsAnySpringApplicationOrProfileName(String name) {
 		String encoded = UriUtils.encode(name, StandardCharsets.UTF_8);
 		String path = "/api/v1/configs/" + encoded + "/" + encoded;
 		assertThat(this.http.put(path + "/a", "1").statusCode()).isEqualTo(201);
@@ -109,7 +109,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void putWhenIfMatchHoldsChanges() {
+	void putWhenIfMatchSucceedsUpdatesEntry() {
 		String tag = Http.requiredHeader(this.http.put(this.pair + "/a", "1"), "ETag");
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "2", "If-Match", "\"r0\", " + tag);
 		assertThat(response.statusCode()).isEqualTo(200);
@@ -118,7 +118,7 @@ class ConfigControllerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "\"r999999\"", "r1", "\"57\"", "W/\"r1\"", "\"r99999999999999999999\"", "" })
-	void putWhenIfMatchDoesNotHoldAnswersCurrentTag(String ifMatch) {
+	void putWhenIfMatchFailsReturnsCurrentETag(String ifMatch) {
 		HttpResponse<String> first = this.http.put(this.pair + "/a", "1");
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "2", "If-Match", ifMatch);
 		assertThat(response.statusCode()).isEqualTo(412);
@@ -129,14 +129,14 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void putWhenWeakTagOfCurrentRevisionDoesNotHold() {
+	void putWithWeakETagOfCurrentRevisionFails() {
 		HttpResponse<String> first = this.http.put(this.pair + "/a", "1");
 		assertThat(this.http.put(this.pair + "/a", "2", "If-Match", "W/" + Http.header(first, "ETag")).statusCode())
 			.isEqualTo(412);
 	}
 
 	@Test
-	void putWhenIfMatchAndNoEntryAnswersNoTag() {
+	void putWithIfMatchOnMissingEntryReturnsNoETag() {
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "2", "If-Match", "*");
 		assertThat(response.statusCode()).isEqualTo(412);
 		assertThat(Http.header(response, "ETag")).isNull();
@@ -153,7 +153,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void getWhenKeyExistsAnswersEntryAndTag() {
+	void getWhenKeyExistsReturnsEntryAndETag() {
 		HttpResponse<String> written = this.http.put(this.pair + "/a", "1");
 		HttpResponse<String> response = this.http.get(this.pair + "/a");
 		assertThat(response.statusCode()).isEqualTo(200);
@@ -164,7 +164,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void getWhenTagIsThatOfTheCallerAnswersNotModified() {
+	void getWhenETagMatchesReturnsNotModified() {
 		String tag = Http.requiredHeader(this.http.put(this.pair + "/a", "1"), "ETag");
 		HttpResponse<String> response = this.http.get(this.pair + "/a", "If-None-Match", tag);
 		assertThat(response.statusCode()).isEqualTo(304);
@@ -172,14 +172,14 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void getWhenKeyIsUnknownAnswersNotFound() {
+	void getWhenKeyIsUnknownReturnsNotFound() {
 		HttpResponse<String> response = this.http.get(this.pair + "/a");
 		assertThat(response.statusCode()).isEqualTo(404);
 		assertStandardHeaders(response);
 	}
 
 	@Test
-	void getReadsWithTheConsistencyAskedFor() {
+	void getUsesRequestedConsistency() {
 		String token = Http.requiredHeader(this.http.put(this.pair + "/a", "1"), "VR-Token");
 		this.http.get(this.pair + "/a");
 		this.http.get(this.pair + "/a?consistency=linearizable");
@@ -194,7 +194,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void deleteWhenKeyExistsRemovesAndVersionsStartAgain() {
+	void deleteWhenKeyExistsRemovesEntryAndResetsVersion() {
 		this.http.put(this.pair + "/a", "1");
 		this.http.put(this.pair + "/a", "2");
 		HttpResponse<String> response = this.http.delete(this.pair + "/a");
@@ -209,13 +209,13 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void deleteWhenKeyIsUnknownAnswersNotFound() {
+	void deleteWhenKeyIsUnknownReturnsNotFound() {
 		assertThat(this.http.delete(this.pair + "/a").statusCode()).isEqualTo(404);
 		assertThat(this.http.delete(this.pair + "/a", "If-Match", "\"r1\"").statusCode()).isEqualTo(404);
 	}
 
 	@Test
-	void deleteWhenIfMatchDoesNotHoldAnswersCurrentTag() {
+	void deleteWhenIfMatchFailsReturnsCurrentETag() {
 		String tag = Http.requiredHeader(this.http.put(this.pair + "/a", "1"), "ETag");
 		HttpResponse<String> response = this.http.delete(this.pair + "/a", "If-Match", "\"r999999\"");
 		assertThat(response.statusCode()).isEqualTo(412);
@@ -224,7 +224,7 @@ class ConfigControllerTests {
 	}
 
 	@Test
-	void listAnswersEntriesInOrderOfKeysAndLatestRevision() {
+	void listReturnsEntriesInKeyOrderWithLatestRevision() {
 		this.http.put(this.pair + "/b", "2");
 		this.http.put(this.pair + "/a", "1");
 		this.http.put(this.pair + ".x/c", "other profile");

@@ -49,7 +49,7 @@ final class ConfigLoad {
 
 	private final VrOperations vr;
 
-	private final Semaphore room;
+	private final Semaphore permits;
 
 	private final int callers;
 
@@ -68,7 +68,7 @@ final class ConfigLoad {
 	private ConfigLoad(VrOperations vr, Environment environment) {
 		this.vr = vr;
 		this.callers = environment.getProperty("load.callers", Integer.class, 256);
-		this.room = new Semaphore(this.callers);
+		this.permits = new Semaphore(this.callers);
 		this.valueBytes = environment.getProperty("load.value-bytes", Integer.class, 128);
 		long rate = environment.getProperty("load.rate", Long.class, 0L);
 		this.intervalNanos = (rate > 0) ? TimeUnit.SECONDS.toNanos(1) / rate : 0;
@@ -106,7 +106,7 @@ final class ConfigLoad {
 		for (int i = 0; i < entries; i++) {
 			put(i, progress);
 		}
-		end(progress);
+		finish(progress);
 	}
 
 	private void overwrite(int entries, int step, long seconds, long overwrites) throws InterruptedException {
@@ -117,21 +117,21 @@ final class ConfigLoad {
 		while (left-- > 0 && System.nanoTime() < endNanos) {
 			put(random.nextInt(entries) * step, progress);
 		}
-		end(progress);
+		finish(progress);
 	}
 
 	private void put(int index, Progress progress) throws InterruptedException {
 		progress.pace();
-		this.room.acquire();
+		this.permits.acquire();
 		String value = String.format(Locale.ROOT, "%0" + this.valueBytes + "d", this.done.sum());
 		PutEntry command = new PutEntry("load", "p", String.format(Locale.ROOT, "k%08d", index), value, null,
 				Precondition.NONE);
 		long startNanos = System.nanoTime();
-		this.vr.submit(command).whenComplete((result, ex) -> ended(startNanos, result, ex));
+		this.vr.submit(command).whenComplete((result, ex) -> onComplete(startNanos, result, ex));
 		progress.report();
 	}
 
-	private void ended(long startNanos, @Nullable CommandResult<PutResult> result, @Nullable Throwable ex) {
+	private void onComplete(long startNanos, @Nullable CommandResult<PutResult> result, @Nullable Throwable ex) {
 		long nanos = System.nanoTime() - startNanos;
 		this.longestNanos.accumulateAndGet(nanos, Math::max);
 		this.longestTotalNanos.accumulateAndGet(nanos, Math::max);
@@ -141,13 +141,13 @@ final class ConfigLoad {
 		else {
 			this.failed.increment();
 		}
-		this.room.release();
+		this.permits.release();
 	}
 
-	private void end(Progress progress) throws InterruptedException {
-		this.room.acquire(this.callers);
-		this.room.release(this.callers);
-		progress.end();
+	private void finish(Progress progress) throws InterruptedException {
+		this.permits.acquire(this.callers);
+		this.permits.release(this.callers);
+		progress.finish();
 	}
 
 	/**
@@ -164,7 +164,7 @@ final class ConfigLoad {
 	 */
 	private final class Progress {
 
-		private final String what;
+		private final String label;
 
 		private final long startNanos = System.nanoTime();
 
@@ -178,8 +178,8 @@ final class ConfigLoad {
 
 		private long nextNanos = this.startNanos;
 
-		private Progress(String what) {
-			this.what = what;
+		private Progress(String label) {
+			this.label = label;
 			ConfigLoad.this.longestTotalNanos.set(0);
 		}
 
@@ -204,7 +204,7 @@ final class ConfigLoad {
 			}
 		}
 
-		private void end() {
+		private void finish() {
 			System.out.print("total: ");
 			print(ConfigLoad.this.done.sum() - this.doneBefore, System.nanoTime() - this.startNanos,
 					ConfigLoad.this.longestTotalNanos.get());
@@ -212,7 +212,7 @@ final class ConfigLoad {
 
 		private void print(long count, long nanos, long longest) {
 			System.out.printf(Locale.ROOT, "%.1f s: %d %s, %.0f per second, longest %.1f ms, %d failed%n",
-					(System.nanoTime() - this.startNanos) / 1e9, count, this.what, count * 1e9 / nanos, longest / 1e6,
+					(System.nanoTime() - this.startNanos) / 1e9, count, this.label, count * 1e9 / nanos, longest / 1e6,
 					ConfigLoad.this.failed.sum() - this.failedBefore);
 		}
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.web.util.UriUtils;
@@ -116,7 +116,7 @@ class ConfigServerControllerTests {
 	}
 
 	@Test
-	void environmentLeavesOutSourcesThatNeverHadAnEntry() {
+	void environmentOmitsSourcesThatNeverHadEntries() {
 		write(this.application, "dev", "a.b", "1");
 		write("application", "default", "c", "2");
 		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
@@ -143,7 +143,7 @@ class ConfigServerControllerTests {
 	}
 
 	@Test
-	void environmentWhenClientAsksForItsMediaTypeAnswersInIt() {
+	void environmentUsesRequestedMediaType() {
 		HttpResponse<String> response = this.http.get("/config-server/" + this.application + "/dev", "Accept", V2_JSON);
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(Http.header(response, "Content-Type")).isEqualTo(V2_JSON);
@@ -151,7 +151,7 @@ class ConfigServerControllerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "team(_)orders/a", "team(_)orders/a,b", "%5B/a", ",/a" })
-	void environmentOfNameThatNothingCanHaveIsThatOfAllApplications(String path) {
+	void environmentForInvalidNameHasOnlySharedSources(String path) {
 		write("team", "orders", "a/b", "not for team/orders");
 		write("application", "default", "b", "2");
 		assertThat(names(Http.json(this.http.get("/config-server/" + path)))).containsExactly("application");
@@ -159,12 +159,12 @@ class ConfigServerControllerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a,,b", ",", "%20a", "%5B", "a%2Fb", "a(_)b" })
-	void environmentWhenProfileIsBadAnswersBadRequest(String profiles) {
+	void environmentWhenProfileIsInvalidReturnsBadRequest(String profiles) {
 		assertThat(this.http.get("/config-server/app/" + profiles).statusCode()).isEqualTo(400);
 	}
 
 	@Test
-	void environmentWhenGroupDoesNotAnswerIsThatOfACopy() {
+	void environmentWhenGroupIsUnavailableFallsBackToStaleRead() {
 		write(this.application, "dev", "a", "1");
 		String path = "/config-server/" + this.application + "/dev";
 		assertThat(Http.header(this.http.get(path), "VR-Consistency")).isNull();
@@ -200,7 +200,7 @@ class ConfigServerControllerTests {
 	}
 
 	@Test
-	void fileWithoutProfileIsUnknown() {
+	void fileWithoutProfileReturnsNotFound() {
 		assertThat(this.http.get("/config-server/orders.yml").statusCode()).isEqualTo(404);
 		assertThat(this.http.get("/config-server/main/orders.yml").statusCode()).isEqualTo(404);
 	}

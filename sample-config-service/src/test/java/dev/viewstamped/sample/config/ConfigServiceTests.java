@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class ConfigServiceTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	@SuppressWarnings("NullAway.Init")
 	private static ConfigurableApplicationContext context;
@@ -40,7 +40,7 @@ class ConfigServiceTests {
 		context = new SpringApplicationBuilder(ConfigServiceApplication.class).run("--server.port=0");
 		Http first = new Http("http://localhost:" + context.getEnvironment().getRequiredProperty("local.server.port"));
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.ignoreExceptions()
 			.until(() -> Http.json(first.get("/actuator/vr")).get("configuration").size() == 3);
 		replicas = new ArrayList<>();
@@ -48,7 +48,7 @@ class ConfigServiceTests {
 			replicas.add(new Http("http://" + member.get("address").stringValue()));
 		}
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.ignoreExceptions()
 			.until(() -> replicas.stream()
 				.allMatch((replica) -> replica.get("/actuator/health/readiness").statusCode() == 200));
@@ -65,7 +65,7 @@ class ConfigServiceTests {
 	}
 
 	@Test
-	void writeAtOneReplicaIsReadAtTheOthersAtOnce() {
+	void writeIsImmediatelyVisibleOnAllReplicas() {
 		for (int i = 0; i < replicas.size(); i++) {
 			for (int round = 0; round < 20; round++) {
 				String key = this.pair + "/key-" + i + "-" + round;
@@ -81,7 +81,7 @@ class ConfigServiceTests {
 	}
 
 	@Test
-	void answersSayWhichReplicaGaveThem() {
+	void responseHeadersIdentifyReplica() {
 		List<String> members = new ArrayList<>();
 		for (Http replica : replicas) {
 			HttpResponse<String> response = replica.put(this.pair + "/a", "1");
@@ -101,7 +101,7 @@ class ConfigServiceTests {
 	}
 
 	@Test
-	void everyConsistencyAnswers() {
+	void everyConsistencyLevelIsServed() {
 		String token = Http.requiredHeader(replicas.get(0).put(this.pair + "/a", "1"), "VR-Token");
 		for (Http replica : replicas) {
 			HttpResponse<String> causal = replica.get(this.pair + "/a?consistency=causal", "VR-Token", token);
@@ -114,7 +114,7 @@ class ConfigServiceTests {
 	}
 
 	@Test
-	void entityTagsHoldAcrossReplicas() {
+	void entityTagsAreValidAcrossReplicas() {
 		HttpResponse<String> first = replicas.get(0).put(this.pair + "/a", "1", "If-None-Match", "*");
 		String tag = Http.requiredHeader(first, "ETag");
 		assertThat(replicas.get(1).put(this.pair + "/a", "x", "If-None-Match", "*").statusCode()).isEqualTo(412);

@@ -17,13 +17,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class EffectivePropertiesTests {
 
 	@Test
-	void strongestSourceWins() {
+	void highestPrecedenceSourceWins() {
 		assertThat(merge(Map.of("a", "1"), Map.of("a", "2", "b", "2"), Map.of("b", "3", "c", "3")))
 			.isEqualTo(Map.of("a", "1", "b", "2", "c", "3"));
 	}
 
 	@Test
-	void listIsTakenWholeFromOneSource() {
+	void listIsNotMergedAcrossSources() {
 		assertThat(merge(Map.of("a[0].x", "1"), Map.of("a[0].x", "2", "a[0].y", "2", "a[1].x", "2")))
 			.isEqualTo(Map.of("a[0].x", "1"));
 		assertThat(merge(Map.of("a", "1,2"), Map.of("a[0]", "2"))).isEqualTo(Map.of("a", "1,2"));
@@ -37,13 +37,13 @@ class EffectivePropertiesTests {
 	}
 
 	@Test
-	void placeholdersAreResolvedWhereTheyCanBe() {
+	void placeholdersAreResolvedWherePossible() {
 		assertThat(resolve(Map.of("host", "db", "url", "//${host}:${port:5432}/${name}", "literal", "\\${host}")))
 			.isEqualTo(Map.of("host", "db", "url", "//db:5432/${name}", "literal", "${host}"));
 	}
 
 	@Test
-	void placeholdersThatNeedEachOtherAreRefused() {
+	void circularPlaceholdersAreRejected() {
 		assertThatExceptionOfType(ApiException.class).isThrownBy(() -> resolve(Map.of("a", "${b}", "b", "${a}")))
 			.satisfies((ex) -> assertThat(ex.getStatusCode()).isEqualTo(HttpStatus.BAD_REQUEST))
 			.withMessageContaining("'a'");

@@ -25,14 +25,14 @@ class ExecutableJarVerification {
 
 	private static final Path JAR = Path.of("target/sample-config-service.jar");
 
-	private static final Duration PATIENCE = Duration.ofMinutes(5);
+	private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
 	@TempDir
 	@SuppressWarnings("NullAway.Init")
 	private Path directory;
 
 	@Test
-	void startsFromArchiveOfClasses() throws IOException, InterruptedException {
+	void startsFromCdsArchive() throws IOException, InterruptedException {
 		startsWithSharedClasses("-XX:SharedArchiveFile", System.getProperty("java.home"));
 	}
 
@@ -51,7 +51,7 @@ class ExecutableJarVerification {
 		Process process = run(commands(option), javaHome, output);
 		try {
 			Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.until(() -> !process.isAlive() || Files.readString(output).contains("status normal"));
 			assertThat(process.isAlive()).as(Files.readString(output)).isTrue();
 		}

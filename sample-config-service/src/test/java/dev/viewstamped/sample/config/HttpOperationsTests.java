@@ -33,7 +33,7 @@ class HttpOperationsTests {
 	private final MockHttpServletResponse response = new MockHttpServletResponse();
 
 	@Test
-	void queryOfAnyCopyWaitsForNobodyWithoutQuorum() {
+	void queryOfAnyReplicaIsStaleWithoutQuorum() {
 		query(2);
 		then(this.vr).should().queryForResult(any(), eq(ReadOptions.stale()));
 		then(this.vr).shouldHaveNoMoreInteractions();
@@ -41,7 +41,7 @@ class HttpOperationsTests {
 	}
 
 	@Test
-	void queryOfAnyCopyIsLinearizableWithQuorum() {
+	void queryOfAnyReplicaIsLinearizableWithQuorum() {
 		query(1);
 		then(this.vr).should().queryForResult(any(), eq(ReadOptions.linearizable()));
 		then(this.vr).shouldHaveNoMoreInteractions();
@@ -53,8 +53,8 @@ class HttpOperationsTests {
 		given(this.vr.queryForResult(eq(query), any()))
 			.willReturn(new QueryResult<>(new ConfigListing("a", "b", 0, new TreeMap<>()), 1, "token"));
 		GroupMonitor node = monitor(quorumNeeded);
-		new HttpOperations(this.vr, new VrHeaders(node), node).queryAnyCopy(query, new MockHttpServletRequest(),
-				this.response);
+		new HttpOperations(this.vr, new VrHeaders(node), node).queryWithStaleFallback(query,
+				new MockHttpServletRequest(), this.response);
 	}
 
 	private static GroupMonitor monitor(int quorumNeeded) {

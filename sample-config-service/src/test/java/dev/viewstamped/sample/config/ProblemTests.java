@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import tools.jackson.databind.JsonNode;
@@ -63,12 +63,12 @@ class ProblemTests {
 	void putWhenNameIsBadChangesNothing(String name) {
 		for (String path : new String[] { "/api/v1/configs/" + name + "/prod/a",
 				"/api/v1/configs/app/" + name + "/a" }) {
-			assertNothingIsThere(path);
+			assertPathIsRejected(path);
 		}
 	}
 
 	@Test
-	void problemOfTomcatIsTheSameInEveryLanguage() {
+	void tomcatProblemIsIndependentOfLocale() {
 		Locale before = Locale.getDefault();
 		Locale.setDefault(Locale.forLanguageTag("ar-EG"));
 		try {
@@ -82,10 +82,10 @@ class ProblemTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a;b", "a;x=1", "%FF", "a%C3" })
 	void putWhenKeyIsBadChangesNothing(String key) {
-		assertNothingIsThere(this.pair + "/" + key);
+		assertPathIsRejected(this.pair + "/" + key);
 	}
 
-	private void assertNothingIsThere(String path) {
+	private void assertPathIsRejected(String path) {
 		assertProblem(this.http.put(path, "1"), 400, path, false);
 		assertThat(this.http.get(path).statusCode()).isEqualTo(400);
 		assertThat(this.http.delete(path).statusCode()).isEqualTo(400);
@@ -93,7 +93,7 @@ class ProblemTests {
 	}
 
 	@Test
-	void putWhenTomcatRefusesThePathAnswersProblem() {
+	void putWhenTomcatRejectsPathReturnsProblem() {
 		String path = this.pair + "/a%00b";
 		HttpResponse<String> response = this.http.put(path, "1");
 		assertThat(Http.header(response, "Content-Type")).isEqualTo("application/problem+json;charset=UTF-8");
@@ -102,13 +102,14 @@ class ProblemTests {
 	}
 
 	@Test
-	void requestWhenPathIsNoUriAnswersProblem() throws IOException {
+	void requestWhenPathIsInvalidUriReturnsProblem() throws IOException {
 		try (Socket socket = new Socket("localhost", this.port)) {
 			socket.getOutputStream()
 				.write("GET /api/v1/configs/a/b/<x> HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
 					.getBytes(StandardCharsets.US_ASCII));
-			String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-			assertThat(answer).startsWith("HTTP/1.1 400").contains("application/problem+json", "\"retryable\":false");
+			String rawResponse = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+			assertThat(rawResponse).startsWith("HTTP/1.1 400")
+				.contains("application/problem+json", "\"retryable\":false");
 		}
 	}
 
@@ -133,59 +134,59 @@ class ProblemTests {
 	}
 
 	@Test
-	void putWhenCommentIsNullIsTaken() {
+	void putWhenCommentIsNullIsAccepted() {
 		assertThat(this.http.putBody(this.pair + "/a", "{\"value\":\"\",\"comment\":null}").statusCode())
 			.isEqualTo(201);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "text/plain", "application/xml", "application/x-www-form-urlencoded" })
-	void putWhenContentTypeIsOtherAnswersUnsupportedMediaType(String contentType) {
+	void putWhenContentTypeIsNotJsonReturnsUnsupportedMediaType(String contentType) {
 		assertProblem(this.http.putBody(this.pair + "/a", "{\"value\":\"1\"}", "Content-Type", contentType), 415,
 				this.pair + "/a", false);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "strong", "", "LEASE", "stale&consistency=stale", "%zz" })
-	void getWhenConsistencyIsUnknownAnswersBadRequest(String consistency) throws IOException {
+	void getWhenConsistencyIsUnknownReturnsBadRequest(String consistency) throws IOException {
 		String path = this.pair + "/a?consistency=" + consistency;
 		try (Socket socket = new Socket("localhost", this.port)) {
 			socket.getOutputStream()
 				.write("GET %s HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n".formatted(path)
 					.getBytes(StandardCharsets.US_ASCII));
-			String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-			assertThat(answer).startsWith("HTTP/1.1 400").contains("application/problem+json");
+			String rawResponse = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+			assertThat(rawResponse).startsWith("HTTP/1.1 400").contains("application/problem+json");
 		}
 	}
 
 	@Test
-	void getWhenCausalWithoutTokenAnswersBadRequest() {
+	void getWhenCausalWithoutTokenReturnsBadRequest() {
 		HttpResponse<String> response = this.http.get(this.pair + "/a?consistency=causal");
 		assertProblem(response, 400, this.pair + "/a", false);
 		assertThat(Http.json(response).get("detail").stringValue()).contains("VR-Token");
 	}
 
 	@Test
-	void getWhenTokenIsBadAnswersBadRequestAndDoesNotRepeatIt() {
+	void getWhenTokenIsInvalidReturnsBadRequestWithoutEchoingIt() {
 		HttpResponse<String> response = this.http.get(this.pair + "?consistency=causal", "VR-Token", "nonsense");
 		assertProblem(response, 400, this.pair, false);
 		assertThat(Http.header(response, "VR-Token")).isNotEqualTo("nonsense");
 	}
 
 	@Test
-	void errorRepeatsTheTokenOfTheCaller() {
+	void errorEchoesCallerToken() {
 		HttpResponse<String> response = this.http.put(this.pair + "/%FF", "1", "VR-Token", "token-5");
 		assertThat(Http.header(response, "VR-Token")).isEqualTo("token-5");
 	}
 
 	@Test
-	void getWhenKeyIsUnknownAnswersProblem() {
+	void getWhenKeyIsUnknownReturnsProblem() {
 		assertProblem(this.http.get(this.pair + "/a"), 404, this.pair + "/a", false);
 		assertProblem(this.http.delete(this.pair + "/a"), 404, this.pair + "/a", false);
 	}
 
 	@Test
-	void putWhenPreconditionFailsAnswersProblem() {
+	void putWhenPreconditionFailsReturnsProblem() {
 		assertProblem(this.http.put(this.pair + "/a", "1", "If-Match", "\"r1\""), 412, this.pair + "/a", false);
 	}
 
@@ -193,27 +194,27 @@ class ProblemTests {
 	@CsvSource({ "GET,/api/v1/nothing,404", "GET,/api,404", "GET,/nothing,404", "PUT,/api/v1/configs/a/b/c/d,404",
 			"POST,/api/v1/configs/a/b/c,405", "PATCH,/api/v1/configs/a/b/c,405", "PUT,/api/v1/configs/a/b,405",
 			"DELETE,/config-server/a/b,405" })
-	void requestWhenPathOrMethodIsUnknownAnswersProblem(String method, String path, int status) {
+	void requestWhenPathOrMethodIsUnknownReturnsProblem(String method, String path, int status) {
 		HttpResponse<String> response = this.http.send(method, path, "{}");
 		assertThat(response.statusCode()).isEqualTo(status);
 		assertProblemBody(response, status, path, false);
 	}
 
 	@Test
-	void getWhenNothingAcceptableAnswersProblem() {
+	void getWhenNoMediaTypeIsAcceptableReturnsProblem() {
 		assertProblem(this.http.get(this.pair, "Accept", "application/xml"), 406, this.pair, false);
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 8, 40 })
-	void putWhenBodyIsTooLargeAnswersContentTooLarge(int megabytes) {
+	void putWhenBodyIsTooLargeReturnsContentTooLarge(int megabytes) {
 		String value = "x".repeat(megabytes * 1024 * 1024 + 1);
 		HttpResponse<String> response = this.http.put(this.pair + "/a", value);
 		assertProblem(response, 413, this.pair + "/a", false);
 	}
 
 	@Test
-	void putWhenBodyOfUnknownLengthIsTooLargeAnswersContentTooLarge() throws IOException {
+	void putWhenChunkedBodyIsTooLargeReturnsContentTooLarge() throws IOException {
 		try (Socket socket = new Socket("localhost", this.port)) {
 			OutputStream out = socket.getOutputStream();
 			out.write(("PUT " + this.pair + "/a HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
@@ -224,14 +225,14 @@ class ProblemTests {
 				out.write(chunk);
 			}
 			out.write("0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-			String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-			assertThat(answer).startsWith("HTTP/1.1 413").contains("application/problem+json");
+			String rawResponse = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+			assertThat(rawResponse).startsWith("HTTP/1.1 413").contains("application/problem+json");
 		}
 		then(this.vr).should(never()).executeForResult(any());
 	}
 
 	@Test
-	void errorWhenBusySaysThatItDidNotHappen() {
+	void errorWhenBusyIsRetryable() {
 		willThrow(new CommandRejectedException("The group is busy", true)).given(this.vr).executeForResult(any());
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "1");
 		assertProblem(response, 429, this.pair + "/a", true);
@@ -240,7 +241,7 @@ class ProblemTests {
 
 	@ParameterizedTest
 	@CsvSource({ "UNKNOWN_COMMAND, 503, true", "STATE_FULL, 507, false", "OTHER, 500, false" })
-	void errorWhenTheGroupCannotExecuteTheCommandIsNotTheCallers(CommandRejectedException.Reason reason, int status,
+	void errorWhenGroupCannotExecuteCommandIsServerError(CommandRejectedException.Reason reason, int status,
 			boolean retryable) {
 		willThrow(new CommandRejectedException("The replica has no handler for it", reason)).given(this.vr)
 			.executeForResult(any());
@@ -250,7 +251,7 @@ class ProblemTests {
 	}
 
 	@Test
-	void errorWhenUnavailableSaysWhenToRetry() {
+	void errorWhenUnavailableHasRetryAfter() {
 		willThrow(new ReplicaUnavailableException("No primary is known")).given(this.vr).executeForResult(any());
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "1");
 		assertProblem(response, 503, this.pair + "/a", true);

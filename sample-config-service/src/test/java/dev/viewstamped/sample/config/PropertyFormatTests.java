@@ -33,7 +33,7 @@ class PropertyFormatTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void springBootReadsFromFileWhatWasWritten(PropertyFormat format) throws IOException {
+	void writtenFileIsReadBackBySpringBoot(PropertyFormat format) throws IOException {
 		SortedMap<String, String> properties = new TreeMap<>();
 		for (int i = 0; i < KEYS.size(); i++) {
 			properties.put(KEYS.get(i), VALUES.get(i % VALUES.size()));
@@ -42,7 +42,7 @@ class PropertyFormatTests {
 	}
 
 	@Test
-	void listsAreListsWhereNoElementIsMissing() {
+	void indexedKeysFormListOnlyWithoutGaps() {
 		SortedMap<String, String> properties = new TreeMap<>();
 		for (int i = 0; i < 11; i++) {
 			properties.put("a[" + i + "]", Integer.toString(i));

@@ -29,8 +29,8 @@ class VrHeadersTests {
 	private final MockHttpServletResponse response = new MockHttpServletResponse();
 
 	@Test
-	void firstAnswerHasTokenOfTheBeginning() {
-		headers(GROUP).begin(this.request, this.response);
+	void firstResponseHasInitialToken() {
+		headers(GROUP).writeInitial(this.request, this.response);
 		assertThat(this.response.getHeader("VR-Member")).isEqualTo("1");
 		assertThat(this.response.getHeader("VR-View")).isEqualTo("7");
 		assertThat(this.response.getHeader("VR-Epoch")).isEqualTo("3");
@@ -38,55 +38,56 @@ class VrHeadersTests {
 	}
 
 	@Test
-	void replicaWithoutGroupHasTokenOfNothingSeenThatGivesWayToAnyOther() {
-		headers(null).begin(this.request, this.response);
+	void replicaWithoutGroupReturnsEmptyTokenThatAnyOtherReplaces() {
+		headers(null).writeInitial(this.request, this.response);
 		String nothing = ReadToken.NOTHING_SEEN.encode();
 		assertThat(this.response.getHeader("VR-Member")).isEqualTo("1");
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(nothing);
 		this.request.addHeader("VR-Token", nothing);
-		answer(token(GROUP, 0));
+		respond(token(GROUP, 0));
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(token(GROUP, 0));
 	}
 
 	@Test
 	void applicationWithoutReplicaHasTokenButNoMember() {
 
-		new VrHeaders(monitor(null)).begin(this.request, this.response);
+		new VrHeaders(monitor(null)).writeInitial(this.request, this.response);
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(ReadToken.NOTHING_SEEN.encode());
 		assertThat(this.response.getHeaderNames()).containsExactly("VR-Token");
 	}
 
 	@Test
-	void staleReadKeepsTokenOfTheLaterStateThatTheCallerHasSeen() {
+	void staleReadPreservesNewerCallerToken() {
 		this.request.addHeader("VR-Token", token(GROUP, 9));
-		answer(token(GROUP, 5));
+		respond(token(GROUP, 5));
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(token(GROUP, 9));
-		answer(token(GROUP, 10));
+		respond(token(GROUP, 10));
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(token(GROUP, 10));
 	}
 
 	@Test
-	void tokenOfAnotherGroupAndNonsenseGiveWay() {
+	void foreignOrInvalidTokenIsReplaced() {
 		this.request.addHeader("VR-Token", token(new UUID(3, 4), 9));
-		answer(token(GROUP, 5));
+		respond(token(GROUP, 5));
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(token(GROUP, 5));
 		this.request.removeHeader("VR-Token");
 		this.request.addHeader("VR-Token", "nonsense");
-		answer(token(GROUP, 5));
+		respond(token(GROUP, 5));
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(token(GROUP, 5));
 	}
 
 	@Test
 	void writeHasItsOpNumber() {
-		headers(GROUP).executed(new CommandResult<>("a", new Viewstamp(3, 7, 12), token(GROUP, 12)), this.response);
+		headers(GROUP).writeCommandResult(new CommandResult<>("a", new Viewstamp(3, 7, 12), token(GROUP, 12)),
+				this.response);
 		assertThat(this.response.getHeader("VR-Op")).isEqualTo("12");
 		assertThat(this.response.getHeader("VR-Token")).isEqualTo(token(GROUP, 12));
 	}
 
-	private void answer(String token) {
+	private void respond(String token) {
 		VrHeaders headers = headers(GROUP);
-		headers.begin(this.request, this.response);
-		headers.answered(new QueryResult<>("a", 0, token), this.request, this.response);
+		headers.writeInitial(this.request, this.response);
+		headers.writeQueryResult(new QueryResult<>("a", 0, token), this.request, this.response);
 	}
 
 	private static VrHeaders headers(@Nullable UUID groupId) {

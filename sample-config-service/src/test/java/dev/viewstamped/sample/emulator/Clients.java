@@ -63,7 +63,7 @@ public final class Clients implements AutoCloseable {
 
 	private final long pauseMillis;
 
-	private volatile boolean ended;
+	private volatile boolean stopped;
 
 	/**
 	 * Create the clients without starting them.
@@ -101,11 +101,11 @@ public final class Clients implements AutoCloseable {
 	 */
 	void fill(int entries) throws Exception {
 		List<Future<?>> fillers = new ArrayList<>();
-		int fillersInAll = 32;
-		for (int filler = 0; filler < fillersInAll; filler++) {
+		int fillerCount = 32;
+		for (int filler = 0; filler < fillerCount; filler++) {
 			int first = filler;
 			fillers.add(this.threads.submit(() -> {
-				for (int i = first; i < entries; i += fillersInAll) {
+				for (int i = first; i < entries; i += fillerCount) {
 					put("fill-" + i, "x".repeat(100));
 				}
 				return null;
@@ -120,8 +120,8 @@ public final class Clients implements AutoCloseable {
 	 * Stop the clients and wait for their calls to finish.
 	 * @return the errors that were not retryable
 	 */
-	public List<String> end() throws Exception {
-		this.ended = true;
+	public List<String> stop() throws Exception {
+		this.stopped = true;
 		for (Future<?> client : this.running) {
 			client.get();
 		}
@@ -153,7 +153,7 @@ public final class Clients implements AutoCloseable {
 
 	private void run(String name, String pair, boolean writes) {
 		try {
-			for (long call = 0; !this.ended; call++) {
+			for (long call = 0; !this.stopped; call++) {
 				String register = pair + "-" + call / CALLS_PER_REGISTER;
 				if (writes) {
 					put(register, name + "-" + call);
@@ -171,21 +171,21 @@ public final class Clients implements AutoCloseable {
 
 	private void put(String register, String value) throws InterruptedException {
 		String body = "{\"value\":\"" + value + "\"}";
-		boolean noted = !register.startsWith("fill");
+		boolean recorded = !register.startsWith("fill");
 		while (true) {
 			long invoked = System.nanoTime();
 			HttpResponse<String> response = send(register,
 					(request) -> request.header("Content-Type", "application/json")
 						.PUT(HttpRequest.BodyPublishers.ofString(body)));
 			if (response != null && (response.statusCode() == 200 || response.statusCode() == 201)) {
-				if (noted) {
+				if (recorded) {
 					this.history.wrote(register, value, invoked, System.nanoTime());
 				}
 				this.gaps.acknowledged();
 				return;
 			}
 			if (response == null || response.statusCode() == 504) {
-				if (noted) {
+				if (recorded) {
 					// The write may still take effect, so a retry could write the value
 					// twice
 					this.history.wrote(register, value, invoked, Long.MAX_VALUE);
@@ -194,7 +194,7 @@ public final class Clients implements AutoCloseable {
 					return;
 				}
 			}
-			else if (!isToBeTriedAgain(response)) {
+			else if (!shouldRetry(response)) {
 				this.errors.add("PUT " + register + ": " + response.statusCode() + " " + response.body());
 				return;
 			}
@@ -214,12 +214,12 @@ public final class Clients implements AutoCloseable {
 		else if (response.statusCode() == 404) {
 			this.history.read(register, null, invoked, System.nanoTime());
 		}
-		else if (!isToBeTriedAgain(response)) {
+		else if (!shouldRetry(response)) {
 			this.errors.add("GET " + register + ": " + response.statusCode() + " " + response.body());
 		}
 	}
 
-	private boolean isToBeTriedAgain(HttpResponse<String> response) throws InterruptedException {
+	private boolean shouldRetry(HttpResponse<String> response) throws InterruptedException {
 		boolean again = response.statusCode() == 503 || response.statusCode() == 429;
 		if (again) {
 			this.retries.increment();
@@ -256,7 +256,7 @@ public final class Clients implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.ended = true;
+		this.stopped = true;
 		this.threads.shutdownNow();
 	}
 

@@ -50,7 +50,7 @@ final class Lan implements AutoCloseable {
 	 * Return why this machine cannot provide such a network.
 	 * @return the reason, or an empty string if it can
 	 */
-	static String obstacle() {
+	static String unsupportedReason() {
 		String probe = "vrprobe" + ProcessHandle.current().pid();
 		Shell.Outcome added = Shell.tryRun("ip netns add " + probe);
 		if (added.status() != 0) {

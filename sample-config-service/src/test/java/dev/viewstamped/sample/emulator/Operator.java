@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class Operator {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(5);
+	private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
 	private static final int MAX_TRIES = 10;
 
@@ -43,17 +43,17 @@ final class Operator {
 	long awaitAllReady(int pods) throws InterruptedException {
 		await(pods + " ready pods that are the members", () -> {
 			List<Pod> endpoints = this.pods.endpoints();
-			List<String> stories = endpoints.stream().map((pod) -> story(pod)).distinct().toList();
-			return endpoints.size() == pods && this.pods.pods().size() == pods && stories.size() == 1
-					&& Objects.equals(stories.get(0).split(" ", 2)[1], addresses(pods).toString());
+			List<String> memberships = endpoints.stream().map((pod) -> membership(pod)).distinct().toList();
+			return endpoints.size() == pods && this.pods.pods().size() == pods && memberships.size() == 1
+					&& Objects.equals(memberships.get(0).split(" ", 2)[1], addresses(pods).toString());
 		});
-		return Long.parseLong(story(this.pods.endpoints().get(0)).split(" ")[0]);
+		return Long.parseLong(membership(this.pods.endpoints().get(0)).split(" ")[0]);
 	}
 
 	/**
 	 * Return the epoch and members that a pod reports.
 	 */
-	private String story(Pod pod) {
+	private String membership(Pod pod) {
 		JsonNode epoch = get(pod, "epoch");
 		if (epoch == null) {
 			return "unknown []";
@@ -85,14 +85,14 @@ final class Operator {
 	void reconfigure(long expectedEpoch, int members) throws IOException, InterruptedException {
 		String body = this.json
 			.writeValueAsString(new Change(expectedEpoch, addresses(members).toArray(String[]::new)));
-		Pod asked = this.pods.endpoints().get(0);
-		HttpRequest request = HttpRequest.newBuilder(URI.create(asked.url() + "/actuator/vr/reconfiguration"))
+		Pod target = this.pods.endpoints().get(0);
+		HttpRequest request = HttpRequest.newBuilder(URI.create(target.url() + "/actuator/vr/reconfiguration"))
 			.header("Content-Type", "application/json")
 			.timeout(Duration.ofSeconds(70))
 			.POST(HttpRequest.BodyPublishers.ofString(body))
 			.build();
 		HttpResponse<String> response = this.http.send(request, HttpResponse.BodyHandlers.ofString());
-		for (int tries = 1; isTooEarly(response) && tries < MAX_TRIES; tries++) {
+		for (int tries = 1; shouldRetry(response) && tries < MAX_TRIES; tries++) {
 			System.out.println("Reconfiguration: " + response.statusCode() + " " + response.body());
 			TimeUnit.SECONDS.sleep(1);
 			response = this.http.send(request, HttpResponse.BodyHandlers.ofString());
@@ -113,7 +113,7 @@ final class Operator {
 	 * Return whether to retry, because no primary responded in time or the new members
 	 * are still catching up.
 	 */
-	private static boolean isTooEarly(HttpResponse<String> response) {
+	private static boolean shouldRetry(HttpResponse<String> response) {
 		return response.statusCode() == 503
 				|| (response.statusCode() == 422 && response.body().contains("are not catching up"));
 	}
@@ -171,11 +171,11 @@ final class Operator {
 		return null;
 	}
 
-	private void await(String what, Wanted wanted) throws InterruptedException {
-		long endNanos = System.nanoTime() + PATIENCE.toNanos();
-		while (!wanted.isThere()) {
+	private void await(String description, Condition condition) throws InterruptedException {
+		long endNanos = System.nanoTime() + TIMEOUT.toNanos();
+		while (!condition.isMet()) {
 			if (System.nanoTime() - endNanos > 0) {
-				throw new IllegalStateException("Timed out waiting for " + what + ": " + describe());
+				throw new IllegalStateException("Timed out waiting for " + description + ": " + describe());
 			}
 			TimeUnit.MILLISECONDS.sleep(200);
 		}
@@ -194,9 +194,9 @@ final class Operator {
 	}
 
 	@FunctionalInterface
-	private interface Wanted {
+	private interface Condition {
 
-		boolean isThere();
+		boolean isMet();
 
 	}
 

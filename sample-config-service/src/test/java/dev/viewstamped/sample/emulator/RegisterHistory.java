@@ -30,7 +30,7 @@ public final class RegisterHistory {
 	 * never was
 	 */
 	public void wrote(String register, String value, long invokedNanos, long returnedNanos) {
-		note(register, new Call(true, value, invokedNanos, returnedNanos));
+		addCall(register, new Call(true, value, invokedNanos, returnedNanos));
 	}
 
 	/**
@@ -38,7 +38,7 @@ public final class RegisterHistory {
 	 * @param value the value returned, or {@code null} if the register was empty
 	 */
 	public void read(String register, @Nullable String value, long invokedNanos, long returnedNanos) {
-		note(register, new Call(false, value, invokedNanos, returnedNanos));
+		addCall(register, new Call(false, value, invokedNanos, returnedNanos));
 	}
 
 	/**
@@ -50,7 +50,7 @@ public final class RegisterHistory {
 			.forEach((register) -> read(register, values.get(register), invokedNanos, returnedNanos));
 	}
 
-	private void note(String register, Call call) {
+	private void addCall(String register, Call call) {
 		List<Call> calls = this.registers.computeIfAbsent(register, (key) -> new ArrayList<>());
 		synchronized (calls) {
 			calls.add(call);
@@ -64,7 +64,7 @@ public final class RegisterHistory {
 	public List<String> violations() {
 		return this.registers.entrySet()
 			.stream()
-			.filter((entry) -> !new Search(entry.getValue()).finishes())
+			.filter((entry) -> !new Search(entry.getValue()).isLinearizable())
 			.map(Map.Entry::getKey)
 			.sorted()
 			.toList();
@@ -74,7 +74,7 @@ public final class RegisterHistory {
 	 * Return a summary of how many calls were recorded and how many have an unknown
 	 * outcome.
 	 */
-	public String size() {
+	public String summary() {
 		long calls = this.registers.values().stream().mapToLong(List::size).sum();
 		long unknown = this.registers.values()
 			.stream()
@@ -114,7 +114,7 @@ public final class RegisterHistory {
 			this.calls = calls.stream().sorted(Comparator.comparing(Call::returned)).toList();
 		}
 
-		boolean finishes() {
+		boolean isLinearizable() {
 			int from = 0;
 			while (!isFinished()) {
 				int next = next(from);

@@ -11,7 +11,7 @@ class RegisterHistoryTests {
 	private final RegisterHistory history = new RegisterHistory();
 
 	@Test
-	void callsOneAfterTheOtherAreLinearizable() {
+	void sequentialCallsAreLinearizable() {
 		this.history.read("a", null, 0, 1);
 		this.history.wrote("a", "1", 2, 3);
 		this.history.read("a", "1", 4, 5);
@@ -21,7 +21,7 @@ class RegisterHistoryTests {
 	}
 
 	@Test
-	void writeThatIsLostIsFound() {
+	void lostWriteIsDetected() {
 		this.history.wrote("a", "1", 2, 3);
 		this.history.wrote("a", "2", 4, 5);
 		this.history.read("a", "1", 6, 7);
@@ -32,7 +32,7 @@ class RegisterHistoryTests {
 	}
 
 	@Test
-	void readThatGoesBackIsFound() {
+	void nonMonotonicReadIsDetected() {
 		this.history.wrote("a", "1", 0, 1);
 		this.history.wrote("a", "2", 2, 10);
 		this.history.read("a", "2", 3, 4);
@@ -50,7 +50,7 @@ class RegisterHistoryTests {
 	}
 
 	@Test
-	void writeOfUnknownOutcomeHappensLateOrNever() {
+	void writeWithUnknownOutcomeMayTakeEffectLateOrNever() {
 		this.history.wrote("a", "1", 0, 1);
 		this.history.wrote("a", "2", 2, NEVER);
 		this.history.read("a", "1", 3, 4);
@@ -64,7 +64,7 @@ class RegisterHistoryTests {
 	}
 
 	@Test
-	void writesAtOnceAreInAnyOrderButInOne() {
+	void concurrentWritesMustHaveOneConsistentOrder() {
 		this.history.wrote("a", "1", 0, 10);
 		this.history.wrote("a", "2", 0, 10);
 		this.history.read("a", "1", 11, 12);
@@ -74,7 +74,7 @@ class RegisterHistoryTests {
 	}
 
 	@Test
-	void longHistoriesAreDecided() {
+	void longHistoryCanBeChecked() {
 		for (int i = 0; i < 2_000; i++) {
 			this.history.wrote("a", "v" + i, 10L * i, 10L * i + 5);
 			this.history.read("a", "v" + i, 10L * i + 3, 10L * i + 8);

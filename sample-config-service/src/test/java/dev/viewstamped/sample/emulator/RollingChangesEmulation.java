@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RollingChangesEmulation {
 
-	private static final int FIRST_MEMBERS = 3;
+	private static final int INITIAL_MEMBERS = 3;
 
 	private final WriteGaps gaps = new WriteGaps();
 
@@ -33,9 +33,9 @@ class RollingChangesEmulation {
 	private final List<String> tooLong = new ArrayList<>();
 
 	@Test
-	void groupServesWhilePodsComeAndGo() throws Exception {
-		String obstacle = Lan.obstacle();
-		Assumptions.assumeTrue(obstacle.isEmpty(), obstacle);
+	void groupStaysAvailableDuringScalingAndRollouts() throws Exception {
+		String unsupportedReason = Lan.unsupportedReason();
+		Assumptions.assumeTrue(unsupportedReason.isEmpty(), unsupportedReason);
 		Path logs = Files.createDirectories(Path.of("target", "emulator"));
 		try (Lan lan = new Lan();
 				StatefulSet pods = new StatefulSet(lan, logs, RollingChangesEmulation::arguments);
@@ -43,8 +43,8 @@ class RollingChangesEmulation {
 			// Pods and networks must not outlive an interrupted test
 			Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(pods, lan)));
 			Operator operator = new Operator(pods);
-			pods.scale(FIRST_MEMBERS);
-			long epoch = operator.awaitAllReady(FIRST_MEMBERS);
+			pods.scale(INITIAL_MEMBERS);
+			long epoch = operator.awaitAllReady(INITIAL_MEMBERS);
 			clients.fill(Integer.getInteger("emulator.entries", 5000));
 			clients.start(Integer.getInteger("emulator.writers", 8));
 			step("three members, nothing else", () -> TimeUnit.SECONDS.sleep(5));
@@ -54,8 +54,8 @@ class RollingChangesEmulation {
 			roll(pods, operator, "3");
 			loseNode(pods, operator);
 			step("three members, nothing else", () -> TimeUnit.SECONDS.sleep(5));
-			List<String> errors = clients.end();
-			System.out.println(this.history.size());
+			List<String> errors = clients.stop();
+			System.out.println(this.history.summary());
 			assertThat(errors).isEmpty();
 			assertThat(this.history.violations()).isEmpty();
 			assertThat(this.tooLong).isEmpty();
@@ -111,18 +111,18 @@ class RollingChangesEmulation {
 
 	private void loseNode(StatefulSet pods, Operator operator) throws Exception {
 		int primary = operator.awaitPrimary();
-		this.gaps.begin();
+		this.gaps.startStep();
 		pods.loseNode(primary);
 		TimeUnit.SECONDS.sleep(5);
 		report("lose the node of the primary " + primary);
 		step("abandon the node", () -> {
-			pods.giveUpNode(primary);
+			pods.removeLostNode(primary);
 			operator.awaitAllReady(3);
 		});
 	}
 
 	private void step(String name, Step step) throws Exception {
-		this.gaps.begin();
+		this.gaps.startStep();
 		step.run();
 		long gapMillis = report(name);
 		if (gapMillis > Integer.getInteger("emulator.max-gap-millis", 10_000)) {
@@ -145,8 +145,8 @@ class RollingChangesEmulation {
 		List<String> arguments = new ArrayList<>(List.of("--server.port=" + Pod.PORT,
 				"--vr.address=" + StatefulSet.address(ordinal), "--management.endpoint.vr.access=unrestricted",
 				"--server.shutdown=graceful", "--vr.transport.secret=emulated"));
-		String first = String.join(",", Operator.addresses(FIRST_MEMBERS));
-		if (ordinal < FIRST_MEMBERS) {
+		String first = String.join(",", Operator.addresses(INITIAL_MEMBERS));
+		if (ordinal < INITIAL_MEMBERS) {
 			arguments.add("--vr.member-id=" + ordinal);
 			arguments.add("--vr.members=" + first);
 		}

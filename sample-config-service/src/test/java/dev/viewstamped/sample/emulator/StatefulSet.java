@@ -79,16 +79,16 @@ final class StatefulSet implements AutoCloseable {
 	 */
 	void scale(int replicas) throws Exception {
 		this.replicas = replicas;
-		List<Future<?>> ended = new ArrayList<>();
+		List<Future<?>> terminations = new ArrayList<>();
 		for (Pod pod : pods()) {
 			if (pod.ordinal() >= replicas) {
-				ended.add(this.kubelets.submit(() -> {
-					end(pod);
+				terminations.add(this.kubelets.submit(() -> {
+					terminate(pod);
 					return null;
 				}));
 			}
 		}
-		for (Future<?> future : ended) {
+		for (Future<?> future : terminations) {
 			future.get();
 		}
 		IntStream.range(0, replicas).filter((ordinal) -> !this.pods.containsKey(ordinal)).forEach(this::create);
@@ -105,7 +105,7 @@ final class StatefulSet implements AutoCloseable {
 	 * Delete a pod and wait until it has terminated and been recreated.
 	 */
 	void delete(int ordinal) throws InterruptedException {
-		end(pod(ordinal));
+		terminate(pod(ordinal));
 		if (ordinal < this.replicas) {
 			create(ordinal);
 		}
@@ -124,7 +124,7 @@ final class StatefulSet implements AutoCloseable {
 	/**
 	 * Remove a lost node and recreate its pod elsewhere.
 	 */
-	void giveUpNode(int ordinal) {
+	void removeLostNode(int ordinal) {
 		Pod pod = pod(ordinal);
 		this.pods.remove(ordinal);
 		this.lan.leave(pod.host());
@@ -138,7 +138,7 @@ final class StatefulSet implements AutoCloseable {
 				this.logs.resolve(name(ordinal) + ".log")));
 	}
 
-	private void end(Pod pod) throws InterruptedException {
+	private void terminate(Pod pod) throws InterruptedException {
 		long startNanos = System.nanoTime();
 		boolean orderly = pod.terminate(GRACE);
 		System.out.printf("%s ended %s after %d ms%n", pod, orderly ? "by itself" : "by SIGKILL",

@@ -28,7 +28,7 @@ public final class WriteGaps {
 	/**
 	 * Start measuring a step.
 	 */
-	public synchronized void begin() {
+	public synchronized void startStep() {
 		this.longestNanos = 0;
 	}
 

@@ -75,17 +75,17 @@ class ImageVerification {
 	}
 
 	@Test
-	void runsAsUserWithoutRights() {
+	void runsAsUnprivilegedUser() {
 		assertThat(this.config.get("config").get("User").asString()).isEqualTo("10001:10001");
 	}
 
 	@Test
-	void namesItsPorts() {
+	void exposesItsPorts() {
 		assertThat(this.config.get("config").get("ExposedPorts").propertyNames()).contains("8080/tcp", "8081/tcp");
 	}
 
 	@Test
-	void hasWhatItNeedsInCluster() {
+	void containsLibrariesNeededInKubernetes() {
 		assertThat(libraries()).anyMatch((name) -> name.startsWith("vr-spring-boot-autoconfigure-"))
 			.anyMatch((name) -> name.startsWith("kubernetes-client-api-"))
 			.anyMatch((name) -> name.startsWith("kubernetes-httpclient-jdk-"))
@@ -93,14 +93,14 @@ class ImageVerification {
 	}
 
 	@Test
-	void hasNothingOfTheTests() {
+	void containsNoTestCode() {
 		assertThat(libraries()).noneMatch(
 				(name) -> name.startsWith("junit") || name.startsWith("spring-boot-test") || name.contains("-mock-"));
 		assertThat(this.files.keySet()).noneMatch((name) -> name.endsWith("Tests.class"));
 	}
 
 	@Test
-	void keepsLibrariesOfOthersInLayersOfTheirOwn() {
+	void thirdPartyLibrariesHaveTheirOwnLayer() {
 		assertThat(this.layers)
 			.anySatisfy((layer) -> assertThat(layer).anyMatch((name) -> name.contains("/spring-core-"))
 				.noneMatch((name) -> name.contains("viewstamped") || name.contains("/vr-spring-boot-")));

@@ -30,7 +30,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-parent", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter" })
-	void pomSaysWhoseItIs(String artifact) throws Exception {
+	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
 		for (String element : List.of("name", "description", "url", "licenses/license/name", "licenses/license/url",
@@ -44,8 +44,8 @@ class ReleaseVerification {
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-autoconfigure", "vr-spring-boot-starter" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
-		for (String ending : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
-			assertThat(file(artifact, ending)).isNotEmptyFile();
+		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
+			assertThat(file(artifact, suffix)).isNotEmptyFile();
 		}
 	}
 
@@ -53,15 +53,15 @@ class ReleaseVerification {
 	 * Return the artifact's latest file with the given suffix, because each dry run of a
 	 * snapshot adds files. The file must be signed if a key is configured.
 	 */
-	private static Path file(String artifact, String ending) throws IOException {
+	private static Path file(String artifact, String suffix) throws IOException {
 		String release = VERSION.replace("-SNAPSHOT", "");
 		try (Stream<Path> files = Files.list(DIRECTORY.resolve(artifact).resolve(VERSION))) {
 			Path file = files
 				.filter((each) -> each.getFileName()
 					.toString()
-					.matches(artifact + "-\\Q" + release + "\\E(-[0-9.]+-[0-9]+)?\\Q" + ending + "\\E"))
+					.matches(artifact + "-\\Q" + release + "\\E(-[0-9.]+-[0-9]+)?\\Q" + suffix + "\\E"))
 				.max(Path::compareTo)
-				.orElseThrow(() -> new AssertionError(artifact + " has no " + ending));
+				.orElseThrow(() -> new AssertionError(artifact + " has no " + suffix));
 			assertThat(Files.exists(Path.of(file + ".asc"))).as("%s is signed", file).isEqualTo(SIGNED);
 			return file;
 		}

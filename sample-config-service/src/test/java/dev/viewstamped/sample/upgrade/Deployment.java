@@ -30,7 +30,7 @@ final class Deployment implements AutoCloseable {
 	/** Long enough that every call receives a response even on a slow machine. */
 	static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
 
-	private static final Duration PATIENCE = Duration.ofMinutes(10);
+	private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -160,9 +160,9 @@ final class Deployment implements AutoCloseable {
 	 */
 	JsonNode awaitSame(String pointer) {
 		return Awaitility.await("the same " + pointer)
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInterval(POLL_INTERVAL)
-			.until(() -> show(pointer), (shown) -> shown.size() == 1)
+			.until(() -> reportedValues(pointer), (shown) -> shown.size() == 1)
 			.iterator()
 			.next();
 	}
@@ -171,21 +171,21 @@ final class Deployment implements AutoCloseable {
 	 * Wait until the group agrees on the given protocol version.
 	 */
 	void awaitAgreement(JsonNode protocol) {
-		await("version " + protocol, () -> show("/versions/protocol").equals(Set.of(protocol)));
+		await("version " + protocol, () -> reportedValues("/versions/protocol").equals(Set.of(protocol)));
 	}
 
 	/**
 	 * Return the distinct values that the members report.
 	 * @return the values, or an empty set if any member does not respond
 	 */
-	private Set<JsonNode> show(String pointer) {
+	private Set<JsonNode> reportedValues(String pointer) {
 		List<JsonNode> nodes = this.members.stream().map(SampleProcess::node).toList();
 		return nodes.stream().anyMatch(JsonNode::isMissingNode) ? Set.of()
 				: nodes.stream().map((node) -> node.at(pointer)).collect(Collectors.toSet());
 	}
 
-	void await(String what, Callable<Boolean> condition) {
-		Awaitility.await(what).atMost(PATIENCE).pollInterval(POLL_INTERVAL).until(condition);
+	void await(String description, Callable<Boolean> condition) {
+		Awaitility.await(description).atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(condition);
 	}
 
 	@Override

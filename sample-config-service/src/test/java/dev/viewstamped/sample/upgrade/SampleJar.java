@@ -18,7 +18,7 @@ record SampleJar(String name, Path path) {
 	/**
 	 * Return the jar built from the current sources.
 	 */
-	static SampleJar present() {
+	static SampleJar current() {
 		return new SampleJar("the current sources", BUILT.toAbsolutePath());
 	}
 

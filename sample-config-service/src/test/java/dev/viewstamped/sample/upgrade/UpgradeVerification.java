@@ -34,13 +34,13 @@ class UpgradeVerification {
 	private static final int PORT = Integer.getInteger("upgrade.port", 35000);
 
 	/** Longer than the request timeout of the replicas. */
-	private static final Duration PATIENCE = Deployment.REQUEST_TIMEOUT.plusSeconds(10);
+	private static final Duration CLIENT_TIMEOUT = Deployment.REQUEST_TIMEOUT.plusSeconds(10);
 
 	private static final long PAUSE_MILLIS = 100;
 
-	private static SampleJar from = SampleJar.present();
+	private static SampleJar from = SampleJar.current();
 
-	private static SampleJar to = SampleJar.present();
+	private static SampleJar to = SampleJar.current();
 
 	private final WriteGaps gaps = new WriteGaps();
 
@@ -52,7 +52,7 @@ class UpgradeVerification {
 	static void build() throws IOException, InterruptedException {
 		from = SampleJar.of(System.getProperty("upgrade.from"));
 		String commit = System.getProperty("upgrade.to", "");
-		to = commit.isEmpty() ? SampleJar.present() : SampleJar.of(commit);
+		to = commit.isEmpty() ? SampleJar.current() : SampleJar.of(commit);
 	}
 
 	@Test
@@ -69,7 +69,7 @@ class UpgradeVerification {
 		Path folder = Path.of("target", "upgrade", mode).toAbsolutePath();
 		FileSystemUtils.deleteRecursively(folder);
 		try (Deployment group = new Deployment(folder, PORT, MEMBERS, mode.equals("durable"));
-				Clients clients = new Clients(group::urls, this.history, this.gaps, PATIENCE, PAUSE_MILLIS)) {
+				Clients clients = new Clients(group::urls, this.history, this.gaps, CLIENT_TIMEOUT, PAUSE_MILLIS)) {
 			group.start(from);
 			group.startClient(from);
 			clients.start(WRITERS);
@@ -82,12 +82,13 @@ class UpgradeVerification {
 			JsonNode after = group.awaitSame("/build/protocol");
 			if (!after.equals(before)) {
 				step("upgrade to protocol version " + after, () -> group.awaitAgreement(after));
-				refuse(group, mode.equals("durable") ? "was written in format" : "is not compatible with this group");
+				verifyOldBuildIsRejected(group,
+						mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			}
 			// While writes continue, all members take the same checkpoints
 			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
-			List<String> errors = clients.end();
-			System.out.println(this.history.size());
+			List<String> errors = clients.stop();
+			System.out.println(this.history.summary());
 			for (int id = 0; id < MEMBERS; id++) {
 				clients.readAll(group.member(id).url());
 			}
@@ -125,7 +126,7 @@ class UpgradeVerification {
 	 * the group has upgraded.
 	 * @param reason the message expected in its log
 	 */
-	private void refuse(Deployment group, String reason) throws Exception {
+	private void verifyOldBuildIsRejected(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
 		step("stop " + id + ", fail to start " + from, () -> {
 			group.member(id).stop();
@@ -155,7 +156,7 @@ class UpgradeVerification {
 	}
 
 	private void step(String name, Step step) throws Exception {
-		this.gaps.begin();
+		this.gaps.startStep();
 		step.run();
 		long gapMillis = this.gaps.longestMillis();
 		System.out.printf("%-45s longest gap between acknowledged writes %4d ms, %d acknowledged so far%n", name,

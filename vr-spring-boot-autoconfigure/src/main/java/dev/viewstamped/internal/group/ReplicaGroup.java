@@ -100,7 +100,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.handlers = new HandlerRegistry(mapper, replica != null);
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),
 				replica != null && replica.inlineHandlers(), System::nanoTime, () -> {
-					replica().handOver();
+					replica().transferLeadership();
 					onFatalError.run();
 				});
 		this.runtime = (replica != null)

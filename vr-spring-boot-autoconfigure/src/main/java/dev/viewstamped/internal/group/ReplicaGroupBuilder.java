@@ -130,10 +130,10 @@ public final class ReplicaGroupBuilder {
 		if (this.settings.transport().memberId() == TransportSettings.NO_MEMBER) {
 			return options;
 		}
-		boolean refused = options.mayForm() && !this.guards.stream().allMatch(BootstrapGuard::mayForm);
-		boolean delayed = this.listening && this.guards.stream().noneMatch(BootstrapGuard::knowsAll);
-		ReplicaOptions guarded = refused ? options.ofNextIncarnation(options.boot()) : options;
-		return guarded.withFormationDelay(delayed ? BOOTSTRAP_DELAY.toNanos() : 0);
+		boolean refused = options.mayBootstrap() && !this.guards.stream().allMatch(BootstrapGuard::mayBootstrap);
+		boolean delayed = this.listening && this.guards.stream().noneMatch(BootstrapGuard::isAuthoritative);
+		ReplicaOptions guarded = refused ? options.forNextIncarnation(options.processId()) : options;
+		return guarded.withBootstrapDelay(delayed ? BOOTSTRAP_DELAY.toNanos() : 0);
 	}
 
 }

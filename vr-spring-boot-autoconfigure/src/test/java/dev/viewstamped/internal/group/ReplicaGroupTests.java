@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @ExtendWith(OutputCaptureExtension.class)
 class ReplicaGroupTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Log logger = LogFactory.getLog(ReplicaGroupTests.class);
 
@@ -86,7 +86,7 @@ class ReplicaGroupTests {
 	void fastCommandsMoveToTheEventLoop() {
 		try (ReplicaGroup group = startThreadReporter()) {
 			Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.pollInterval(Duration.ofMillis(1))
 				.until(() -> group.operations().execute(new ReportThread()), "vr-loop"::equals);
 		}
@@ -174,7 +174,7 @@ class ReplicaGroupTests {
 			group.register(List.of());
 			group.start();
 			Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(group.monitor().status().condition()).isNotNull()
 					.extracting(GroupCondition::code)
 					.isEqualTo(GroupCondition.Code.STATE_LOST));
@@ -213,8 +213,8 @@ class ReplicaGroupTests {
 
 	private static ReplicaGroupBuilder withFeatures(ReplicaGroupBuilder builder) {
 		return builder.extension(TimerExtension::new)
-			.extension((group) -> new LockExtension(group, PATIENCE, () -> "test", PATIENCE))
-			.extension((group) -> new EventExtension(group, locks(group), PATIENCE));
+			.extension((group) -> new LockExtension(group, TIMEOUT, () -> "test", TIMEOUT))
+			.extension((group) -> new EventExtension(group, locks(group), TIMEOUT));
 	}
 
 	private static ReplicatedLocks locks(ReplicaGroup group) {
@@ -222,7 +222,7 @@ class ReplicaGroupTests {
 	}
 
 	private static void awaitPrimary(ReplicaGroup group) {
-		Awaitility.await().atMost(PATIENCE).until(() -> group.monitor().status().isPrimary());
+		Awaitility.await().atMost(TIMEOUT).until(() -> group.monitor().status().isPrimary());
 	}
 
 	private GroupExtension.Factory recorder(String name, Stage stage) {

@@ -29,10 +29,10 @@ class LivenessMutationStoryTests {
 	private static final int E = 4;
 
 	@Test
-	void lostPromiseIsSentAgainSoon() {
-		Story.formed(3)
+	void lostDoViewChangeIsRetransmittedPromptly() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(C, B, DoViewChange.class)
 			.pause(A)
 			.eventually("view 1 is entered", (cluster) -> hasEntered(cluster, B, 1) && hasEntered(cluster, C, 1))
@@ -46,11 +46,11 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
-	void sendingPromisesOnlyOnceIsCaught() {
+	void sendingDoViewChangeOnlyOnceIsCaught() {
 		NaiveRule
 			.replace(">= this.state.timing().heartbeatIntervalNanos()) { announce(); }",
 					">= this.state.timing().heartbeatIntervalNanos()) { this.lastSentNanos = this.state.nowNanos(); }")
-			.isCaughtBy(getClass(), "lostPromiseIsSentAgainSoon", "STORY");
+			.isCaughtBy(getClass(), "lostDoViewChangeIsRetransmittedPromptly", "STORY");
 	}
 
 	/**
@@ -58,9 +58,9 @@ class LivenessMutationStoryTests {
 	 */
 	@Test
 	void lostStartViewIsSentAgainSoon() {
-		Story.formed(5)
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(C, B, DoViewChange.class)
 			.drop(B, C, StartView.class)
 			.pause(A)
@@ -85,8 +85,8 @@ class LivenessMutationStoryTests {
 	 * Each backup in turn receives nothing from the primary for a while.
 	 */
 	@Test
-	void votesOfLongAgoDoNotCount() {
-		Story story = Story.formed(5).write().answered();
+	void expiredVotesDoNotCount() {
+		Story story = Story.bootstrapped(5).write().succeeds();
 		for (int member : new int[] { C, D, E }) {
 			story.drop(A, member).later(2.5).pass().later(3);
 		}
@@ -94,21 +94,21 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
-	void countingVotesOfLongAgoIsCaught() {
+	void countingExpiredVotesIsCaught() {
 		NaiveRule.replace(
 				"return voted != null && this.state.nowNanos() - voted <= this.state.timing().viewChangeTimeoutNanos();",
 				"return voted != null;")
-			.isCaughtBy(getClass(), "votesOfLongAgoDoNotCount", "STORY");
+			.isCaughtBy(getClass(), "expiredVotesDoNotCount", "STORY");
 	}
 
 	/**
 	 * A goes silent as primary of view 0, and later becomes primary of view 3.
 	 */
 	@Test
-	void primaryThatWasSilentSpeaksInItsNextView() {
-		Story.formed(3)
+	void primaryThatSteppedDownIsActiveInItsNextView() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(-1, A, PrepareOk.class)
 			.writeAt(A)
 			.eventuallyNormalIn(1, A, B, C)
@@ -123,14 +123,15 @@ class LivenessMutationStoryTests {
 			.later(10)
 			.now("no further view was started", (cluster) -> cluster.maxView() == 3)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
 	void stayingSilentIsCaught() {
-		NaiveRule.replace("this.lastHeardPrimaryNanos = now; this.silent = false;", "this.lastHeardPrimaryNanos = now;")
-			.isCaughtBy(getClass(), "primaryThatWasSilentSpeaksInItsNextView", "STORY");
+		NaiveRule
+			.replace("this.lastPrimaryContactNanos = now; this.silent = false;", "this.lastPrimaryContactNanos = now;")
+			.isCaughtBy(getClass(), "primaryThatSteppedDownIsActiveInItsNextView", "STORY");
 	}
 
 	/**
@@ -138,16 +139,16 @@ class LivenessMutationStoryTests {
 	 */
 	@Test
 	void gapBeforeAPrepareIsFilledSoon() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, C, Prepare.class, Commit.class)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.pass()
 			.drop(A, C, Commit.class)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.later(0.1)
 			.now("member 2 has all entries", (cluster) -> opNumber(cluster, C) == opNumber(cluster, A))
 			.converges();
@@ -163,15 +164,15 @@ class LivenessMutationStoryTests {
 
 	@Test
 	void lostRequestForConfirmationIsSentAgainSoon() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, -1, ConfirmView.class)
 			.readAt(A, Consistency.LINEARIZABLE)
 			.later(0.05)
 			.pass()
 			.later(0.3)
-			.answeredAlready()
+			.hasSucceeded()
 			.converges();
 	}
 
@@ -187,10 +188,10 @@ class LivenessMutationStoryTests {
 	 * The backups were paused, so they could not have received anything from the primary.
 	 */
 	@Test
-	void silenceWhileNotRunningIsNoReasonToVote() {
-		Story.formed(3)
+	void silenceDuringOwnPauseDoesNotTriggerVote() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.pause(B, C)
 			.later(3)
 			.resume(B, C)
@@ -200,9 +201,9 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
-	void votingAfterNotRunningIsCaught() {
-		NaiveRule.replace("this.protocols.liveness.forget(); this.protocols.viewChange.restartSilence();", "")
-			.isCaughtBy(getClass(), "silenceWhileNotRunningIsNoReasonToVote", "STORY");
+	void votingAfterOwnPauseIsCaught() {
+		NaiveRule.replace("this.protocols.failureDetector.reset(); this.protocols.viewChange.resetTimeouts();", "")
+			.isCaughtBy(getClass(), "silenceDuringOwnPauseDoesNotTriggerVote", "STORY");
 	}
 
 	/**
@@ -210,20 +211,20 @@ class LivenessMutationStoryTests {
 	 */
 	@Test
 	void requestIsSentAgainAsSoonAsThereIsAPrimary() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.pause(A)
 			.writeAt(C)
 			.eventuallyNormalIn(1, B, C)
 			.later(0.02)
-			.answeredAlready()
+			.hasSucceeded()
 			.resume(A)
 			.converges();
 	}
 
 	@Test
-	void waitingToSendAgainToANewPrimaryIsCaught() {
+	void delayingRetransmissionToNewPrimaryIsCaught() {
 		NaiveRule.replace("this.routes.announcePrimary();", "")
 			.isCaughtBy(getClass(), "requestIsSentAgainAsSoonAsThereIsAPrimary", "STORY");
 	}

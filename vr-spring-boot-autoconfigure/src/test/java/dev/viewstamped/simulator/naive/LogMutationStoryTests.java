@@ -36,10 +36,10 @@ class LogMutationStoryTests {
 	 * C receives a command and enters the next view before acknowledging it.
 	 */
 	@Test
-	void whatWasNotAcknowledgedIsNotAcknowledgedInTheNextView() {
-		Story.formed(3)
+	void pendingAcknowledgementIsNotSentInNextView() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(A, C, Prepare.class)
 			.hold(B, C, StartViewChange.class)
 			.writeAt(A)
@@ -61,7 +61,7 @@ class LogMutationStoryTests {
 	void acknowledgingTheOldLogInTheNextViewIsCaught() {
 		NaiveRule.replace("this.acknowledgementDue && this.state.isBackup()",
 				"this.acknowledgementDue && this.state.status() != dev.viewstamped.internal.protocol.replica.port.Status.RECOVERING")
-			.isCaughtBy(getClass(), "whatWasNotAcknowledgedIsNotAcknowledgedInTheNextView", "S6-ACKNOWLEDGED-IS-HELD");
+			.isCaughtBy(getClass(), "pendingAcknowledgementIsNotSentInNextView", "S6-ACKNOWLEDGED-IS-HELD");
 	}
 
 	/**
@@ -69,10 +69,10 @@ class LogMutationStoryTests {
 	 * the entries that only A and C hold.
 	 */
 	@Test
-	void whatWasFetchedOfAnotherLogIsDropped() {
-		Story story = Story.formedWithSingleEntries(5)
+	void entriesFetchedFromDifferentLogAreDiscarded() {
+		Story story = Story.bootstrappedWithSingleEntries(5)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.crash(C)
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.drop(A, D, Prepare.class, Commit.class, NewState.class)
@@ -94,32 +94,32 @@ class LogMutationStoryTests {
 			.isolate(A)
 			.eventually("member 1 is primary", (cluster) -> cluster.replica(B).isNormalIn(1))
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.recovers(C)
 			.heal()
 			.converges();
 	}
 
 	@Test
-	void keepingWhatWasFetchedOfAnotherLogIsCaught() {
+	void retainingEntriesFetchedFromDifferentLogIsCaught() {
 		NaiveRule.replace("|| !this.history.contains(entry)", "")
-			.isCaughtBy(getClass(), "whatWasFetchedOfAnotherLogIsDropped", "S7-", "S1-", "S2-", "S8-");
+			.isCaughtBy(getClass(), "entriesFetchedFromDifferentLogAreDiscarded", "S7-", "S1-", "S2-", "S8-");
 	}
 
 	@Test
-	void waitingForEverForALogThatIsGoneIsCaught() {
+	void waitingForeverForUnavailableLogIsCaught() {
 		NaiveRule.replace("if (this.announced && this.state.nowNanos() - progressNanos > timeout) {", "if (false) {")
-			.isCaughtBy(getClass(), "whatWasFetchedOfAnotherLogIsDropped", "LIVENESS");
+			.isCaughtBy(getClass(), "entriesFetchedFromDifferentLogAreDiscarded", "LIVENESS");
 	}
 
 	/**
 	 * D is fetching a log whose tail only B holds, and B crashes.
 	 */
 	@Test
-	void logOfAViewThatIsLeftIsGivenUp() {
-		Story.formed(5)
+	void logTransferIsAbortedOnLeavingView() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(B, D, StartView.class)
 			.pause(A)
 			.eventuallyNormalIn(1, B, C, E)
@@ -134,15 +134,15 @@ class LogMutationStoryTests {
 			.crash(B)
 			.pass()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(B)
 			.converges();
 	}
 
 	@Test
-	void goingOnWithTheLogOfAViewThatIsLeftIsCaught() {
+	void continuingLogTransferAfterLeavingViewIsCaught() {
 		NaiveRule.replace("onLeaveView() { this.stateTransfer.cancel();", "onLeaveView() {")
-			.isCaughtBy(getClass(), "logOfAViewThatIsLeftIsGivenUp", "LIVENESS", "STORY");
+			.isCaughtBy(getClass(), "logTransferIsAbortedOnLeavingView", "LIVENESS", "STORY");
 	}
 
 	/**
@@ -151,10 +151,10 @@ class LogMutationStoryTests {
 	 * others are already in view 4.
 	 */
 	@Test
-	void readIsNotAnsweredInALaterViewThanItWasAskedIn() {
-		Story story = Story.formed(3)
+	void pendingReadIsNotServedInLaterView() {
+		Story story = Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(1)
 			.hold(-1, A, DoViewChange.class)
 			.drop(-1, B, DoViewChange.class)
@@ -167,20 +167,20 @@ class LogMutationStoryTests {
 			.separate(A, B, C)
 			.eventuallyNormalIn(4, B, C)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LINEARIZABLE)
 			.later(0.02)
 			.release(-1, A, DoViewChange.class)
-			.ends(Outcome.OK, Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.OK, Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void answeringAReadInALaterViewIsCaught() {
+	void servingPendingReadInLaterViewIsCaught() {
 		NaiveRule
 			.replace("take((each) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));",
 					"take((each) -> true).forEach(PendingRead::answer);")
-			.isCaughtBy(getClass(), "readIsNotAnsweredInALaterViewThanItWasAskedIn", "S13-LINEARIZABLE-READ");
+			.isCaughtBy(getClass(), "pendingReadIsNotServedInLaterView", "S13-LINEARIZABLE-READ");
 	}
 
 	private static boolean hasEntered(Cluster cluster, int member, long view) {

@@ -39,10 +39,10 @@ class MutationStoryTests {
 	 * view 4. In the meantime, C committed a command in view 2 that B lacks.
 	 */
 	@Test
-	void promiseForAnEarlierViewDoesNotCountInALaterOne() {
-		Story.formed(3)
+	void doViewChangeForEarlierViewIsNotCounted() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(C, B, DoViewChange.class)
 			.pause(A)
 			.eventually("view 2 has started", (cluster) -> isPrimary(cluster, C, 2) && isNormal(cluster, B, 2))
@@ -51,7 +51,7 @@ class MutationStoryTests {
 			.resume(A)
 			.eventually("member 0 is in view 2", (cluster) -> isNormal(cluster, A, 2))
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.pause(C)
 			.hold(B, A, DoViewChange.class)
 			.hold(A, B, DoViewChange.class)
@@ -63,12 +63,11 @@ class MutationStoryTests {
 	}
 
 	@Test
-	void countingPromisesForAnEarlierViewIsCaught() {
+	void countingDoViewChangeForEarlierViewIsCaught() {
 		NaiveRule
 			.replace("if (view != this.state.view() || this.state.primary() != this.state.self()) {",
 					"if (this.state.primary() != this.state.self()) {")
-			.isCaughtBy(MutationStoryTests.class, "promiseForAnEarlierViewDoesNotCountInALaterOne",
-					"VIEW-HAS-COMMITTED");
+			.isCaughtBy(MutationStoryTests.class, "doViewChangeForEarlierViewIsNotCounted", "VIEW-HAS-COMMITTED");
 	}
 
 	/**
@@ -76,9 +75,9 @@ class MutationStoryTests {
 	 */
 	@Test
 	void prepareOfAnEarlierViewIsNotAppended() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, Prepare.class)
 			.drop(A, -1, NewState.class)
 			.hold(A, C, Prepare.class)
@@ -89,13 +88,13 @@ class MutationStoryTests {
 			.release(A, C, Prepare.class)
 			.later(0.2)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.resume(A)
 			.converges();
 	}
 
 	@Test
-	void appendingWhatAnEarlierPrimarySentIsCaught() {
+	void appendingPrepareOfEarlierViewIsCaught() {
 		NaiveRule
 			.replace("header.view() == state.view() && header.from() == state.primary()",
 					"header.view() <= state.view()")
@@ -109,10 +108,10 @@ class MutationStoryTests {
 	 * that op-number.
 	 */
 	@Test
-	void entriesOfAnotherLogAreNotTaken() {
-		Story.formed(5)
+	void entriesOfDifferentLogAreRejected() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, -1, Prepare.class, NewState.class)
 			.writeAt(A)
 			.later(0.05)
@@ -123,7 +122,7 @@ class MutationStoryTests {
 			.pass()
 			.drop(B, C, Prepare.class, NewState.class)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.drop(D, C, NewState.class)
 			.drop(E, C, NewState.class)
 			.pause(B)
@@ -135,9 +134,9 @@ class MutationStoryTests {
 	}
 
 	@Test
-	void takingEntriesOfAnotherLogIsCaught() {
+	void acceptingEntriesOfDifferentLogIsCaught() {
 		NaiveRule.replace("&& current.history().contains(entry)", "")
-			.isCaughtBy(MutationStoryTests.class, "entriesOfAnotherLogAreNotTaken", "VIEW-HAS-COMMITTED");
+			.isCaughtBy(MutationStoryTests.class, "entriesOfDifferentLogAreRejected", "VIEW-HAS-COMMITTED");
 	}
 
 	/**
@@ -145,10 +144,10 @@ class MutationStoryTests {
 	 * it is also the primary. In the meantime, C, D and E commit a command in view 2.
 	 */
 	@Test
-	void promisesAreForgottenWhenAViewIsLeft() {
-		Story.formed(5)
+	void doViewChangesAreDiscardedOnLeavingView() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(D, B, DoViewChange.class)
 			.drop(E, B, DoViewChange.class)
 			.pause(A)
@@ -163,7 +162,7 @@ class MutationStoryTests {
 			.eventually("all but member 1 are in view 2",
 					(cluster) -> isNormal(cluster, A, 2) && isNormal(cluster, D, 2) && isNormal(cluster, E, 2))
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.drop(-1, -1, DoViewChange.class)
 			.pause(C)
 			.eventually("view 6 is entered", (cluster) -> hasEntered(cluster, A, 6))
@@ -178,9 +177,9 @@ class MutationStoryTests {
 	}
 
 	@Test
-	void keepingPromisesWhenAViewIsLeftIsCaught() {
+	void retainingDoViewChangesAfterLeavingViewIsCaught() {
 		NaiveRule.replace("this.byMember.clear(); this.own = null;", "this.own = null;")
-			.isCaughtBy(MutationStoryTests.class, "promisesAreForgottenWhenAViewIsLeft", "VIEW-HAS-COMMITTED");
+			.isCaughtBy(MutationStoryTests.class, "doViewChangesAreDiscardedOnLeavingView", "VIEW-HAS-COMMITTED");
 	}
 
 	/**
@@ -188,10 +187,10 @@ class MutationStoryTests {
 	 * second incarnation sent a DoViewChange for view 1.
 	 */
 	@Test
-	void answersToTheQuestionOfAnEarlierLifeDoNotCount() {
-		Story story = Story.formed(5)
+	void responsesToEarlierIncarnationAreIgnored() {
+		Story story = Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(C)
 			.copy(-1, C, IncarnationResponse.class)
 			.restart(C)
@@ -216,15 +215,15 @@ class MutationStoryTests {
 			.pass()
 			.eventually("member 2 recovers", (cluster) -> isNormal(cluster, C, 0))
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void takingAnswersToTheQuestionOfAnEarlierLifeIsCaught() {
+	void acceptingResponsesToEarlierIncarnationIsCaught() {
 		NaiveRule.replace("if (this.announced || !message.nonce().equals(this.nonce)) {", "if (this.announced) {")
-			.isCaughtBy(MutationStoryTests.class, "answersToTheQuestionOfAnEarlierLifeDoNotCount",
-					"NO-ACK-AFTER-PROMISE", "S4-MONOTONE-INCARNATION");
+			.isCaughtBy(MutationStoryTests.class, "responsesToEarlierIncarnationAreIgnored", "NO-ACK-AFTER-PROMISE",
+					"S4-MONOTONE-INCARNATION");
 	}
 
 	/**
@@ -232,10 +231,10 @@ class MutationStoryTests {
 	 * same op-number in view 2.
 	 */
 	@Test
-	void logsOfTwoViewsAreTheSameOnlyAsFarAsTheViewsAre() {
-		Story.formed(3)
+	void commonLogPrefixEndsWhereViewsDiffer() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.pause(A)
 			.eventually("view 1 has started", (cluster) -> isPrimary(cluster, B, 1) && isNormal(cluster, C, 1))
 			.resume(A)
@@ -246,16 +245,16 @@ class MutationStoryTests {
 			.isolate(B)
 			.eventually("view 2 has started", (cluster) -> isPrimary(cluster, C, 2) && isNormal(cluster, A, 2))
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.heal()
 			.converges();
 	}
 
 	@Test
-	void takingLogsOfTwoViewsForTheSameIsCaught() {
+	void ignoringViewsWhenComparingLogsIsCaught() {
 		NaiveRule.replace("if (!mine.sameView(theirs)) { break; }", "")
-			.isCaughtBy(MutationStoryTests.class, "logsOfTwoViewsAreTheSameOnlyAsFarAsTheViewsAre", "NO-GAP",
-					"AGREEMENT", "SAME-COMMITTED", "ONE-LOG-IN-VIEW");
+			.isCaughtBy(MutationStoryTests.class, "commonLogPrefixEndsWhereViewsDiffer", "NO-GAP", "AGREEMENT",
+					"SAME-COMMITTED", "ONE-LOG-IN-VIEW");
 	}
 
 	/**
@@ -264,24 +263,24 @@ class MutationStoryTests {
 	 */
 	@Test
 	void confirmationOfAnEarlierRoundDoesNotCount() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(1)
 			.hold(C, A, ConfirmViewOk.class)
 			.readAt(A, Consistency.LINEARIZABLE)
-			.answered()
+			.succeeds()
 			.drop(A, B)
 			.drop(A, C)
 			.drop(B, A)
 			.drop(C, A)
 			.eventually("view 1 has started", (cluster) -> isPrimary(cluster, B, 1) && isNormal(cluster, C, 1))
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LINEARIZABLE)
 			.later(0.05)
 			.release(C, A, ConfirmViewOk.class)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 

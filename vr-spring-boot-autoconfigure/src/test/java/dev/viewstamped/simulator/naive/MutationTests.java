@@ -64,38 +64,40 @@ class MutationTests {
 					"VIEW-HAS-COMMITTED"),
 			Mutation.of("forms a group without consent",
 					NaiveRule.replace(
-							"this.sentNanos = this.state.nowNanos(); this.state.participants().broadcast(made);",
-							"this.state.participants().broadcast(made); this.proposal = null; form(group);"),
+							"this.sentNanos = this.state.nowNanos(); this.state.participants().broadcast(newProposal);",
+							"this.state.participants().broadcast(newProposal); this.proposal = null; form(group);"),
 					"LIVENESS", "ONE-GROUP", "NOT-STOPPED")
 				.from(5),
 			Mutation.of("applies entries before they are committed",
-					NaiveRule.replace("this.executedNumber < this.state.commitNumber()",
-							"this.executedNumber < this.state.log().opNumber()"),
+					NaiveRule.replace("this.appliedNumber < this.state.commitNumber()",
+							"this.appliedNumber < this.state.log().opNumber()"),
 					"EXECUTED-COMMIT-OP"),
 			Mutation.of("skips the entry of an evicted session", NaiveRule.replace("result = apply(entry);",
-					"result = (this.clientTable.find(entry.client(), entry.session()) != null) ? apply(entry) : NOTHING;"),
+					"result = (this.clientTable.find(entry.client(), entry.session()) != null) ? apply(entry) : EMPTY;"),
 					"NO-GAP", "AGREEMENT", "SAME-STATE", "RESULT", "HEAD")
 				.from(5),
 			Mutation.of("appends a result that arrives late",
-					NaiveRule.replace("if (this.running == ended) { this.running = null; if (isCurrent(ended)) {",
+					NaiveRule.replace(
+							"if (this.running == completed) { this.running = null; if (isCurrent(completed)) {",
 							"if (this.state.isPrimary()) { this.running = null; if (this.state.isPrimary()) {"),
 					"HEAD", "SAME-STATE", "EXACTLY-ONCE", "RESULT", "does not follow"),
 			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),
 			Mutation.of("serves queries and takes checkpoints from the speculative state",
-					NaiveRule.replace("present = new StateMaps(); present.restore(this.applied.snapshot());",
-							"present = this.applied;"),
+					NaiveRule.replace("current = new StateMaps(); current.restore(this.applied.snapshot());",
+							"current = this.applied;"),
 					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD", "STATE-SIZE"),
 			Mutation.of("appends a request that is already in the log",
 					NaiveRule.replace(
-							"if (this.execution.inFlight().isKnown(request.session(), request.requestNumber())) {",
+							"if (this.applier.inFlight().isKnown(request.session(), request.requestNumber())) {",
 							"if (false) {"),
 					"EXACTLY-ONCE"),
 			Mutation.of("loses replies of a large window",
 					NaiveRule.replace("while (reply.requestNumber() - this.low > this.replies.length) { grow(); }", ""),
 					"EXACTLY-ONCE"),
 			Mutation.of("uses the time of its own clock", NaiveRule
-				.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
+				.replace(
+						"Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
 						"this.state.time().wallClockNanos()")
 				.and("&& entry.timestampNanos() > lastTimestampNanos()", ""), "TIMESTAMPS"),
 			Mutation.of("sequences requests although it is a backup",
@@ -103,35 +105,38 @@ class MutationTests {
 							"if (this.state.isNormal()) { this.routes.learn("),
 					"AGREEMENT", "HELD-BY-QUORUM", "ONE-LOG-IN-VIEW", "SAME-COMMITTED", "SAME-ENTRY",
 					"SAME-CLIENT-TABLE", "NOT-STOPPED"),
-			Mutation.of("rejects a request that it has already sequenced",
-					NaiveRule.replace("this.admission.append(arrival); return null;",
-							"this.admission.append(arrival); return this.normalCase.hasRoom() ? null : Reason.BUSY;"),
+			Mutation.of("rejects a request that it has already sequenced", NaiveRule
+				.replace(
+						"this.sequencer.append(arrival); return null;",
+						"this.sequencer.append(arrival); return this.normalCase.hasCapacity() ? null : Reason.BUSY;"),
 					"DID-NOT-HAPPEN"),
 			Mutation.of("accepts a command of any size",
 					NaiveRule.replace("request.payload().length > this.state.limits().maxCommandBytes()", "false"),
 					"S10-REFUSED"),
 			Mutation.of("accepts a command that the service does not know",
-					NaiveRule.replace("!this.execution.knows(request.payload())", "false"), "S10-REFUSED"),
+					NaiveRule.replace("!this.applier.knows(request.payload())", "false"), "S10-REFUSED"),
 			Mutation.of("serves a read as if all committed entries were applied",
-					NaiveRule.replace("long opNumber = ClientReads.this.execution.executedNumber(); byte[] present",
-							"long opNumber = ClientReads.this.state.commitNumber(); byte[] present"),
+					NaiveRule.replace(
+							"long opNumber = ClientReads.this.applier.appliedNumber(); byte[] immediateResult",
+							"long opNumber = ClientReads.this.state.commitNumber(); byte[] immediateResult"),
 					"READ-VALUE", "READ-COMMITTED")
 				.from(59),
-			Mutation.of("reports a timed-out command as not applied",
-					NaiveRule.replace("if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
+			Mutation.of("reports a timed-out command as not applied", NaiveRule.replace(
+					"if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
 			Mutation
 				.of("upgrades without waiting for an unreachable member",
-						NaiveRule.replace("builds.silent() == null &&", ""), "ALL-CAN")
+						NaiveRule.replace("survey.silent() == null &&", ""), "ALL-CAN")
 				.from(48),
 			Mutation
 				.of("upgrades without checking the standbys",
-						NaiveRule.replace("liveness.silentNanos(standby.memberId()) <= goneNanos", "false"), "ALL-CAN")
+						NaiveRule.replace("failureDetector.silentNanos(standby.memberId()) <= resignNanos", "false"),
+						"ALL-CAN")
 				.from(22),
 			Mutation
 				.of("exposes a level to commands that a view change may revert",
 						NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-							.and("this.execution.executedMembership().versions().level()",
-									"this.execution.lastMembership().versions().level()"),
+							.and("this.applier.appliedMembership().versions().level()",
+									"this.applier.lastMembership().versions().level()"),
 						"LEVEL-AGREED")
 				.from(12),
 			Mutation.of("reuses a request-number",
@@ -141,7 +146,8 @@ class MutationTests {
 								this.lastNumber--;
 							}
 							this.repliedNanos = now;"""), "ACKNOWLEDGED"),
-			Mutation.of("keeps a timer that has run", NaiveRule.replace("this.context.takeTimer();", ""), "TIMER-ONCE")
+			Mutation
+				.of("keeps a timer that has run", NaiveRule.replace("this.context.consumeTimer();", ""), "TIMER-ONCE")
 				.from(6),
 			Mutation
 				.of("runs timers a little early",
@@ -154,7 +160,7 @@ class MutationTests {
 				.from(606),
 			Mutation
 				.of("expires lock leases early",
-						NaiveRule.replace("return nanos + nanos / DRIFT_PART;", "return nanos / 10;"), "ONE-HOLDER")
+						NaiveRule.replace("return nanos + nanos / DRIFT_DIVISOR;", "return nanos / 10;"), "ONE-HOLDER")
 				.from(222),
 			Mutation.of("checks a command against the quota without the state",
 					NaiveRule.replace("countedBytes(reserved), size.totalBytes(), this.quotaBytes",
@@ -163,8 +169,8 @@ class MutationTests {
 				.from(22),
 			Mutation
 				.of("does not count the bytes of a replaced value",
-						NaiveRule.replace("draft.length() - length",
-								"(draft.width() > width) ? draft.length() - length : 0"),
+						NaiveRule.replace("buffer.length() - length",
+								"(buffer.width() > width) ? buffer.length() - length : 0"),
 						"S20-STATE-SIZE")
 				.from(7),
 			Mutation.of("forgets the waiters of a lock",
@@ -173,8 +179,8 @@ class MutationTests {
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
-	void mutationIsFoundByRuns(Mutation mutation) {
-		mutation.rule().checkPlaces();
+	void mutationIsDetectedByRandomRuns(Mutation mutation) {
+		mutation.rule().checkMatches();
 		assumeThat(System.getProperty("seeds")).as("as in the profile 'simulate'").isNotNull();
 		System.out.printf("A replica that %s: %s%n", mutation,
 				mutation.rule().isFoundBySeeds(mutation.firstSeed(), SEEDS, mutation.checks()));
@@ -187,19 +193,19 @@ class MutationTests {
 	 * @param firstSeed the seed to start with, chosen to skip runs that do not detect the
 	 * mutation
 	 */
-	record Mutation(String what, NaiveRule rule, long firstSeed, String... checks) {
+	record Mutation(String description, NaiveRule rule, long firstSeed, String... checks) {
 
-		static Mutation of(String what, NaiveRule rule, String... checks) {
-			return new Mutation(what, rule, FIRST_SEED, checks);
+		static Mutation of(String description, NaiveRule rule, String... checks) {
+			return new Mutation(description, rule, FIRST_SEED, checks);
 		}
 
 		Mutation from(long seed) {
-			return new Mutation(this.what, this.rule, seed, this.checks);
+			return new Mutation(this.description, this.rule, seed, this.checks);
 		}
 
 		@Override
 		public String toString() {
-			return this.what;
+			return this.description;
 		}
 
 	}

@@ -52,7 +52,7 @@ public final class NaiveRule {
 
 	private static final Path MAIN = Path.of("src/main/java");
 
-	private static final Pattern WORD_OR_SIGN = Pattern.compile("\\w+|[^\\w\\s]");
+	private static final Pattern TOKEN = Pattern.compile("\\w+|[^\\w\\s]");
 
 	private static final Change NO_INVARIANTS = new Change("throw stopForViolationOf(invariant);", "");
 
@@ -103,7 +103,7 @@ public final class NaiveRule {
 	 * naming a simulator check or an unmet expectation of the test
 	 */
 	public void isCaughtBy(Class<?> test, String method, String... checks) {
-		assumeWorthTheTime();
+		assumeSlowTestsEnabled();
 		Throwable failure = failureOf(test, method);
 		assertThat(failure).as("%s with %s", method, this).isNotNull();
 		assertThat(String.valueOf(failure)).as("%s with %s", method, this).containsAnyOf(checks);
@@ -118,7 +118,7 @@ public final class NaiveRule {
 	 * @return the seed and the message of the failed check
 	 */
 	public String isFoundBySeeds(long firstSeed, long seeds, String... checks) {
-		assumeWorthTheTime();
+		assumeSlowTestsEnabled();
 		Throwable failure = failureOfSeeds(firstSeed, seeds);
 		assertThat(failure).as("%d seeds with %s", seeds, this).isNotNull();
 		String text = String.valueOf(failure);
@@ -134,7 +134,7 @@ public final class NaiveRule {
 	 */
 	public @Nullable Throwable failureOfSeeds(long firstSeed, long seeds) {
 		try {
-			return (Throwable) world().loadClass(RandomRuns.class.getName())
+			return (Throwable) mutatedClassLoader().loadClass(RandomRuns.class.getName())
 				.getMethod("firstFailure", long.class, long.class)
 				.invoke(null, firstSeed, seeds);
 		}
@@ -151,7 +151,7 @@ public final class NaiveRule {
 	 */
 	public @Nullable Throwable failureOf(Class<?> test, String method) {
 		try {
-			Class<?> naiveTest = world().loadClass(test.getName());
+			Class<?> naiveTest = mutatedClassLoader().loadClass(test.getName());
 			Constructor<?> constructor = naiveTest.getDeclaredConstructor();
 			constructor.setAccessible(true);
 			Method naiveMethod = naiveTest.getDeclaredMethod(method);
@@ -170,16 +170,16 @@ public final class NaiveRule {
 	/**
 	 * Check that each fragment to be replaced occurs exactly once in the main sources.
 	 */
-	void checkPlaces() {
+	void checkMatches() {
 		changedSources();
 	}
 
-	private void assumeWorthTheTime() {
-		checkPlaces();
+	private void assumeSlowTestsEnabled() {
+		checkMatches();
 		assumeThat(Boolean.getBoolean("quick")).as("only the quick tests run").isFalse();
 	}
 
-	private ClassLoader world() {
+	private ClassLoader mutatedClassLoader() {
 		return new NaiveClassLoader(SourceCompiler.compile(changedSources()));
 	}
 
@@ -203,20 +203,20 @@ public final class NaiveRule {
 	private record Change(String ours, String naive) {
 
 		void applyTo(Map<String, String> changed) {
-			List<String> words = WORD_OR_SIGN.matcher(this.ours).results().map(MatchResult::group).toList();
+			List<String> words = TOKEN.matcher(this.ours).results().map(MatchResult::group).toList();
 			Pattern pattern = Pattern.compile(words.stream().map(Pattern::quote).collect(Collectors.joining("\\s*")));
 			// Search only the few sources that contain the longest token
 			String longest = Collections.max(words, Comparator.comparingInt(String::length));
 			Map<String, String> sources = new TreeMap<>(MainSources.BY_CLASS);
 			sources.putAll(changed);
-			List<String> places = new ArrayList<>();
+			List<String> matches = new ArrayList<>();
 			sources.forEach((name, text) -> {
 				if (text.contains(longest)) {
-					pattern.matcher(text).results().forEach((place) -> places.add(name));
+					pattern.matcher(text).results().forEach((match) -> matches.add(name));
 				}
 			});
-			assertThat(places).as("classes with '%s'", this.ours).hasSize(1);
-			String name = places.get(0);
+			assertThat(matches).as("classes with '%s'", this.ours).hasSize(1);
+			String name = matches.get(0);
 			changed.put(name, pattern.matcher(sources.get(name)).replaceFirst(Matcher.quoteReplacement(this.naive)));
 		}
 

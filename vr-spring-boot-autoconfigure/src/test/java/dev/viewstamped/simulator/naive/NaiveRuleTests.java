@@ -23,38 +23,38 @@ class NaiveRuleTests {
 			"record Quorums(int size) { private static final int HARMLESS = 0; ");
 
 	@Test
-	void testThatTheNaiveRulePassesIsNotCaught() {
+	void mutationThatPassesTheTestIsNotCaught() {
 		assertThat(HARMLESS.failureOf(Passing.class, "passes")).isNull();
 		assertThatExceptionOfType(AssertionError.class)
 			.isThrownBy(() -> HARMLESS.isCaughtBy(Passing.class, "passes", "AGREEMENT"));
 	}
 
 	@Test
-	void harmlessRuleIsNotFoundByRuns() {
+	void harmlessMutationPassesRandomRuns() {
 		assertThat(HARMLESS.failureOfSeeds(3, 2)).isNull();
 	}
 
 	@Test
-	void quorumThatIsOneTooSmallIsFoundByRuns() {
+	void undersizedQuorumIsDetectedByRandomRuns() {
 		NaiveRule.replace("return this.size / 2 + 1;", "return (this.size + 1) / 2;").isFoundBySeeds(1, 100, "QUORUM");
 	}
 
 	@Test
-	void codeThatIsNotInMainIsRefused() {
+	void mutationWithoutMatchIsRejected() {
 		NaiveRule rule = NaiveRule.replace("nowhere in main", "");
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> rule.failureOfSeeds(1, 1))
 			.withMessageContaining("nowhere in main");
 	}
 
 	@Test
-	void codeThatIsInTwoPlacesIsRefused() {
+	void mutationWithSeveralMatchesIsRejected() {
 		NaiveRule rule = NaiveRule.replace("import java.util.List;", "");
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> rule.failureOfSeeds(1, 1))
 			.withMessageContaining("dev.viewstamped.internal.protocol.replica.");
 	}
 
 	@Test
-	void ruleThatDoesNotCompileIsRefused() {
+	void mutationThatDoesNotCompileIsRejected() {
 		NaiveRule rule = NaiveRule.replace("record Quorums(int size) {", "final klass Quorums {");
 		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> rule.failureOfSeeds(1, 1))
 			.withMessageContaining("does not compile");

@@ -11,10 +11,10 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 import static dev.viewstamped.simulator.scenario.Members.D;
 import static dev.viewstamped.simulator.scenario.Members.E;
-import static dev.viewstamped.simulator.scenario.OldPromise.commitWithout;
-import static dev.viewstamped.simulator.scenario.OldPromise.inViewOne;
-import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
-import static dev.viewstamped.simulator.scenario.OldPromise.unheard;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.commitWithout;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.inViewOne;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.mute;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.recoversInViewZero;
 
 /**
  * CE1: a view starts with a DoViewChange from an incarnation that another sender knows to
@@ -34,8 +34,8 @@ class CE1DoViewChangeQuorumTests {
 			"false); return this.byMember.size()");
 
 	@Test
-	void promiseOfALifeThatAnotherPromiseKnowsToBeOverDoesNotCount() {
-		Story story = beginViewOneWithoutX();
+	void doViewChangeSupersededWithinQuorumDoesNotCount() {
+		Story story = startViewOneWithoutX();
 		inViewOne(story.release(C, B, DoViewChange.class), B, E).converges();
 	}
 
@@ -43,17 +43,17 @@ class CE1DoViewChangeQuorumTests {
 	 * The same scenario, except that E's DoViewChange arrives first.
 	 */
 	@Test
-	void promiseOfALifeThatIsKnownToBeOverIsDropped() {
-		Story story = beginViewOneWithoutX();
+	void doViewChangeFromDeadIncarnationIsDropped() {
+		Story story = startViewOneWithoutX();
 		inViewOne(story.release(C, B, StartViewChange.class), B, E).release(C, B, DoViewChange.class)
 			.later(0.2)
 			.converges();
 	}
 
 	@Test
-	void quorumOfPromisesThatIsOnlyCountedIsCaught() {
+	void countingDoViewChangesWithoutCrashVectorsIsCaught() {
 		WITHOUT_CONSISTENT_QUORUM.isCaughtBy(CE1DoViewChangeQuorumTests.class,
-				"promiseOfALifeThatAnotherPromiseKnowsToBeOverDoesNotCount", "VIEW-HAS-COMMITTED");
+				"doViewChangeSupersededWithinQuorumDoesNotCount", "VIEW-HAS-COMMITTED");
 	}
 
 	/**
@@ -61,18 +61,18 @@ class CE1DoViewChangeQuorumTests {
 	 * quorum. The mutation does neither.
 	 */
 	@Test
-	void messageOfALifeThatIsOverIsTakenAndCaught() {
+	void acceptingMessageFromDeadIncarnationIsCaught() {
 		WITHOUT_CONSISTENT_QUORUM
 			.and("if (header.incarnation() < this.state.crashVector().get(header.from())) {", "if (false) {")
-			.isCaughtBy(CE1DoViewChangeQuorumTests.class, "promiseOfALifeThatIsKnownToBeOverIsDropped",
+			.isCaughtBy(CE1DoViewChangeQuorumTests.class, "doViewChangeFromDeadIncarnationIsDropped",
 					"VIEW-HAS-COMMITTED");
 	}
 
-	private static Story beginViewOneWithoutX() {
-		Story story = OldPromise.ofC(5).drop(C, B).restart(C);
+	private static Story startViewOneWithoutX() {
+		Story story = StaleDoViewChange.fromC(5).drop(C, B).restart(C);
 		recoversInViewZero(story, C);
 		commitWithout(story, B, E);
-		return unheard(story, B, E, A, C, D);
+		return mute(story, B, E, A, C, D);
 	}
 
 }

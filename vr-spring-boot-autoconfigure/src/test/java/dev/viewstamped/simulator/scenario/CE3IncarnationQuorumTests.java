@@ -12,10 +12,10 @@ import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 import static dev.viewstamped.simulator.scenario.Members.D;
 import static dev.viewstamped.simulator.scenario.Members.E;
-import static dev.viewstamped.simulator.scenario.OldPromise.commitWithout;
-import static dev.viewstamped.simulator.scenario.OldPromise.inViewOne;
-import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
-import static dev.viewstamped.simulator.scenario.OldPromise.unheard;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.commitWithout;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.inViewOne;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.mute;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.recoversInViewZero;
 
 /**
  * CE3: two incarnations of a member get the same number. The second incarnation of C
@@ -29,10 +29,10 @@ import static dev.viewstamped.simulator.scenario.OldPromise.unheard;
 class CE3IncarnationQuorumTests {
 
 	@Test
-	void numberOfALifeIsLearnedFromAQuorum() {
-		Story story = Story.formed(5).write().answered().crash(C).drop(C, B).restart(C);
+	void incarnationIsLearnedFromQuorum() {
+		Story story = Story.bootstrapped(5).write().succeeds().crash(C).drop(C, B).restart(C);
 		recoversInViewZero(story, C);
-		story = OldPromise.ofC(story.pass(), 5)
+		story = StaleDoViewChange.fromC(story.pass(), 5)
 			.hold(C, A, IncarnationRequest.class)
 			.hold(C, D, IncarnationRequest.class)
 			.hold(C, E, IncarnationRequest.class)
@@ -43,14 +43,14 @@ class CE3IncarnationQuorumTests {
 			.release(-1, -1, IncarnationRequest.class);
 		recoversInViewZero(story, C);
 		commitWithout(story, B, E);
-		unheard(story, B, E, A, C, D);
+		mute(story, B, E, A, C, D);
 		inViewOne(story.release(C, B, StartViewChange.class, DoViewChange.class), B, E).converges();
 	}
 
 	@Test
-	void numberThatIsLearnedFromOneMemberIsCaught() {
-		NaiveRule.replace("answers >= this.state.quorums().neededOthersToRecover()", "answers >= 1")
-			.isCaughtBy(CE3IncarnationQuorumTests.class, "numberOfALifeIsLearnedFromAQuorum", "NO-ACK-AFTER-PROMISE",
+	void learningIncarnationFromOneMemberIsCaught() {
+		NaiveRule.replace("responseCount >= this.state.quorums().neededOthersToRecover()", "responseCount >= 1")
+			.isCaughtBy(CE3IncarnationQuorumTests.class, "incarnationIsLearnedFromQuorum", "NO-ACK-AFTER-PROMISE",
 					"S4-MONOTONE-INCARNATION");
 	}
 

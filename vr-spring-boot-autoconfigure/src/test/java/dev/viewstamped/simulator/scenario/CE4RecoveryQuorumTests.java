@@ -23,7 +23,7 @@ class CE4RecoveryQuorumTests {
 
 	@Test
 	void memberOfThreeRecoversFromBothOthers() {
-		OldPromise.ofC(3)
+		StaleDoViewChange.fromC(3)
 			.drop(C, B)
 			.drop(B, C)
 			.restart(C)

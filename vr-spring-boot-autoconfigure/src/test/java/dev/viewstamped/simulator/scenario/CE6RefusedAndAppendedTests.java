@@ -21,20 +21,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CE6RefusedAndAppendedTests {
 
 	@Test
-	void commandThatOneRefusesAndAnotherHasIsUnknown() {
-		assertThat(entrySurvives(commandThatAHas().ends(Outcome.UNKNOWN)).executed()).isEqualTo(2);
+	void commandRefusedByOneAndAppendedByAnotherHasUnknownOutcome() {
+		assertThat(entrySurvives(commandAppendedOnlyByA().completesWith(Outcome.UNKNOWN)).appliedCommands())
+			.isEqualTo(2);
 	}
 
 	@Test
-	void commandThatIsSaidNotToHaveHappenedDoesNotHappen() {
-		entrySurvives(commandThatAHas().ends(Outcome.UNKNOWN, Outcome.DID_NOT_HAPPEN));
+	void commandReportedAsNotExecutedIsNeverCommitted() {
+		entrySurvives(commandAppendedOnlyByA().completesWith(Outcome.UNKNOWN, Outcome.DID_NOT_HAPPEN));
 	}
 
 	@Test
-	void refusalThatIsBelievedIsCaught() {
+	void trustingSingleRefusalIsCaught() {
 		NaiveRule
 			.replace("return this.refusedUpTo == attempts();", "return attempts() == 0 || this.lastRefusal != null;")
-			.isCaughtBy(CE6RefusedAndAppendedTests.class, "commandThatIsSaidNotToHaveHappenedDoesNotHappen",
+			.isCaughtBy(CE6RefusedAndAppendedTests.class, "commandReportedAsNotExecutedIsNeverCommitted",
 					"DID-NOT-HAPPEN");
 	}
 
@@ -42,8 +43,8 @@ class CE6RefusedAndAppendedTests {
 	 * Submit a command while A is isolated, B is paused, and C is recovering and refuses
 	 * it.
 	 */
-	private static Story commandThatAHas() {
-		return Story.formed(3).write().answered().isolate(A).pause(B).crash(C).restart(C).write();
+	private static Story commandAppendedOnlyByA() {
+		return Story.bootstrapped(3).write().succeeds().isolate(A).pause(B).crash(C).restart(C).write();
 	}
 
 	/**

@@ -29,13 +29,13 @@ class D11UnreachableLogTests {
 	 * are lost.
 	 */
 	@Test
-	void viewWhoseLogIsOutOfReachFails() {
+	void viewFailsWhenItsLogIsUnreachable() {
 		Story story = toBePrimary(entryThatCAndEHave().drop(-1, B, NewState.class).crash(A)).later(0.2).crash(C);
 		story.eventuallyNormalIn(3, D)
-			.look(D, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+			.inspect(D, (report) -> assertThat(report.opNumber()).isEqualTo(3))
 			.pass()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(A, C)
 			.converges();
 	}
@@ -45,11 +45,11 @@ class D11UnreachableLogTests {
 	 * the member that B asks first.
 	 */
 	@Test
-	void entriesAreFetchedFromWhoeverHasThem() {
+	void entriesAreFetchedFromAnyMemberThatHasThem() {
 		for (int silent : new int[] { C, E }) {
 			Story story = entryThatCAndEHave().drop(silent, B, NewState.class).crash(A);
 			story.eventuallyNormalIn(1, B)
-				.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+				.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(3))
 				.restart(A)
 				.converges();
 		}
@@ -57,35 +57,35 @@ class D11UnreachableLogTests {
 
 	@Test
 	void primaryThatAsksOnlyOneMemberIsCaught() {
-		NaiveRule.replace("nextSource(); } continueOrTake(current);", "} continueOrTake(current);")
-			.isCaughtBy(D11UnreachableLogTests.class, "entriesAreFetchedFromWhoeverHasThem", "LIVENESS");
+		NaiveRule.replace("nextSource(); } continueOrInstall(current);", "} continueOrInstall(current);")
+			.isCaughtBy(D11UnreachableLogTests.class, "entriesAreFetchedFromAnyMemberThatHasThem", "LIVENESS");
 	}
 
 	@Test
-	void viewThatBeginsWithoutWhatItCannotGetIsCaught() {
-		NaiveRule.replace("nextSource(); } continueOrTake(current);", "nextSource(); } take(current);")
-			.isCaughtBy(D11UnreachableLogTests.class, "viewWhoseLogIsOutOfReachFails", "VIEW-HAS-COMMITTED");
+	void startingViewWithoutMissingEntriesIsCaught() {
+		NaiveRule.replace("nextSource(); } continueOrInstall(current);", "nextSource(); } install(current);")
+			.isCaughtBy(D11UnreachableLogTests.class, "viewFailsWhenItsLogIsUnreachable", "VIEW-HAS-COMMITTED");
 	}
 
 	@Test
-	void primaryThatWaitsForEverIsCaught() {
+	void primaryThatWaitsForeverIsCaught() {
 		NaiveRule
 			.replace("this.stateTransfer.lastProgressNanos() + this.state.timing().viewChangeTimeoutNanos()",
 					"this.state.nowNanos() + this.state.timing().viewChangeTimeoutNanos()")
-			.isCaughtBy(D11UnreachableLogTests.class, "viewWhoseLogIsOutOfReachFails", "LIVENESS");
+			.isCaughtBy(D11UnreachableLogTests.class, "viewFailsWhenItsLogIsUnreachable", "LIVENESS");
 	}
 
 	/**
 	 * Start a story in which D and B, the next primary, lack a committed entry.
 	 */
 	private static Story entryThatCAndEHave() {
-		return Story.formed(5)
+		return Story.bootstrapped(5)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.drop(A, B, Prepare.class, NewState.class)
 			.drop(A, D, Prepare.class, NewState.class)
 			.writeAt(A)
-			.answered();
+			.succeeds();
 	}
 
 	private static Story toBePrimary(Story story) {

@@ -30,21 +30,21 @@ class D12CommitNumberTests {
 	 * commit-number.
 	 */
 	@Test
-	void commitNumberDoesNotGoBack() {
-		Story story = Story.formed(5)
+	void commitNumberNeverDecreases() {
+		Story story = Story.bootstrapped(5)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.later(10)
 			.drop(A, B, Commit.class)
 			.drop(A, C, Commit.class)
 			.drop(A, D, Commit.class)
 			.writeAt(A)
-			.answered()
-			.eventually("member 4 has applied it", (cluster) -> cluster.replica(E).report().executedNumber() == 4)
+			.succeeds()
+			.eventually("member 4 has applied it", (cluster) -> cluster.replica(E).report().appliedNumber() == 4)
 			.hold(E, B, DoViewChange.class)
 			.crash(A);
 		story.eventuallyNormalIn(1, E)
-			.look(E, (report) -> assertThat(report.commitNumber()).isEqualTo(4))
+			.inspect(E, (report) -> assertThat(report.commitNumber()).isEqualTo(4))
 			.restart(A)
 			.converges();
 	}
@@ -53,30 +53,30 @@ class D12CommitNumberTests {
 	 * C learns of the commit of an entry that it does not have.
 	 */
 	@Test
-	void commitNumberDoesNotPassTheLog() {
-		Story.formed(3)
+	void commitNumberNeverExceedsOpNumber() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(10)
 			.drop(A, C, Prepare.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.later(0.3)
-			.look(C, (report) -> assertThat(report.opNumber()).isEqualTo(3))
-			.look(C, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
+			.inspect(C, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+			.inspect(C, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
 			.converges();
 	}
 
 	@Test
-	void commitNumberThatIsTakenAsItComesIsCaught() {
+	void adoptingLowerCommitNumberIsCaught() {
 		NaiveRule.replace("if (reached > this.commitNumber)", "if (reached != this.commitNumber)")
-			.isCaughtBy(D12CommitNumberTests.class, "commitNumberDoesNotGoBack", "EXECUTED-COMMIT-OP");
+			.isCaughtBy(D12CommitNumberTests.class, "commitNumberNeverDecreases", "EXECUTED-COMMIT-OP");
 	}
 
 	@Test
 	void commitNumberBeyondTheLogIsCaught() {
 		NaiveRule.replace("Math.min(knownCommitNumber, this.log.opNumber())", "knownCommitNumber")
-			.isCaughtBy(D12CommitNumberTests.class, "commitNumberDoesNotPassTheLog", "EXECUTED-COMMIT-OP");
+			.isCaughtBy(D12CommitNumberTests.class, "commitNumberNeverExceedsOpNumber", "EXECUTED-COMMIT-OP");
 	}
 
 }

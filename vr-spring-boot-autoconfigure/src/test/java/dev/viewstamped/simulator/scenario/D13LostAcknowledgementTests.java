@@ -31,16 +31,16 @@ class D13LostAcknowledgementTests {
 	 * No further command follows the one whose acknowledgements were lost.
 	 */
 	@Test
-	void commandIsCommittedThoughItsAcknowledgementsAreLost() {
-		Story.formed(3)
+	void commandCommitsDespiteLostAcknowledgements() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(-1, A, PrepareOk.class)
 			.write()
 			.later(0.3)
 			.pending()
 			.converges()
-			.answeredAlready()
+			.hasSucceeded()
 			.now("no view was started", (cluster) -> cluster.maxView() == 0);
 	}
 
@@ -49,10 +49,10 @@ class D13LostAcknowledgementTests {
 	 * The client died with A, so no further requests arrive.
 	 */
 	@Test
-	void commandOfAnEarlierViewIsCommittedThoughItsAcknowledgementIsLost() {
-		Story story = Story.formedWithLateCommits(3)
+	void inheritedCommandCommitsDespiteLostAcknowledgement() {
+		Story story = Story.bootstrappedWithLateCommits(3)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.later(10)
 			.drop(-1, A, PrepareOk.class)
 			.writeAt(A)
@@ -61,8 +61,8 @@ class D13LostAcknowledgementTests {
 			.crash(A);
 		story.eventuallyNormalIn(1, B, C)
 			.later(0.3)
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
-			.look(B, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.inspect(B, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
 			.pass()
 			.eventually("the command is committed", (cluster) -> cluster.replica(B).report().commitNumber() == 4)
 			.now("one view was started", (cluster) -> cluster.maxView() == 1)
@@ -75,16 +75,16 @@ class D13LostAcknowledgementTests {
 	 */
 	@Test
 	void acknowledgementThatIsNotRepeatedIsCaught() {
-		ONCE.isCaughtBy(D13LostAcknowledgementTests.class, "commandIsCommittedThoughItsAcknowledgementsAreLost",
+		ONCE.isCaughtBy(D13LostAcknowledgementTests.class, "commandCommitsDespiteLostAcknowledgements",
 				"no view was started");
-		ONCE.isCaughtBy(D13LostAcknowledgementTests.class,
-				"commandOfAnEarlierViewIsCommittedThoughItsAcknowledgementIsLost", "one view was started");
+		ONCE.isCaughtBy(D13LostAcknowledgementTests.class, "inheritedCommandCommitsDespiteLostAcknowledgement",
+				"one view was started");
 	}
 
 	@Test
-	void entryOfAnEarlierViewThatNobodyAcknowledgesIsCaught() {
-		ONLY_PREPARES.isCaughtBy(D13LostAcknowledgementTests.class,
-				"commandOfAnEarlierViewIsCommittedThoughItsAcknowledgementIsLost", "LIVENESS");
+	void neverAcknowledgingInheritedEntriesIsCaught() {
+		ONLY_PREPARES.isCaughtBy(D13LostAcknowledgementTests.class, "inheritedCommandCommitsDespiteLostAcknowledgement",
+				"LIVENESS");
 	}
 
 }

@@ -31,35 +31,35 @@ class D16DiskTailTests {
 	private static final int E = 4;
 
 	@Test
-	void entryThatWasNeverCommittedIsReplacedAfterARestart() {
+	void uncommittedEntryIsReplacedAfterRestart() {
 		Story.durable(5)
 			.separate(A, B, D, E)
 			.drop(C, A, PrepareOk.class)
 			.writeAt(A)
 			.later(0.2)
-			.look(C, (report) -> assertThat(report.opNumber()).isPositive())
+			.inspect(C, (report) -> assertThat(report.opNumber()).isPositive())
 			.crash(C)
 			.isolate(A)
 			.eventuallyPrimary(B)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.restart(C)
 			.pass()
 			.heal()
 			.later(2)
 			.crash(D)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.restart(D)
 			.converges();
 	}
 
 	@Test
-	void diskThatIsTakenForCommittedIsCaught() {
+	void treatingLogOnDiskAsCommittedIsCaught() {
 		NaiveRule
-			.replace("this.state.commit(promises.commitNumber());", "this.state.commit(this.state.log().opNumber());")
-			.isCaughtBy(getClass(), "entryThatWasNeverCommittedIsReplacedAfterARestart", "S1-SAME-COMMITTED",
-					"S2-HELD-BY-QUORUM");
+			.replace("this.state.commit(persistentState.commitNumber());",
+					"this.state.commit(this.state.log().opNumber());")
+			.isCaughtBy(getClass(), "uncommittedEntryIsReplacedAfterRestart", "S1-SAME-COMMITTED", "S2-HELD-BY-QUORUM");
 	}
 
 }

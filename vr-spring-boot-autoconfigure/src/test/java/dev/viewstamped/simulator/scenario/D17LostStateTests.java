@@ -32,8 +32,8 @@ class D17LostStateTests {
 	private static final int C = 2;
 
 	@Test
-	void allRestartAndFormANewGroup() {
-		Story story = Story.formed(3).write().answered();
+	void fullRestartBootstrapsNewGroup() {
+		Story story = Story.bootstrapped(3).write().succeeds();
 		Set<UUID> before = story.groups();
 		story.crash(A, B, C)
 			.restart(A, B)
@@ -42,60 +42,60 @@ class D17LostStateTests {
 			.restart(C)
 			.eventually("a group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 3);
 		assertThat(story.groups()).hasSize(1).doesNotContainAnyElementsOf(before);
-		story.write().ends(Outcome.OK, Outcome.UNKNOWN).writeAt(B).answered().write().answered().converges();
+		story.write().completesWith(Outcome.OK, Outcome.UNKNOWN).writeAt(B).succeeds().write().succeeds().converges();
 	}
 
 	/**
 	 * In durable mode, nothing is lost when all machines crash simultaneously.
 	 */
 	@Test
-	void allRestartWithTheirDisksAndHaveEverything() {
+	void fullRestartInDurableModeLosesNothing() {
 		Story story = Story.durable(3).writes(5);
 		Set<UUID> before = story.groups();
 		story.crash(A, B, C)
 			.restart(A, B, C)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(C, Consistency.LINEARIZABLE)
-			.answered()
+			.succeeds()
 			.converges();
 		assertThat(story.groups()).isEqualTo(before);
-		assertThat(story.executed()).isEqualTo(6);
+		assertThat(story.appliedCommands()).isEqualTo(6);
 	}
 
 	@Test
-	void promiseThatDoesNotWaitForTheDiskIsCaught() {
+	void sendingBeforeStateIsDurableIsCaught() {
 		NaiveRule
-			.replace("promise(); this.pending.hold(memberId, message, this.unflushed);",
+			.replace("persist(); this.pending.hold(memberId, message, this.unflushed);",
 					"this.network.send(memberId, message);")
-			.isCaughtBy(getClass(), "allRestartWithTheirDisksAndHaveEverything", "IS-DURABLE");
+			.isCaughtBy(getClass(), "fullRestartInDurableModeLosesNothing", "IS-DURABLE");
 	}
 
 	/**
 	 * A new group with the old ID would accept requests from the old group's sessions.
 	 */
 	@Test
-	void newGroupUnderTheOldNameIsCaught() {
+	void reusingOldGroupIdIsCaught() {
 		NaiveRule.replace("UUID group = this.state.randomId();", "UUID group = new UUID(1, 1);")
-			.isCaughtBy(getClass(), "allRestartAndFormANewGroup", "VIEW-HAS-COMMITTED");
+			.isCaughtBy(getClass(), "fullRestartBootstrapsNewGroup", "VIEW-HAS-COMMITTED");
 	}
 
 	@Test
-	void twoOfThreeRestartAndOnlyStaleReadsAreAnswered() {
-		Story.formed(3)
+	void onlyStaleReadsAreServedAfterMajorityRestarts() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(B, C)
 			.restart(B, C)
 			.eventuallyCondition(B, Code.STATE_LOST)
 			.eventuallyCondition(C, Code.STATE_LOST)
 			.eventuallyCondition(A, Code.STATE_LOST)
 			.readAt(A, Consistency.LINEARIZABLE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.readAt(A, Consistency.STALE)
-			.answered()
+			.succeeds()
 			.write()
-			.ends(Outcome.DID_NOT_HAPPEN, Outcome.UNKNOWN)
+			.completesWith(Outcome.DID_NOT_HAPPEN, Outcome.UNKNOWN)
 			.later(20)
 			.now("the restarted members have not recovered",
 					(cluster) -> !cluster.replica(B).isNormal() && !cluster.replica(C).isNormal());
@@ -106,13 +106,13 @@ class D17LostStateTests {
 	 * primary of view 0.
 	 */
 	@Test
-	void stateOfTheLastSurvivorIsNotTaken() {
-		Story.formed(3)
+	void membersDoNotRecoverFromLastSurvivor() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.write()
-			.answered()
+			.succeeds()
 			.later(0.2)
 			.crash(B, C)
 			.heal()
@@ -125,9 +125,9 @@ class D17LostStateTests {
 	}
 
 	@Test
-	void takingTheStateOfTheLastSurvivorIsCaught() {
+	void recoveringFromLastSurvivorIsCaught() {
 		NaiveRule.replace("Math.min(this.size - needed() + 1, this.size - 1)", "1")
-			.isCaughtBy(getClass(), "stateOfTheLastSurvivorIsNotTaken", "RECOVERED-VIEW");
+			.isCaughtBy(getClass(), "membersDoNotRecoverFromLastSurvivor", "RECOVERED-VIEW");
 	}
 
 	/**
@@ -135,27 +135,28 @@ class D17LostStateTests {
 	 * bootstrapped until an operator confirms that the data may be discarded.
 	 */
 	@Test
-	void membersWithDamagedDisksFormNothing() {
+	void membersWithDamagedDisksDoNotBootstrap() {
 		Story.durable(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(A, B, C)
 			.happens(Disks.corruptSuperblock(A, B, C))
 			.restart(A, B, C)
 			.eventuallyCondition(A, Code.STATE_LOST)
 			.eventuallyCondition(B, Code.STATE_LOST)
 			.eventuallyCondition(C, Code.STATE_LOST)
-			.look(A, (report) -> assertThat(report.condition()).isNotNull()
-				.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("superblock")))
+			.inspect(A,
+					(report) -> assertThat(report.condition()).isNotNull()
+						.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("superblock")))
 			.later(20)
 			.now("no group is formed", (cluster) -> cluster.normalGroups().isEmpty());
 	}
 
 	@Test
-	void singleMemberWithADamagedDiskFormsNothing() {
+	void singleMemberWithDamagedDiskDoesNotBootstrap() {
 		Story.durable(1)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(A)
 			.happens(Disks.corruptSuperblock(A))
 			.restart(A)
@@ -165,23 +166,23 @@ class D17LostStateTests {
 	}
 
 	@Test
-	void takingADamagedDiskForAnEmptyOneIsCaught() {
+	void treatingDamagedDiskAsEmptyIsCaught() {
 		NaiveRule naive = NaiveRule.replace("&& this.state.durability().whyStateLost() == null", "");
-		naive.isCaughtBy(getClass(), "membersWithDamagedDisksFormNothing", "STORY", "LIVENESS");
-		naive.isCaughtBy(getClass(), "singleMemberWithADamagedDiskFormsNothing", "STORY", "LIVENESS");
+		naive.isCaughtBy(getClass(), "membersWithDamagedDisksDoNotBootstrap", "STORY", "LIVENESS");
+		naive.isCaughtBy(getClass(), "singleMemberWithDamagedDiskDoesNotBootstrap", "STORY", "LIVENESS");
 	}
 
 	@Test
 	void memberWithADamagedDiskRecoversFromTheOthers() {
 		Story.durable(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(C)
 			.happens(Disks.corruptSuperblock(C))
 			.restart(C)
 			.recovers(C)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -189,10 +190,10 @@ class D17LostStateTests {
 	 * Two members restart while the third, which has the state, is unreachable.
 	 */
 	@Test
-	void majorityWithoutStateFormsNothing() {
-		Story story = Story.formed(3)
+	void majorityWithoutStateDoesNotBootstrap() {
+		Story story = Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(A, B)
 			.isolate(C)
 			.restart(A, B)
@@ -204,19 +205,20 @@ class D17LostStateTests {
 			.crash(C)
 			.restart(C)
 			.eventually("a group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 3);
-		assertThat(story.writeAt(A).answered().converges().executed()).isEqualTo(1);
+		assertThat(story.writeAt(A).succeeds().converges().appliedCommands()).isEqualTo(1);
 	}
 
 	@Test
-	void formingAGroupOfAMajorityIsCaught() {
+	void bootstrappingWithOnlyMajorityIsCaught() {
 		NaiveRule
-			.replace("allMayForm(this.answers) && this.answers.size() == this.state.configuration().size() - 1",
-					"allMayForm(this.answers) && this.answers.size() >= this.state.configuration().size() / 2")
-			.and("boolean askedAll = this.latest.size() == this.state.configuration().size() - 1",
-					"boolean askedAll = this.latest.size() >= this.state.configuration().size() / 2")
+			.replace(
+					"allMayBootstrap(this.responses) && this.responses.size() == this.state.configuration().size() - 1",
+					"allMayBootstrap(this.responses) && this.responses.size() >= this.state.configuration().size() / 2")
+			.and("boolean allResponded = this.latest.size() == this.state.configuration().size() - 1",
+					"boolean allResponded = this.latest.size() >= this.state.configuration().size() / 2")
 			.and("if (this.consents.size() == this.state.configuration().size() - 1 &&",
 					"if (this.consents.size() >= this.state.configuration().size() / 2 &&")
-			.isCaughtBy(getClass(), "majorityWithoutStateFormsNothing", "ONE-GROUP");
+			.isCaughtBy(getClass(), "majorityWithoutStateDoesNotBootstrap", "ONE-GROUP");
 	}
 
 }

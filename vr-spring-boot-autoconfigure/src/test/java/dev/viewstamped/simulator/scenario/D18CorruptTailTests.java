@@ -25,33 +25,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 class D18CorruptTailTests {
 
 	@Test
-	void memberWhoseJournalIsBadRecovers() {
+	void memberWithCorruptJournalRecovers() {
 		Story.durable(3)
 			.writes(20)
 			.drop(A, C, Prepare.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.later(0.2)
 			.kill(B)
 			.happens(Disks.corruptJournalEnd(B))
 			.pause(A)
 			.restart(B)
-			.look(B, (report) -> assertThat(report.status()).isEqualTo(Status.RECOVERING))
+			.inspect(B, (report) -> assertThat(report.status()).isEqualTo(Status.RECOVERING))
 			.later(3)
 			.now("members 1 and 2 start no view", (cluster) -> !cluster.replica(B).isNormal())
 			.resume(A)
 			.pass()
 			.recovers(B)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void journalThatIsCutWhereItIsBadIsCaught() {
+	void truncatingJournalAtCorruptionIsCaught() {
 		NaiveRule.replace("end != expectedEnd : reader.isKnownToBeSynced(end)", "end != expectedEnd : false")
 			.and("if (isMarked(last.number() + 1, 0) || isMarked(last.number(), last.bytes())) {", "if (false) {")
-			.isCaughtBy(getClass(), "memberWhoseJournalIsBadRecovers", "S4-DISK-REMEMBERS");
+			.isCaughtBy(getClass(), "memberWithCorruptJournalRecovers", "S4-DISK-REMEMBERS");
 	}
 
 }

@@ -21,8 +21,8 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 class D19ClientTableTests {
 
 	@Test
-	void requestOfBeforeTheCheckpointIsAnsweredByWhoHasOnlyTheCheckpoint() {
-		Story.formedWithCheckpoints(3, 3)
+	void replicaRestoredFromCheckpointRepliesToEarlierRequest() {
+		Story.bootstrappedWithCheckpoints(3, 3)
 			.pause(C)
 			.drop(-1, Story.CLIENT, Reply.class)
 			.write()
@@ -40,12 +40,12 @@ class D19ClientTableTests {
 			.writeAt(B)
 			.later(0.2)
 			.now("the log of member 0 is truncated",
-					(cluster) -> cluster.replica(A).report().figures().firstOpNumber() > 3)
+					(cluster) -> cluster.replica(A).report().statistics().firstOpNumber() > 3)
 			.resume(C)
 			.eventually("member 2 has all entries",
-					(cluster) -> cluster.replica(C).report().executedNumber() == cluster.replica(A)
+					(cluster) -> cluster.replica(C).report().appliedNumber() == cluster.replica(A)
 						.report()
-						.executedNumber())
+						.appliedNumber())
 			.isolate(B)
 			.crash(A)
 			.later(0.1)
@@ -58,8 +58,7 @@ class D19ClientTableTests {
 	@Test
 	void checkpointWithoutTheClientTableIsCaught() {
 		NaiveRule.replace("this.clientTable.restore(clients);", "")
-			.isCaughtBy(getClass(), "requestOfBeforeTheCheckpointIsAnsweredByWhoHasOnlyTheCheckpoint",
-					"S9-SAME-CLIENT-TABLE");
+			.isCaughtBy(getClass(), "replicaRestoredFromCheckpointRepliesToEarlierRequest", "S9-SAME-CLIENT-TABLE");
 	}
 
 }

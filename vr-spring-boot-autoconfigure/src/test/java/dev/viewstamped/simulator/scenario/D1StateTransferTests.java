@@ -29,41 +29,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 class D1StateTransferTests {
 
 	@Test
-	void stateTransferForgetsNothingThatIsCommitted() {
-		Story.formedWithLateCommits(3)
+	void stateTransferPreservesCommittedEntries() {
+		Story.bootstrappedWithLateCommits(3)
 			.drop(A, C, Prepare.class, NewState.class)
 			.drop(A, B, Commit.class)
 			.write()
-			.answered()
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(2))
-			.look(C, (report) -> assertThat(report.opNumber()).isZero())
+			.succeeds()
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(2))
+			.inspect(C, (report) -> assertThat(report.opNumber()).isZero())
 			.pass()
 			.isolate(B)
 			.drop(C, A, PrepareOk.class, StartView.class, Prepare.class, Commit.class)
 			.drop(C, B, StartView.class, NewState.class)
 			.write()
 			.eventuallyPrimary(C)
-			.look(A, (report) -> assertThat(report.status()).isEqualTo(Status.VIEW_CHANGE))
+			.inspect(A, (report) -> assertThat(report.status()).isEqualTo(Status.VIEW_CHANGE))
 			.heal()
 			.later(0.3)
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(2))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(2))
 			.crash(C)
 			.pass()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(C)
 			.converges();
 	}
 
 	@Test
-	void logThatIsCutBackBeforeTheAnswerIsCaught() {
+	void truncatingLogBeforeResponseIsCaught() {
 		NaiveRule.replace("int primary = this.state.participants().primaryToAsk(view);", """
 				if (this.state.isBackup()) {
 					this.state.log().replaceAfter(this.state.commitNumber(), List.of());
 					this.transitions.becomeNormal(view, () -> { });
 				}
 				int primary = this.state.participants().primaryToAsk(view);""")
-			.isCaughtBy(D1StateTransferTests.class, "stateTransferForgetsNothingThatIsCommitted",
+			.isCaughtBy(D1StateTransferTests.class, "stateTransferPreservesCommittedEntries",
 					"NO-COMMITTED-OP-REMOVED");
 	}
 

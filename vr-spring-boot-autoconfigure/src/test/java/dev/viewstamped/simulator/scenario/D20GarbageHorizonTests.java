@@ -28,10 +28,10 @@ class D20GarbageHorizonTests {
 	private static final int MANY = 100;
 
 	@Test
-	void replicaCatchesUpAlthoughTheLogIsCut() {
+	void replicaCatchesUpAfterLogTruncation() {
 		behindTheLog().heal()
-			.eventually("C catches up", (cluster) -> cluster.replica(C).report().executedNumber() == 61)
-			.look(C, (report) -> assertThat(report.view()).isZero())
+			.eventually("C catches up", (cluster) -> cluster.replica(C).report().appliedNumber() == 61)
+			.inspect(C, (report) -> assertThat(report.view()).isZero())
 			.writes(10)
 			.converges();
 	}
@@ -40,7 +40,7 @@ class D20GarbageHorizonTests {
 	 * The group takes another checkpoint for every page message that arrives from B.
 	 */
 	@Test
-	void checkpointThatIsFetchedStays() {
+	void checkpointIsRetainedWhileBeingFetched() {
 		Story story = behindTheLog().hold(-1, C, NewPages.class).drop(C, A, GetPages.class).heal();
 		boolean[] caughtUp = new boolean[1];
 		for (int i = 0; i < MANY && !caughtUp[0]; i++) {
@@ -48,7 +48,7 @@ class D20GarbageHorizonTests {
 				.writes(INTERVAL_OPS)
 				.release(-1, C, NewPages.class)
 				.later(0.05)
-				.look(C, (report) -> caughtUp[0] = report.executedNumber() > 60);
+				.inspect(C, (report) -> caughtUp[0] = report.appliedNumber() > 60);
 		}
 		assertThat(caughtUp[0]).as("C has a checkpoint").isTrue();
 		story.converges();
@@ -58,7 +58,7 @@ class D20GarbageHorizonTests {
 	 * B, which is serving the pages, crashes, and A has only later checkpoints.
 	 */
 	@Test
-	void checkpointThatIsGoneIsReplacedByALaterOne() {
+	void discardedCheckpointIsReplacedByLaterOne() {
 		behindTheLog().hold(-1, C, NewPages.class)
 			.drop(C, A, GetPages.class)
 			.heal()
@@ -66,42 +66,43 @@ class D20GarbageHorizonTests {
 			.writes(4 * INTERVAL_OPS)
 			.crash(B)
 			.pass()
-			.eventually("C catches up", (cluster) -> cluster.replica(C).report().executedNumber() >= 81)
+			.eventually("C catches up", (cluster) -> cluster.replica(C).report().appliedNumber() >= 81)
 			.restart(B)
 			.converges();
 	}
 
 	@Test
-	void logThatIsCutWithoutAWordIsCaught() {
+	void notOfferingCheckpointForTruncatedLogIsCaught() {
 		NaiveRule.replace(
 				"|| (from == 1 && this.checkpoints.latest() != null)) { offerLatest(message.header().from()); return; }",
 				") { return; }")
-			.isCaughtBy(D20GarbageHorizonTests.class, "replicaCatchesUpAlthoughTheLogIsCut", "C catches up");
+			.isCaughtBy(D20GarbageHorizonTests.class, "replicaCatchesUpAfterLogTruncation", "C catches up");
 	}
 
 	@Test
-	void checkpointThatIsTakenAwayIsCaught() {
+	void discardingCheckpointDuringTransferIsCaught() {
 		NaiveRule
-			.replace("return (asked != null) ? asked : this.checkpoints.find(id);", "return this.checkpoints.find(id);")
-			.isCaughtBy(D20GarbageHorizonTests.class, "checkpointThatIsFetchedStays", "C has a checkpoint");
+			.replace("return (pinned != null) ? pinned : this.checkpoints.find(id);",
+					"return this.checkpoints.find(id);")
+			.isCaughtBy(D20GarbageHorizonTests.class, "checkpointIsRetainedWhileBeingFetched", "C has a checkpoint");
 	}
 
 	@Test
-	void replicaThatAsksOnForWhatIsGoneIsCaught() {
+	void retryingDiscardedCheckpointIsCaught() {
 		NaiveRule.replace("if (fits && further) {", "if (fits && further && fetching == null) {")
 			.and("if (fetching != null && !this.pages.refused()) {", "if (false) {")
-			.isCaughtBy(D20GarbageHorizonTests.class, "checkpointThatIsGoneIsReplacedByALaterOne", "C catches up");
+			.isCaughtBy(D20GarbageHorizonTests.class, "discardedCheckpointIsReplacedByLaterOne", "C catches up");
 	}
 
 	/**
 	 * Start a story in which C has an empty log and the others have truncated theirs.
 	 */
 	private static Story behindTheLog() {
-		return Story.formedWithCheckpoints(3, INTERVAL_OPS, INTERVAL_OPS)
+		return Story.bootstrappedWithCheckpoints(3, INTERVAL_OPS, INTERVAL_OPS)
 			.isolate(C)
 			.writes(60)
-			.look(A, (report) -> assertThat(report.figures().firstOpNumber()).isGreaterThan(40))
-			.look(C, (report) -> assertThat(report.opNumber()).isZero());
+			.inspect(A, (report) -> assertThat(report.statistics().firstOpNumber()).isGreaterThan(40))
+			.inspect(C, (report) -> assertThat(report.opNumber()).isZero());
 	}
 
 }

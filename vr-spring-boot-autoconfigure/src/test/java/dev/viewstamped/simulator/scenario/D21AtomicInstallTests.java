@@ -29,16 +29,18 @@ class D21AtomicInstallTests {
 	 * C has fetched a checkpoint of view 1, but not the entries after it.
 	 */
 	@Test
-	void checkpointIsTakenWithTheLogAndTheView() {
+	void checkpointIsInstalledTogetherWithLogAndView() {
 		Story story = farBehindInView1().drop(-1, C, NewState.class).heal();
-		story.eventually("B is primary", (cluster) -> cluster.replica(B).isNormalIn(1)).later(5).look(C, (report) -> {
-			assertThat(report.status()).isEqualTo(Status.VIEW_CHANGE);
-			assertThat(report.opNumber()).as("log of C").isZero();
-			assertThat(report.executedNumber()).as("state of C").isZero();
-		})
+		story.eventually("B is primary", (cluster) -> cluster.replica(B).isNormalIn(1))
+			.later(5)
+			.inspect(C, (report) -> {
+				assertThat(report.status()).isEqualTo(Status.VIEW_CHANGE);
+				assertThat(report.opNumber()).as("log of C").isZero();
+				assertThat(report.appliedNumber()).as("state of C").isZero();
+			})
 			.pass()
 			.eventuallyNormalIn(1, C)
-			.look(C, (report) -> assertThat(report.executedNumber()).isGreaterThan(60))
+			.inspect(C, (report) -> assertThat(report.appliedNumber()).isGreaterThan(60))
 			.restart(A)
 			.converges();
 	}
@@ -48,14 +50,14 @@ class D21AtomicInstallTests {
 	 * round.
 	 */
 	@Test
-	void crashAmidATransferLeavesNothingBehind() {
-		Story story = Story.formedWithCheckpoints(3, INTERVAL_OPS).writes(40);
+	void crashDuringTransferLeavesNoPartialState() {
+		Story story = Story.bootstrappedWithCheckpoints(3, INTERVAL_OPS).writes(40);
 		for (int messages = 1; messages < 5; messages++) {
 			story.crash(C).hold(-1, C, NewPages.class).restart(C);
 			for (int i = 0; i < messages; i++) {
 				story.eventuallyHeld(-1, C, NewPages.class).release(-1, C, NewPages.class).later(0.02);
 			}
-			story.look(C, (report) -> assertThat(report.executedNumber()).isIn(0L, report.commitNumber()))
+			story.inspect(C, (report) -> assertThat(report.appliedNumber()).isIn(0L, report.commitNumber()))
 				.pass()
 				.writes(1);
 		}
@@ -63,12 +65,12 @@ class D21AtomicInstallTests {
 	}
 
 	@Test
-	void checkpointThatIsTakenBeforeTheLogIsCaught() {
+	void installingCheckpointBeforeLogIsCaught() {
 		NaiveRule
-			.replace("this.aside = checkpoint; this.asideView",
-					"this.checkpoints.install(checkpoint); this.aside = checkpoint; this.asideView")
-			.isCaughtBy(D21AtomicInstallTests.class, "checkpointIsTakenWithTheLogAndTheView", "LOG-KEPT", "log of C",
-					"COMMIT", "LOG");
+			.replace("this.staged = checkpoint; this.stagedView",
+					"this.checkpoints.install(checkpoint); this.staged = checkpoint; this.stagedView")
+			.isCaughtBy(D21AtomicInstallTests.class, "checkpointIsInstalledTogetherWithLogAndView", "LOG-KEPT",
+					"log of C", "COMMIT", "LOG");
 	}
 
 	/**
@@ -76,7 +78,7 @@ class D21AtomicInstallTests {
 	 * not in any checkpoint.
 	 */
 	private static Story farBehindInView1() {
-		return Story.formedWithCheckpoints(3, INTERVAL_OPS).isolate(C).writes(62).crash(A);
+		return Story.bootstrappedWithCheckpoints(3, INTERVAL_OPS).isolate(C).writes(62).crash(A);
 	}
 
 }

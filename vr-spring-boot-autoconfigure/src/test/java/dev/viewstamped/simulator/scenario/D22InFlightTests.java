@@ -24,28 +24,28 @@ class D22InFlightTests {
 
 	private static final int C = 2;
 
-	private static final NaiveRule NOT_READ_ANEW = NaiveRule
-		.replace("this.inFlight.rebuild(this.state.log(), this.executedNumber);", "");
+	private static final NaiveRule NOT_REBUILT = NaiveRule
+		.replace("this.inFlight.rebuild(this.state.log(), this.appliedNumber);", "");
 
 	/**
 	 * An isolated primary appends a request, which a view change later removes from its
 	 * log. The client retries the request when that member is primary of a later view.
 	 */
 	@Test
-	void requestThatAViewChangeDroppedIsTakenAgain() {
-		Story.formed(3)
+	void requestDroppedByViewChangeIsAcceptedAgain() {
+		Story.bootstrapped(3)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.drop(A, B, Forward.class)
 			.drop(A, C, Forward.class)
 			.isolate(A)
 			.writeAt(A)
 			.later(0.1)
-			.look(A, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+			.inspect(A, (report) -> assertThat(report.opNumber()).isEqualTo(3))
 			.eventuallyPrimary(B)
 			.heal()
 			.eventuallyNormalIn(1, A)
-			.look(A, (report) -> assertThat(report.opNumber()).isEqualTo(2))
+			.inspect(A, (report) -> assertThat(report.opNumber()).isEqualTo(2))
 			.crash(B)
 			.restart(B)
 			.eventuallyPrimary(C)
@@ -54,7 +54,7 @@ class D22InFlightTests {
 			.restart(C)
 			.eventuallyPrimary(A)
 			.eventuallyNormalIn(3, A)
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -63,8 +63,8 @@ class D22InFlightTests {
 	 * timeout was unnecessary.
 	 */
 	@Test
-	void rememberingWhatWasDroppedIsCaught() {
-		NOT_READ_ANEW.isCaughtBy(getClass(), "requestThatAViewChangeDroppedIsTakenAgain", "should be [OK]");
+	void rememberingDroppedRequestIsCaught() {
+		NOT_REBUILT.isCaughtBy(getClass(), "requestDroppedByViewChangeIsAcceptedAgain", "should be [OK]");
 	}
 
 	/**
@@ -72,15 +72,15 @@ class D22InFlightTests {
 	 * immediately. The client then retries for the first time since A crashed.
 	 */
 	@Test
-	void requestThatAViewChangeBroughtIsNotAppendedAgain() {
-		Story story = Story.formedWithLateCommits(3)
+	void inheritedRequestIsNotAppendedAgain() {
+		Story story = Story.bootstrappedWithLateCommits(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(2)
 			.drop(-1, A, PrepareOk.class)
 			.write()
 			.later(0.1)
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
 			.drop(-1, B, PrepareOk.class)
 			.drop(Story.CLIENT, B)
 			.drop(Story.CLIENT, C)
@@ -91,15 +91,15 @@ class D22InFlightTests {
 			.later(0.9)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.restart(A)
 			.converges();
-		assertThat(story.executed()).isEqualTo(2);
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
-	void forgettingWhatWasBroughtIsCaught() {
-		NOT_READ_ANEW.isCaughtBy(getClass(), "requestThatAViewChangeBroughtIsNotAppendedAgain", "EXACTLY-ONCE");
+	void forgettingInheritedRequestIsCaught() {
+		NOT_REBUILT.isCaughtBy(getClass(), "inheritedRequestIsNotAppendedAgain", "EXACTLY-ONCE");
 	}
 
 }

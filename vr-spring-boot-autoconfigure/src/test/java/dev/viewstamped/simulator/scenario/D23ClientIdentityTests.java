@@ -29,28 +29,28 @@ class D23ClientIdentityTests {
 	 * the next process arrives after it and must not receive its result.
 	 */
 	@Test
-	void commandOfANewProcessIsNotTakenForAnOldOne() {
-		Story story = Story.formed(3)
+	void commandOfNewProcessIsNotMistakenForOldOne() {
+		Story story = Story.bootstrapped(3)
 			.hold(Story.CLIENT, A, Request.class)
 			.write()
 			.eventuallyHeld(Story.CLIENT, A, Request.class)
 			.release()
 			.eventuallyHeld(Story.CLIENT, A, Request.class)
-			.look(A, (report) -> assertThat(report.opNumber()).isEqualTo(1))
+			.inspect(A, (report) -> assertThat(report.opNumber()).isEqualTo(1))
 			.restartClient()
 			.pass()
 			.release()
 			.later(0.1)
-			.look(A, (report) -> assertThat(report.opNumber()).isEqualTo(2))
+			.inspect(A, (report) -> assertThat(report.opNumber()).isEqualTo(2))
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
-		assertThat(story.executed()).isEqualTo(2);
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
-	void goingOnUnderAnOldIdentityIsCaught() {
-		SAME_IDENTITY_AGAIN.isCaughtBy(getClass(), "commandOfANewProcessIsNotTakenForAnOldOne", "ACKNOWLEDGED");
+	void reusingOldClientIdIsCaught() {
+		SAME_IDENTITY_AGAIN.isCaughtBy(getClass(), "commandOfNewProcessIsNotMistakenForOldOne", "ACKNOWLEDGED");
 	}
 
 	/**
@@ -58,20 +58,20 @@ class D23ClientIdentityTests {
 	 */
 	@Test
 	void commandAfterARestartOfTheReplicaIsExecuted() {
-		Story story = Story.formed(3)
+		Story story = Story.bootstrapped(3)
 			.writeAt(2)
-			.answered()
+			.succeeds()
 			.crash(2)
 			.restart(2)
 			.recovers(2)
 			.writeAt(2)
-			.answered()
+			.succeeds()
 			.converges();
-		assertThat(story.executed()).isEqualTo(2);
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
-	void identityThatIsTheMembersIsCaught() {
+	void reusingLocalClientIdAfterRestartIsCaught() {
 		SAME_IDENTITY_AGAIN.isCaughtBy(getClass(), "commandAfterARestartOfTheReplicaIsExecuted", "ACKNOWLEDGED");
 	}
 

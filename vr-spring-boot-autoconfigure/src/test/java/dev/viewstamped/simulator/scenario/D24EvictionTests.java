@@ -38,11 +38,11 @@ class D24EvictionTests {
 	 * 0. That primary does not know the session, and must not report it as evicted.
 	 */
 	@Test
-	void primaryThatWasLeftBehindEvictsNobody() {
-		Story.formed(3)
+	void deposedPrimaryDoesNotReportEviction() {
+		Story.bootstrapped(3)
 			.pause(A)
 			.write()
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.resume(A)
 			.pause(B)
@@ -50,7 +50,7 @@ class D24EvictionTests {
 			.later(3)
 			.pending()
 			.resume(B)
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -58,9 +58,9 @@ class D24EvictionTests {
 	 * This mutation is not unsafe. The client merely abandons a command unnecessarily.
 	 */
 	@Test
-	void evictingWhoeverIsNotKnownIsCaught() {
-		NaiveRule.replace("this.execution.executedNumber() < request.session()", "false")
-			.isCaughtBy(getClass(), "primaryThatWasLeftBehindEvictsNobody", "should be pending");
+	void reportingUnknownSessionAsEvictedIsCaught() {
+		NaiveRule.replace("this.applier.appliedNumber() < request.session()", "false")
+			.isCaughtBy(getClass(), "deposedPrimaryDoesNotReportEviction", "should be pending");
 	}
 
 	/**
@@ -68,30 +68,29 @@ class D24EvictionTests {
 	 * client has more requests in flight than one of the members would allow.
 	 */
 	@Test
-	void boundsOfASessionAreThoseOfItsPrimaryEverywhere() {
-		Story story = Story.formedWithOwnBounds(3).write().answered().pause(B).pause(C);
+	void allReplicasUseSessionLimitsOfPrimary() {
+		Story story = Story.bootstrappedWithMixedSessionLimits(3).write().succeeds().pause(B).pause(C);
 		for (int i = 0; i < MANY; i++) {
 			story.write();
 		}
-		story.later(0.2).resume(B).resume(C).answered().later(2.5).crowd(MORE).converges();
+		story.later(0.2).resume(B).resume(C).succeeds().later(2.5).crowd(MORE).converges();
 	}
 
 	@Test
-	void windowOfEachMembersOwnIsCaught() {
+	void usingLocalWindowSizeIsCaught() {
 		NaiveRule.replace("result = apply(entry);", """
 				ClientTableEntry known = this.clientTable.find(entry.client());
 				if (known != null && known.isBeyondWindow(this.state.limits().clientWindow(),
 						entry.requestNumber(), 0)) {
 					return;
 				}
-				result = apply(entry);""")
-			.isCaughtBy(getClass(), "boundsOfASessionAreThoseOfItsPrimaryEverywhere", "S1-NO-GAP");
+				result = apply(entry);""").isCaughtBy(getClass(), "allReplicasUseSessionLimitsOfPrimary", "S1-NO-GAP");
 	}
 
 	@Test
-	void sessionsOfEachMembersOwnAreCaught() {
+	void usingLocalSessionLimitIsCaught() {
 		NaiveRule.replace("SessionLimits.decode(entry.payload())", "SessionLimits.of(this.options)")
-			.isCaughtBy(getClass(), "boundsOfASessionAreThoseOfItsPrimaryEverywhere", "S9-SAME-CLIENT-TABLE");
+			.isCaughtBy(getClass(), "allReplicasUseSessionLimitsOfPrimary", "S9-SAME-CLIENT-TABLE");
 	}
 
 	/**
@@ -100,9 +99,9 @@ class D24EvictionTests {
 	 */
 	@Test
 	void requestOfAnEvictedSessionIsNotExecuted() {
-		Story story = Story.formed(3)
+		Story story = Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(-1, -1, Reply.class, Evicted.class)
 			.write()
 			.later(2.5)
@@ -110,15 +109,15 @@ class D24EvictionTests {
 			.later(0.7)
 			.pending()
 			.pass()
-			.ends(Outcome.UNKNOWN)
+			.completesWith(Outcome.UNKNOWN)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
-		assertThat(story.executed()).isEqualTo(2 + MORE + 1);
+		assertThat(story.appliedCommands()).isEqualTo(2 + MORE + 1);
 	}
 
 	@Test
-	void openingASessionForWhoeverHasNoneIsCaught() {
+	void openingSessionImplicitlyIsCaught() {
 		NaiveRule
 			.replace("return (found != null && found.session() == session) ? found : null;",
 					"""
@@ -139,12 +138,12 @@ class D24EvictionTests {
 	 */
 	@Test
 	void requestOfAnEarlierSessionIsNotExecutedInALaterOne() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.hold(Story.CLIENT, A, Request.class)
 			.write()
 			.eventuallyHeld(Story.CLIENT, A, Request.class)
 			.pass()
-			.answered()
+			.succeeds()
 			.drop(-1, -1, Reply.class, Evicted.class)
 			.write()
 			.crowd(MORE - 1)
@@ -155,9 +154,9 @@ class D24EvictionTests {
 			.later(0.1)
 			.pending()
 			.pass()
-			.ends(Outcome.UNKNOWN)
+			.completesWith(Outcome.UNKNOWN)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -173,9 +172,9 @@ class D24EvictionTests {
 	 */
 	@Test
 	void allReplicasEvictTheSameSession() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(-1, Story.CLIENT, Reply.class, Evicted.class)
 			.write()
 			.later(0.1)
@@ -185,14 +184,14 @@ class D24EvictionTests {
 			.later(0.7)
 			.pending()
 			.pass()
-			.ends(Outcome.OK, Outcome.UNKNOWN)
+			.completesWith(Outcome.OK, Outcome.UNKNOWN)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void evictingByWhatEachReplicaSawLastIsCaught() {
+	void evictingByLocalAccessOrderIsCaught() {
 		NaiveRule.replace("private long replyBytes; public ClientTable(",
 				"private long replyBytes; private long clock; private final Map<UUID, Long> seen = new HashMap<>(); public ClientTable(")
 			.and("ClientTableEntry found = this.sessions.get(client); return (found",

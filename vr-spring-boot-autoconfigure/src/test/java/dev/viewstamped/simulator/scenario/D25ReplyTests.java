@@ -33,10 +33,10 @@ class D25ReplyTests {
 	 * client has timed out.
 	 */
 	@Test
-	void commandIsCommittedAfterItsClientGaveUp() {
-		Story story = Story.formed(3)
+	void commandIsCommittedAfterItsClientTimedOut() {
+		Story story = Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(2)
 			.drop(-1, A, PrepareOk.class)
 			.drop(-1, Story.CLIENT, Reply.class)
@@ -46,14 +46,14 @@ class D25ReplyTests {
 			.separate(B, C)
 			.later(6)
 			.converges()
-			.ends(Outcome.UNKNOWN);
-		assertThat(story.executed()).isEqualTo(2);
+			.completesWith(Outcome.UNKNOWN);
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
 	void reportingATimeoutAsAFailureIsCaught() {
 		NaiveRule.replace("return this.refusedUpTo == attempts();", "return true;")
-			.isCaughtBy(getClass(), "commandIsCommittedAfterItsClientGaveUp", "DID-NOT-HAPPEN");
+			.isCaughtBy(getClass(), "commandIsCommittedAfterItsClientTimedOut", "DID-NOT-HAPPEN");
 	}
 
 	/**
@@ -61,26 +61,26 @@ class D25ReplyTests {
 	 * receives the original reply.
 	 */
 	@Test
-	void replyThatWasLostIsSentAgain() {
-		Story story = Story.formed(3)
+	void lostReplyIsSentAgain() {
+		Story story = Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(-1, Story.CLIENT, Reply.class)
 			.write()
 			.later(0.4)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
-		assertThat(story.executed()).isEqualTo(2);
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
 	void forgettingTheReplyIsCaught() {
 		NaiveRule
-			.replace("if (stored != null) { this.execution.reply(client, stored); return null; }",
+			.replace("if (stored != null) { this.applier.reply(client, stored); return null; }",
 					"if (stored != null) { return null; }")
-			.isCaughtBy(getClass(), "replyThatWasLostIsSentAgain", "should be [OK]");
+			.isCaughtBy(getClass(), "lostReplyIsSentAgain", "should be [OK]");
 	}
 
 	/**
@@ -90,7 +90,7 @@ class D25ReplyTests {
 	 */
 	@Test
 	void replyToAnEarlierIdentityIsDropped() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.hold(-1, Story.CLIENT, Reply.class)
 			.write()
 			.eventuallyHeld(-1, Story.CLIENT, Reply.class)
@@ -100,7 +100,7 @@ class D25ReplyTests {
 			.later(2.6)
 			.crowd(1)
 			.later(0.4)
-			.ends(Outcome.UNKNOWN)
+			.completesWith(Outcome.UNKNOWN)
 			.write()
 			.later(0.2)
 			.release()
@@ -108,7 +108,7 @@ class D25ReplyTests {
 	}
 
 	@Test
-	void takingAReplyToAnEarlierIdentityIsCaught() {
+	void acceptingReplyToEarlierIdentityIsCaught() {
 		NaiveRule.replace("else if (message.client().equals(this.registration.client())) {", "else {")
 			.isCaughtBy(getClass(), "replyToAnEarlierIdentityIsDropped", "ACKNOWLEDGED");
 	}
@@ -118,18 +118,18 @@ class D25ReplyTests {
 	 */
 	@Test
 	void clientThatDoesNotReachThePrimaryIsServed() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.drop(Story.CLIENT, A)
 			.write()
-			.answered()
+			.succeeds()
 			.write()
-			.answered()
+			.succeeds()
 			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 
 	@Test
-	void backupsThatHandNothingOnAreCaught() {
+	void backupsThatDoNotForwardAreCaught() {
 		NaiveRule.replace("return knowsPrimary && !ReplyRoutes.isMember(origin);", "return false;")
 			.isCaughtBy(getClass(), "clientThatDoesNotReachThePrimaryIsServed", "should be [OK]");
 	}

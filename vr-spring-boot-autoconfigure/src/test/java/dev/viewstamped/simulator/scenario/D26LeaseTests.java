@@ -39,16 +39,16 @@ class D26LeaseTests {
 	 */
 	@Test
 	void leaseReadNeedsNoRound() {
-		Story.formedWithLeases(3)
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, -1, ConfirmView.class)
 			.readAt(A, Consistency.LEASE)
 			.later(0.02)
-			.answeredAlready()
+			.hasSucceeded()
 			.readAt(B, Consistency.LEASE)
 			.later(0.02)
-			.answeredAlready()
+			.hasSucceeded()
 			.converges();
 	}
 
@@ -57,14 +57,14 @@ class D26LeaseTests {
 	 */
 	@Test
 	void isolatedPrimaryHasNoLease() {
-		Story.formedWithLeases(3)
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
@@ -81,29 +81,29 @@ class D26LeaseTests {
 	 * leave its view, but send no DoViewChange until its lease has expired.
 	 */
 	@Test
-	void nextViewBeginsWhenTheLeaseHasEnded() {
-		Story.formedWithLeases(3)
+	void nextViewStartsAfterLeaseExpires() {
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.later(0.01)
-			.gone(A, B)
-			.gone(A, C)
+			.reportGone(A, B)
+			.reportGone(A, C)
 			.writeAt(B)
 			.later(0.2)
 			.readAt(A, Consistency.LEASE)
 			.later(0.02)
-			.answeredAlready()
+			.hasSucceeded()
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void promisingToTheNextViewDuringALeaseIsCaught() {
-		NOT_BOUND.isCaughtBy(getClass(), "nextViewBeginsWhenTheLeaseHasEnded", "ONE-LEASE", "LINEARIZABLE-READ");
+	void sendingDoViewChangeDuringLeaseIsCaught() {
+		NOT_BOUND.isCaughtBy(getClass(), "nextViewStartsAfterLeaseExpires", "ONE-LEASE", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -111,28 +111,28 @@ class D26LeaseTests {
 	 * have committed a command in view 1.
 	 */
 	@Test
-	void leaseCountsFromWhenItWasAskedFor() {
-		Story.formedWithLeases(3)
+	void leaseStartsWhenItIsRequested() {
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(-1, A, ConfirmViewOk.class)
 			.eventuallyHeld(C, A, ConfirmViewOk.class)
 			.separate(A, B, C)
 			.write()
-			.answered()
+			.succeeds()
 			.release(ConfirmViewOk.class)
 			.later(0.01)
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void countingFromTheAnswerIsCaught() {
+	void startingLeaseAtResponseIsCaught() {
 		NaiveRule
-			.replace("this.state.view(), this.askedNanos, this.askedWallNanos,",
+			.replace("this.state.view(), this.requestedNanos, this.requestedWallNanos,",
 					"this.state.view(), this.state.nowNanos(), this.state.time().wallClockNanos(),")
-			.isCaughtBy(getClass(), "leaseCountsFromWhenItWasAskedFor", "LINEARIZABLE-READ");
+			.isCaughtBy(getClass(), "leaseStartsWhenItIsRequested", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -140,25 +140,25 @@ class D26LeaseTests {
 	 * the gap.
 	 */
 	@Test
-	void suspendedPrimaryHasNoLeaseWhenItGoesOn() {
-		Story.formedWithLeases(3)
+	void suspendedPrimaryHasNoLeaseAfterResuming() {
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(0.5)
 			.isolate(A)
 			.suspend(A)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.resume(A)
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
 	void trustingTheMonotonicClockIsCaught() {
 		NaiveRule.replace("&& Math.abs(wallElapsed - elapsed) <= this.toleranceNanos", "")
-			.isCaughtBy(getClass(), "suspendedPrimaryHasNoLeaseWhenItGoesOn", "ONE-LEASE", "LINEARIZABLE-READ");
+			.isCaughtBy(getClass(), "suspendedPrimaryHasNoLeaseAfterResuming", "ONE-LEASE", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -166,31 +166,31 @@ class D26LeaseTests {
 	 * record of the grant.
 	 */
 	@Test
-	void restartedMemberLetsTheLeaseEnd() {
+	void restartedMemberWaitsForLeaseToExpire() {
 		Story.durableWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, ConfirmView.class)
 			.later(1)
 			.kill(C)
 			.restart(C)
 			.isolate(A)
 			.eventuallyNormalIn(0, C)
-			.gone(A, B)
-			.gone(A, C)
+			.reportGone(A, B)
+			.reportGone(A, C)
 			.writeAt(B)
 			.later(0.2)
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.OK, Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.OK, Outcome.DID_NOT_HAPPEN)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
 	void forgettingAGrantIsCaught() {
 		NaiveRule.replace("|| this.state.nowNanos() < this.inheritedUntilNanos", "")
-			.isCaughtBy(getClass(), "restartedMemberLetsTheLeaseEnd", "ONE-LEASE", "LINEARIZABLE-READ");
+			.isCaughtBy(getClass(), "restartedMemberWaitsForLeaseToExpire", "ONE-LEASE", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -199,10 +199,10 @@ class D26LeaseTests {
 	 * immediately.
 	 */
 	@Test
-	void newPrimaryWithALeaseHasExecutedWhatItInherited() {
-		Story.formedWithLeases(3)
+	void leaseReadWaitsForInheritedEntries() {
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(2)
 			.inherits(B, A, C)
 			.later(0.1)
@@ -210,7 +210,7 @@ class D26LeaseTests {
 			.later(0.3)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -219,32 +219,32 @@ class D26LeaseTests {
 	 * isolated and knows of neither.
 	 */
 	@Test
-	void nextEpochBeginsWhenTheLeaseHasEnded() {
-		Story.formedWithLeases(3)
+	void nextEpochStartsAfterLeaseExpires() {
+		Story.bootstrappedWithLeases(3)
 			.join(D)
 			.write()
-			.answered()
+			.succeeds()
 			.later(1)
 			.isolate(A)
 			.later(0.01)
-			.gone(A, B)
-			.gone(A, C)
+			.reportGone(A, B)
+			.reportGone(A, C)
 			.later(0.1)
 			.reconfigure(B, C, D)
 			.later(0.2)
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.OK, Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.OK, Outcome.DID_NOT_HAPPEN)
 			.eventuallyInEpoch(1, B, C, D)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LEASE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void beginningAnEpochDuringALeaseIsCaught() {
-		NOT_BOUND.isCaughtBy(getClass(), "nextEpochBeginsWhenTheLeaseHasEnded", "ONE-LEASE", "LINEARIZABLE-READ");
+	void startingEpochDuringLeaseIsCaught() {
+		NOT_BOUND.isCaughtBy(getClass(), "nextEpochStartsAfterLeaseExpires", "ONE-LEASE", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -252,22 +252,22 @@ class D26LeaseTests {
 	 * wait for it to expire.
 	 */
 	@Test
-	void handingOverEndsTheLease() {
-		Story.formedWithLeases(3)
+	void leadershipTransferReleasesLease() {
+		Story.bootstrappedWithLeases(3)
 			.write()
-			.answered()
-			.handOver(A)
+			.succeeds()
+			.transferLeadership(A)
 			.later(0.1)
-			.look(B, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
+			.inspect(B, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void waitingForALeaseThatWasGivenUpIsCaught() {
+	void waitingForReleasedLeaseIsCaught() {
 		NaiveRule.replace("if (left && header.from()", "if (false && header.from()")
-			.isCaughtBy(getClass(), "handingOverEndsTheLease", "PRIMARY");
+			.isCaughtBy(getClass(), "leadershipTransferReleasesLease", "PRIMARY");
 	}
 
 }

@@ -37,47 +37,47 @@ class D26ReadTests {
 	 * B and C commit a command in view 1 while A is still the primary of view 0.
 	 */
 	@Test
-	void isolatedPrimaryAnswersStaleReadsOnly() {
-		Story.formedWithLateCommits(3)
+	void isolatedPrimaryServesOnlyStaleReads() {
+		Story.bootstrappedWithLateCommits(3)
 			.write()
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.STALE)
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LINEARIZABLE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
 	void readingWithoutConfirmationIsCaught() {
-		NO_CONFIRMATION.isCaughtBy(getClass(), "isolatedPrimaryAnswersStaleReadsOnly", "LINEARIZABLE-READ");
+		NO_CONFIRMATION.isCaughtBy(getClass(), "isolatedPrimaryServesOnlyStaleReads", "LINEARIZABLE-READ");
 	}
 
 	/**
 	 * A's process is paused while B and C commit a command in view 1.
 	 */
 	@Test
-	void pausedPrimaryAnswersNoStaleReadWhenItGoesOn() {
-		Story.formed(3)
+	void pausedPrimaryReturnsNoStaleResultAfterResuming() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.pause(A)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.resume(A)
 			.readAt(A, Consistency.LINEARIZABLE)
-			.ends(Outcome.OK, Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.OK, Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
 	void readingAfterAPauseIsCaught() {
-		NO_CONFIRMATION.isCaughtBy(getClass(), "pausedPrimaryAnswersNoStaleReadWhenItGoesOn", "LINEARIZABLE-READ");
+		NO_CONFIRMATION.isCaughtBy(getClass(), "pausedPrimaryReturnsNoStaleResultAfterResuming", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -86,25 +86,25 @@ class D26ReadTests {
 	 */
 	@Test
 	void confirmationFromBeforeTheReadDoesNotCount() {
-		Story.formedWithLateCommits(3)
+		Story.bootstrappedWithLateCommits(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(-1, A, ConfirmViewOk.class)
 			.readAt(A, Consistency.LINEARIZABLE)
 			.eventuallyHeld(C, A, ConfirmViewOk.class)
 			.separate(A, B, C)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LINEARIZABLE)
 			.later(0.05)
 			.release(ConfirmViewOk.class)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void joiningAQuestionThatIsUnderWayIsCaught() {
-		NaiveRule.replace("&& each.question <= this.question", "")
+	void joiningRoundInProgressIsCaught() {
+		NaiveRule.replace("&& each.round <= this.round", "")
 			.isCaughtBy(getClass(), "confirmationFromBeforeTheReadDoesNotCount", "LINEARIZABLE-READ");
 	}
 
@@ -113,24 +113,24 @@ class D26ReadTests {
 	 * the commit. B starts view 1 but cannot commit the inherited entry immediately.
 	 */
 	@Test
-	void newPrimaryAnswersWhenItHasExecutedWhatItInherited() {
-		Story.formedWithLateCommits(3)
+	void readAtNewPrimaryWaitsForInheritedEntries() {
+		Story.bootstrappedWithLateCommits(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(2)
 			.inherits(B, A, C)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.3)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void readingBeforeTheInheritedIsExecutedIsCaught() {
+	void readingBeforeInheritedEntriesAreAppliedIsCaught() {
 		NaiveRule.replace("Math.max(this.state.commitNumber(), this.inheritedNumber)", "this.state.commitNumber()")
-			.isCaughtBy(getClass(), "newPrimaryAnswersWhenItHasExecutedWhatItInherited", "LINEARIZABLE-READ");
+			.isCaughtBy(getClass(), "readAtNewPrimaryWaitsForInheritedEntries", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -139,28 +139,28 @@ class D26ReadTests {
 	 */
 	@Test
 	void causalReadSeesWhatItsClientHasSeen() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.drop(A, C, Prepare.class, Commit.class, NewState.class)
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.readAt(C, Consistency.CAUSAL)
-			.answered()
+			.succeeds()
 			.readAt(C, Consistency.STALE)
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void causalReadOfWhateverIsThereIsCaught() {
+	void causalReadThatIgnoresItsTokenIsCaught() {
 		NaiveRule
-			.replace("Math.max(read.afterOpNumber(), this.execution.firstCommitNumber())",
-					"this.execution.firstCommitNumber()")
+			.replace("Math.max(read.afterOpNumber(), this.applier.firstCommitNumber())",
+					"this.applier.firstCommitNumber()")
 			.isCaughtBy(getClass(), "causalReadSeesWhatItsClientHasSeen", "CAUSAL-READ");
 	}
 
 	@Test
 	void neverForwardingACausalReadIsCaught() {
-		NaiveRule.replace("!each.read.isPatient() && each.sinceNanos < beforeNanos", "false")
+		NaiveRule.replace("!each.read.waitsIndefinitely() && each.sinceNanos < beforeNanos", "false")
 			.isCaughtBy(getClass(), "causalReadSeesWhatItsClientHasSeen", "should be [OK]");
 	}
 

@@ -31,32 +31,32 @@ class D27DeterminismTests {
 	private static final String RIGHT_TIME = "commands see the right time";
 
 	@Test
-	void allReplicasExecuteACommandWithTheSameTime() {
-		Story.formed(3).clockJumps(B, 10).clockJumps(C, -10).write().answered().write().answered().converges();
+	void allReplicasApplyCommandWithSameTimestamp() {
+		Story.bootstrapped(3).clockJumps(B, 10).clockJumps(C, -10).write().succeeds().write().succeeds().converges();
 	}
 
 	@Test
-	void timeOfTheReplicaThatExecutesIsCaught() {
+	void applyingWithLocalClockIsCaught() {
 		NaiveRule
 			.replace("this.stateMachine.apply(entry.viewstamp(), entry.timestampNanos(), entry",
 					"this.stateMachine.apply(entry.viewstamp(), this.state.time().wallClockNanos(), entry")
-			.isCaughtBy(getClass(), "allReplicasExecuteACommandWithTheSameTime", "SAME-STATE");
+			.isCaughtBy(getClass(), "allReplicasApplyCommandWithSameTimestamp", "SAME-STATE");
 	}
 
 	/**
 	 * The clock of the next primary is behind.
 	 */
 	@Test
-	void timeDoesNotGoBackWithTheView() {
-		Story.formed(3)
+	void timeDoesNotDecreaseAcrossViewChange() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.clockJumps(B, -100)
 			.crash(A)
 			.write()
-			.answered()
+			.succeeds()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(A)
 			.recovers(A)
 			.converges();
@@ -67,12 +67,12 @@ class D27DeterminismTests {
 	 * mutation removes that second safeguard too.
 	 */
 	@Test
-	void timeOfThePrimarysClockIsCaught() {
+	void usingRawClockOfPrimaryIsCaught() {
 		NaiveRule
 			.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
 					"this.state.time().wallClockNanos()")
 			.and("&& laterView && entry.timestampNanos() > lastTimestampNanos()", "&& laterView")
-			.isCaughtBy(getClass(), "timeDoesNotGoBackWithTheView", "TIMESTAMPS");
+			.isCaughtBy(getClass(), "timeDoesNotDecreaseAcrossViewChange", "TIMESTAMPS");
 	}
 
 	/**
@@ -80,16 +80,16 @@ class D27DeterminismTests {
 	 * No command sees either value, and the group's time keeps advancing.
 	 */
 	@Test
-	void timeIsWhatTheClocksOfAQuorumSay() {
-		Story.formed(3)
+	void timeIsBoundedByClocksOfQuorum() {
+		Story.bootstrapped(3)
 			.clockJumps(A, 10_000)
 			.write()
-			.answered()
+			.succeeds()
 			.now(RIGHT_TIME, D27DeterminismTests::isTimeRight)
 			.clockJumps(A, -20_000)
 			.later(5)
 			.write()
-			.answered()
+			.succeeds()
 			.now(RIGHT_TIME, D27DeterminismTests::isTimeRight)
 			.converges();
 	}
@@ -97,7 +97,7 @@ class D27DeterminismTests {
 	@Test
 	void followingThePrimarysClockIsCaught() {
 		NaiveRule.replace("+ 1, this.state.clocks().wallClockNanos()", "+ 1, this.state.time().wallClockNanos()")
-			.isCaughtBy(getClass(), "timeIsWhatTheClocksOfAQuorumSay", RIGHT_TIME);
+			.isCaughtBy(getClass(), "timeIsBoundedByClocksOfQuorum", RIGHT_TIME);
 	}
 
 	/**
@@ -105,11 +105,11 @@ class D27DeterminismTests {
 	 */
 	@Test
 	@Tag("slow")
-	void timeIsRightFromTheFirstCommandOn() {
+	void firstCommandAfterOutageSeesCorrectTime() {
 		for (double laterStart = 0; laterStart < 1; laterStart += 0.1) {
 			Story.durable(3)
 				.write()
-				.answered()
+				.succeeds()
 				.kill(A)
 				.kill(B)
 				.kill(C)
@@ -119,7 +119,7 @@ class D27DeterminismTests {
 				.write()
 				.later(laterStart)
 				.restart(C)
-				.answered()
+				.succeeds()
 				.now(RIGHT_TIME, D27DeterminismTests::isTimeRight)
 				.converges();
 		}
@@ -134,25 +134,25 @@ class D27DeterminismTests {
 	 */
 	@Test
 	void inheritedEntryKeepsItsTime() {
-		Story.formedWithLateCommits(3)
+		Story.bootstrappedWithLateCommits(3)
 			.clockJumps(B, 10)
 			.write()
-			.answered()
+			.succeeds()
 			.later(2)
 			.drop(C, A, PrepareOk.class)
 			.drop(A, -1, Commit.class)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(A)
 			.eventuallyPrimary(B)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(A)
 			.converges();
 	}
 
 	@Test
-	void choosingTheTimeOfTheInheritedAnewIsCaught() {
+	void restampingInheritedEntriesIsCaught() {
 		NaiveRule.replace("this.acknowledgementDue = this.state.isBackup(); advanceCommit();", """
 				this.acknowledgementDue = this.state.isBackup();
 				if (this.state.isPrimary()) {
@@ -175,17 +175,17 @@ class D27DeterminismTests {
 	 * C's service throws an exception for a command that the others apply.
 	 */
 	@Test
-	void replicaThatCannotExecuteACommandStops() {
-		Story.formed(3)
+	void replicaThatCannotApplyCommandStops() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.happens((cluster) -> cluster.replica(C).breakService())
 			.write()
-			.answered()
+			.succeeds()
 			.eventuallyCondition(C, Code.HANDLER_ERROR)
-			.look(C, (report) -> assertThat(report.status()).isEqualTo(Status.STOPPED))
+			.inspect(C, (report) -> assertThat(report.status()).isEqualTo(Status.STOPPED))
 			.write()
-			.answered()
+			.succeeds()
 			.crash(C)
 			.restart(C)
 			.recovers(C)
@@ -196,8 +196,8 @@ class D27DeterminismTests {
 	void skippingACommandOnOneReplicaIsCaught() {
 		NaiveRule
 			.replace("this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex)); return null;",
-					"return NOTHING;")
-			.isCaughtBy(getClass(), "replicaThatCannotExecuteACommandStops", "NO-GAP", "AGREEMENT");
+					"return EMPTY;")
+			.isCaughtBy(getClass(), "replicaThatCannotApplyCommandStops", "NO-GAP", "AGREEMENT");
 	}
 
 }

@@ -37,24 +37,24 @@ class D28ViewNumberTests {
 	 * receives E's DoViewChange repeatedly, and no other.
 	 */
 	@Test
-	void promiseThatIsRepeatedCountsOnce() {
-		Story.formed(5)
+	void repeatedDoViewChangeCountsOnce() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, Prepare.class, NewState.class)
 			.drop(A, E, Prepare.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(C, B, DoViewChange.class)
 			.drop(D, B, DoViewChange.class)
 			.crash(A)
 			.eventually("members 1 and 4 are in view 1",
 					(cluster) -> cluster.replica(B).report().view() == 1 && cluster.replica(E).report().view() == 1)
 			.later(0.8)
-			.look(B, (report) -> assertThat(report.view()).isEqualTo(1))
+			.inspect(B, (report) -> assertThat(report.view()).isEqualTo(1))
 			.pass()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(A)
 			.converges();
 	}
@@ -64,7 +64,7 @@ class D28ViewNumberTests {
 		NaiveRule
 			.replace("this.doViewChanges.put(message.header().from(), message)",
 					"this.doViewChanges.put((int) this.state.nowNanos(), message)")
-			.isCaughtBy(getClass(), "promiseThatIsRepeatedCountsOnce", "VIEW-HAS-COMMITTED");
+			.isCaughtBy(getClass(), "repeatedDoViewChangeCountsOnce", "VIEW-HAS-COMMITTED");
 	}
 
 	/**
@@ -73,10 +73,10 @@ class D28ViewNumberTests {
 	 * about to become primary of view 4.
 	 */
 	@Test
-	void promiseForAnEarlierViewDoesNotCount() {
-		Story.formed(3)
+	void doViewChangeForEarlierViewDoesNotCount() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(C, B, DoViewChange.class)
 			.drop(A, B, DoViewChange.class)
 			.separate(A, B, C)
@@ -87,7 +87,7 @@ class D28ViewNumberTests {
 			.separate(B, A, C)
 			.eventuallyNormalIn(2, A)
 			.write()
-			.answered()
+			.succeeds()
 			.later(0.2)
 			.pass()
 			.separate(C, A, B)
@@ -97,43 +97,43 @@ class D28ViewNumberTests {
 					(cluster) -> cluster.replica(B).report().view() == 4)
 			.release(C, B, DoViewChange.class)
 			.later(0.2)
-			.look(B, (report) -> assertThat(report.view()).isEqualTo(4))
+			.inspect(B, (report) -> assertThat(report.view()).isEqualTo(4))
 			.converges();
 	}
 
 	@Test
-	void mixingPromisesOfDifferentViewsIsCaught() {
+	void mixingDoViewChangesOfDifferentViewsIsCaught() {
 		NaiveRule
 			.replace("if (view != this.state.view() || this.state.primary() != this.state.self())",
 					"if (this.state.primary() != this.state.self())")
-			.isCaughtBy(getClass(), "promiseForAnEarlierViewDoesNotCount", "VIEW-HAS-COMMITTED");
+			.isCaughtBy(getClass(), "doViewChangeForEarlierViewDoesNotCount", "VIEW-HAS-COMMITTED");
 	}
 
 	/**
 	 * The StartView of view 1 arrives again when C is in view 2.
 	 */
 	@Test
-	void viewDoesNotGoBack() {
-		Story.formed(3)
+	void viewNeverDecreases() {
+		Story.bootstrapped(3)
 			.copy(B, A, StartView.class)
 			.copy(B, C, StartView.class)
 			.write()
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.eventuallyNormalIn(1, B, C)
 			.heal()
 			.eventuallyNormalIn(1, A)
 			.write()
-			.answered()
+			.succeeds()
 			.separate(B, A, C)
 			.eventuallyNormalIn(2, A, C)
 			.write()
-			.answered()
+			.succeeds()
 			.release(StartView.class)
 			.later(0.2)
-			.look(A, (report) -> assertThat(report.view()).isEqualTo(2))
+			.inspect(A, (report) -> assertThat(report.view()).isEqualTo(2))
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -142,12 +142,12 @@ class D28ViewNumberTests {
 	 * too.
 	 */
 	@Test
-	void takingTheLogOfAnEarlierViewIsCaught() {
+	void adoptingLogOfEarlierViewIsCaught() {
 		NaiveRule
 			.replace("if (view > this.state.view()) { leaveFor(view); }",
 					"if (view != this.state.view()) { leaveFor(view); }")
 
-			.isCaughtBy(getClass(), "viewDoesNotGoBack", "LOG-VIEW");
+			.isCaughtBy(getClass(), "viewNeverDecreases", "LOG-VIEW");
 	}
 
 }

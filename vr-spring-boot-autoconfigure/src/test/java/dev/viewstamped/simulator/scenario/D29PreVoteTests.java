@@ -19,14 +19,14 @@ class D29PreVoteTests {
 	private static final int C = 2;
 
 	@Test
-	void halfDeafBackupDoesNotDisturb() {
-		Story.formed(3)
+	void backupThatCannotReceiveCausesNoViewChange() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.deafen(C)
 			.later(20)
 			.write()
-			.answered()
+			.succeeds()
 			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
@@ -36,7 +36,7 @@ class D29PreVoteTests {
 		NaiveRule
 			.replace("this.state.participants().broadcast(new StartViewChange(this.state.header(), false));"
 					+ " considerVotes();", "enterView(this.state.view() + 1);")
-			.isCaughtBy(getClass(), "halfDeafBackupDoesNotDisturb", "no view was started");
+			.isCaughtBy(getClass(), "backupThatCannotReceiveCausesNoViewChange", "no view was started");
 	}
 
 	/**
@@ -44,21 +44,21 @@ class D29PreVoteTests {
 	 * member that does not.
 	 */
 	@Test
-	void followingWhoeverVotesIsCaught() {
+	void followingSingleVoteIsCaught() {
 		NaiveRule
 			.replace("return isRecent(this.state.self()) && votes >=" + " this.state.quorums().needed();",
 					"return votes >= 1;")
-			.isCaughtBy(getClass(), "halfDeafBackupDoesNotDisturb", "no view was started");
+			.isCaughtBy(getClass(), "backupThatCannotReceiveCausesNoViewChange", "no view was started");
 	}
 
 	/**
 	 * C loses contact with the primary for a while, and B does so much later.
 	 */
 	@Test
-	void suspicionThatHasPassedDoesNotCount() {
-		Story.formed(3)
+	void expiredSuspicionDoesNotCount() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.deafen(C)
 			.later(2)
 			.heal()
@@ -68,29 +68,29 @@ class D29PreVoteTests {
 			.heal()
 			.later(1)
 			.write()
-			.answered()
+			.succeeds()
 			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}
 
 	@Test
-	void countingVotesForEverIsCaught() {
+	void countingVotesForeverIsCaught() {
 		NaiveRule
 			.replace("return voted != null && this.state.nowNanos() - voted <="
 					+ " this.state.timing().viewChangeTimeoutNanos();", "return voted != null;")
-			.isCaughtBy(getClass(), "suspicionThatHasPassedDoesNotCount", "no view was started");
+			.isCaughtBy(getClass(), "expiredSuspicionDoesNotCount", "no view was started");
 	}
 
 	/**
 	 * B is wrongly notified that the primary's process is gone.
 	 */
 	@Test
-	void backupThatIsMistakenDoesNotDisturb() {
-		Story.formed(3)
-			.gone(0, B)
+	void falseSuspicionCausesNoViewChange() {
+		Story.bootstrapped(3)
+			.reportGone(0, B)
 			.later(3)
 			.write()
-			.answered()
+			.succeeds()
 			.now("no view was started", (cluster) -> cluster.maxView() == 0)
 			.converges();
 	}

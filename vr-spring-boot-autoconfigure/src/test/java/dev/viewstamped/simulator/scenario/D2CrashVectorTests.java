@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static dev.viewstamped.simulator.scenario.Members.A;
 import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
-import static dev.viewstamped.simulator.scenario.OldPromise.recoversInViewZero;
+import static dev.viewstamped.simulator.scenario.StaleDoViewChange.recoversInViewZero;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class D2CrashVectorTests {
 
 	@Test
-	void promiseThatAVoteOfADeadLifeCausedDoesNotCount() {
+	void doViewChangeTriggeredByDeadIncarnationDoesNotCount() {
 		Story story = withOldVoteOfB().hold(C, B, StartViewChange.class, DoViewChange.class, Ping.class)
 			.hold(C, A, StartViewChange.class)
 			.release(B, C, StartViewChange.class)
@@ -40,20 +40,20 @@ class D2CrashVectorTests {
 			.restart(C);
 		recoversInViewZero(story, C).drop(A, B, Prepare.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.release(C, B)
 			.later(0.3)
 			.converges();
 	}
 
 	@Test
-	void voteOfALifeThatIsOverMovesNobody() {
+	void voteFromDeadIncarnationIsIgnored() {
 		withOldVoteOfB().hold(C, B, StartViewChange.class, DoViewChange.class)
 			.hold(C, A, StartViewChange.class)
 			.release(B, C, StartViewChange.class)
 			.later(0.2)
-			.look(C, (report) -> assertThat(report.status()).isEqualTo(Status.NORMAL))
-			.look(C, (report) -> assertThat(report.view()).isZero())
+			.inspect(C, (report) -> assertThat(report.status()).isEqualTo(Status.NORMAL))
+			.inspect(C, (report) -> assertThat(report.view()).isZero())
 			.converges();
 	}
 
@@ -66,16 +66,17 @@ class D2CrashVectorTests {
 		NaiveRule.replace("if (header.incarnation() < this.state.crashVector().get(header.from())) {", "if (false) {")
 			.and("message.header().incarnation() < this.state.crashVector().get(message.header().from())); return this.byMember.size()",
 					"false); return this.byMember.size()")
-			.isCaughtBy(D2CrashVectorTests.class, "promiseThatAVoteOfADeadLifeCausedDoesNotCount", "DEAD-INCARNATION");
+			.isCaughtBy(D2CrashVectorTests.class, "doViewChangeTriggeredByDeadIncarnationDoesNotCount",
+					"DEAD-INCARNATION");
 	}
 
 	/**
 	 * Start a story in which B's votes are held and B has recovered in view 0.
 	 */
 	private static Story withOldVoteOfB() {
-		Story story = Story.formed(3)
+		Story story = Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(-1, A, StartViewChange.class)
 			.hold(-1, C, StartViewChange.class)
 			.drop(A, B, Prepare.class, Commit.class)

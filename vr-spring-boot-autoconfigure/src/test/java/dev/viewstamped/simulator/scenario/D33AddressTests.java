@@ -23,19 +23,19 @@ class D33AddressTests {
 	 * address, while the others still use the old one.
 	 */
 	@Test
-	void memberThatMovesKeepsItsNumber() {
-		Story.formed(3)
+	void memberThatMovesKeepsItsId() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.happens((cluster) -> cluster.setAddress(A, "zone-b:8080"))
 			.crash(C)
 			.restart(C)
 			.recovers(C)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(A)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(A)
 			.recovers(A)
 			.converges();
@@ -47,7 +47,7 @@ class D33AddressTests {
 				List<Member> byAddress = new java.util.ArrayList<>(this.members);
 				byAddress.sort(java.util.Comparator.comparing(Member::address));
 				return byAddress.get((int) (view % byAddress.size())).memberId();
-				""").isCaughtBy(getClass(), "memberThatMovesKeepsItsNumber", "LIVENESS");
+				""").isCaughtBy(getClass(), "memberThatMovesKeepsItsId", "LIVENESS");
 	}
 
 }

@@ -17,27 +17,27 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 class D35EffectAtCommitTests {
 
 	@Test
-	void reconfigurationThatIsNotCommittedHasNoEffect() {
-		Story.formed(3)
+	void uncommittedReconfigurationHasNoEffect() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3)
 			.drop(0, -1, Prepare.class, NewState.class)
 			.reconfigure(0, 1, 3)
 			.eventually("the primary has it in its log",
 					(cluster) -> cluster.replica(0).report().opNumber() > cluster.replica(1).report().opNumber())
-			.operatorGivesUp()
+			.operatorStopsRetrying()
 			.isolate(0)
 			.eventuallyNormalIn(1, 1, 2)
 			.pass()
 			.later(1)
 			.now("epoch 0 continues", (cluster) -> cluster.replica(1).report().configuration().epoch() == 0)
 			.write()
-			.answered()
+			.succeeds()
 			.heal()
 			.eventuallyNormalIn(1, 0)
 			.reconfigure(0, 1, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.converges();
 	}
@@ -47,10 +47,10 @@ class D35EffectAtCommitTests {
 	 * it.
 	 */
 	@Test
-	void effectWhenAppendedIsCaught() {
+	void reconfiguringOnAppendIsCaught() {
 		NaiveRule.replace("MembershipPayload.PRIMARY, 0, 0, 0, payload)); appended();",
 				"MembershipPayload.PRIMARY, 0, 0, 0, payload)); appended(); if (operation == Operation.RECONFIGURE) { this.state.commit(this.state.log().opNumber()); }")
-			.isCaughtBy(getClass(), "reconfigurationThatIsNotCommittedHasNoEffect", "S2-HELD-BY-QUORUM");
+			.isCaughtBy(getClass(), "uncommittedReconfigurationHasNoEffect", "S2-HELD-BY-QUORUM");
 	}
 
 }

@@ -22,13 +22,13 @@ class D36OldGroupTests {
 
 	@Test
 	void replacedMembersStayUntilTheNewGroupHasCommitted() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3, 4, 5)
 			.drop(3, -1, Prepare.class, NewState.class)
 			.reconfigure(3, 4, 5)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyInEpoch(1, 3, 4, 5)
 			.later(0.5)
 			.now("the old members are still there",
@@ -40,7 +40,7 @@ class D36OldGroupTests {
 	}
 
 	@Test
-	void leavingWhenTheNewMembersHaveBegunIsCaught() {
+	void retiringBeforeCheckEpochIsCaught() {
 		NaiveRule
 			.replace("else if (this.state.participants().isChecked()) { this.transitions.retire(); }",
 					"else { this.transitions.retire(); }")
@@ -52,14 +52,14 @@ class D36OldGroupTests {
 	 * does not know, and is notified of the change.
 	 */
 	@Test
-	void memberThatMissedTheChangeIsTold() {
-		Story.formed(3)
+	void memberThatMissedReconfigurationIsNotified() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3, 4, 5)
 			.isolate(2)
 			.reconfigure(3, 4, 5)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.eventuallyRetired(0, 1)
 			.heal()
@@ -76,17 +76,17 @@ class D36OldGroupTests {
 	 * itself.
 	 */
 	@Test
-	void memberThatHasExecutedNothingWaitsForTheNewGroupToo() {
-		Story.formed(3)
+	void memberThatAppliedNothingAlsoWaitsForNewGroup() {
+		Story.bootstrapped(3)
 			.suspend(2)
 			.join(3, 4, 5)
 			.drop(0, 2, Prepare.class)
 			.drop(3, -1, Prepare.class, NewState.class)
 			.reconfigure(3, 4, 5)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyInEpoch(1, 3, 4, 5)
 			.resume(2)
-			.eventually("member 2 has applied its log", (cluster) -> cluster.replica(2).report().executedNumber() == 3)
+			.eventually("member 2 has applied its log", (cluster) -> cluster.replica(2).report().appliedNumber() == 3)
 			.later(1)
 			.now("it is still there", (cluster) -> cluster.replica(2).report().status() == Status.TRANSITIONING)
 			.now("it knows who was replaced",
@@ -97,11 +97,11 @@ class D36OldGroupTests {
 	}
 
 	@Test
-	void takingTheLaterConfigurationForTheFirstIsCaught() {
+	void treatingLaterConfigurationAsInitialIsCaught() {
 		NaiveRule
-			.replace(": this.state.participants().executedMembership().configuration();",
+			.replace(": this.state.participants().appliedMembership().configuration();",
 					": this.state.configuration();")
-			.isCaughtBy(getClass(), "memberThatHasExecutedNothingWaitsForTheNewGroupToo", "STORY");
+			.isCaughtBy(getClass(), "memberThatAppliedNothingAlsoWaitsForNewGroup", "STORY");
 	}
 
 	/**
@@ -109,20 +109,20 @@ class D36OldGroupTests {
 	 * record of the current members, so they are the ones that connect to it.
 	 */
 	@Test
-	void memberThatKnowsNobodyOfTheGroupHearsThoseWhoKnowIt() {
+	void memberThatKnowsNoCurrentMemberAcceptsUnknownPeers() {
 		Story.durable(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(2)
 			.join(3)
 			.reconfigure(1, 2, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.eventuallyRetired(0)
 			.switchOff(0)
 			.join(4)
 			.reconfigure(2, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(2)
 			.eventuallyRetired(1)
 			.switchOff(1)
@@ -136,12 +136,12 @@ class D36OldGroupTests {
 	 * transfer completes.
 	 */
 	@Test
-	void standbyOnItsWayHearsThoseWhoCameAfter() {
-		Story.formed(3)
+	void transitioningStandbyAcceptsMembersOfLaterEpoch() {
+		Story.bootstrapped(3)
 			.join(3, 4, 5, 6)
 			.drop(-1, 3, Prepare.class, NewState.class)
 			.reconfigure(4, 5, 6)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventually("3 is on its way", (cluster) -> cluster.replica(3).report().status() == Status.TRANSITIONING)
 			.isolate(3)
 			.eventuallyChecked(1)
@@ -149,7 +149,7 @@ class D36OldGroupTests {
 			.switchOff(0, 1, 2)
 			.join(7, 8, 9)
 			.reconfigure(7, 8, 9)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(2)
 			.eventuallyRetired(4, 5, 6)
 			.switchOff(4, 5, 6)
@@ -160,10 +160,11 @@ class D36OldGroupTests {
 	}
 
 	@Test
-	void hearingStrangersOnlyWithoutStateIsCaught() {
+	void acceptingUnknownPeersOnlyDuringRecoveryIsCaught() {
 		NaiveRule
-			.replace("if (recovers || this.liveness.reachable() < this.state.quorums().needed()) {", "if (recovers) {")
-			.isCaughtBy(getClass(), "memberThatKnowsNobodyOfTheGroupHearsThoseWhoKnowIt", "LIVENESS");
+			.replace("if (recovering || this.failureDetector.reachable() < this.state.quorums().needed()) {",
+					"if (recovering) {")
+			.isCaughtBy(getClass(), "memberThatKnowsNoCurrentMemberAcceptsUnknownPeers", "LIVENESS");
 	}
 
 	/**
@@ -171,16 +172,16 @@ class D36OldGroupTests {
 	 * them (§7.4).
 	 */
 	@Test
-	void clientThatKnowsNobodyElseIsToldWhereTheGroupIs() {
-		Story.formed(3)
+	void clientFindsGroupThroughRetiredMembers() {
+		Story.bootstrapped(3)
 			.join(3, 4, 5)
 			.reconfigure(3, 4, 5)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyRetired(0, 1, 2)
 			.later(10)
 			.restartClient()
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -191,14 +192,14 @@ class D36OldGroupTests {
 	 * it from the new epoch.
 	 */
 	@Test
-	void memberThatIsToldOfTheOldEpochAsksThoseOfTheNewOne() {
-		Story.formed(1)
+	void memberDirectedToOldEpochAsksMembersOfNewEpoch() {
+		Story.bootstrapped(1)
 			.write()
-			.answered()
+			.succeeds()
 			.join(1, 2, 3)
 			.separate(3, 0, 1, 2)
 			.reconfigure(0, 1, 2)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.pause(1, 2)
 			.crash(0)
@@ -210,9 +211,9 @@ class D36OldGroupTests {
 	}
 
 	@Test
-	void hearingOnlyTheOldEpochIsCaught() {
+	void ignoringLaterEpochDuringRecoveryIsCaught() {
 		NaiveRule.replace("if (!(message instanceof StartEpoch)) {", "if (false) {")
-			.isCaughtBy(getClass(), "memberThatIsToldOfTheOldEpochAsksThoseOfTheNewOne", "LIVENESS");
+			.isCaughtBy(getClass(), "memberDirectedToOldEpochAsksMembersOfNewEpoch", "LIVENESS");
 	}
 
 	/**
@@ -220,10 +221,10 @@ class D36OldGroupTests {
 	 * not count for its next incarnation.
 	 */
 	@Test
-	void crashedMembersDoNotCountAsBegun() {
-		Story.formed(3)
+	void crashedMembersDoNotCountAsStarted() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3, 4, 5)
 			.drop(5, 0, EpochStarted.class)
 			.drop(5, 1, EpochStarted.class)
@@ -232,7 +233,7 @@ class D36OldGroupTests {
 			.drop(4, 1, EpochStarted.class)
 			.drop(4, 2, EpochStarted.class)
 			.reconfigure(3, 4, 5)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.crash(3)
 			.restart(3)

@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 class D37CheckEpochTests {
 
 	@Test
-	void changeIsCompleteWhenCheckEpochIsExecuted() {
-		Story.formed(3)
+	void reconfigurationCompletesWhenCheckEpochIsApplied() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3)
 			.drop(0, -1, Prepare.class)
 			.pass()
 			.reconfigure(0, 1, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.eventually("members report that it is complete",
 					(cluster) -> cluster.replica(3).report().membership().change().phase() == Phase.COMPLETE)
@@ -34,9 +34,9 @@ class D37CheckEpochTests {
 	}
 
 	@Test
-	void completeBeforeCheckEpochIsCaught() {
+	void completingBeforeCheckEpochIsCaught() {
 		NaiveRule.replace("this.state.participants().isChecked() ? Phase", "true ? Phase")
-			.isCaughtBy(getClass(), "changeIsCompleteWhenCheckEpochIsExecuted", "S12-COMPLETE");
+			.isCaughtBy(getClass(), "reconfigurationCompletesWhenCheckEpochIsApplied", "S12-COMPLETE");
 	}
 
 	/**
@@ -45,16 +45,16 @@ class D37CheckEpochTests {
 	 * based on its outdated knowledge of the epoch.
 	 */
 	@Test
-	void primaryWithoutAQuorumRefusesNoChange() {
+	void primaryWithoutQuorumDoesNotRefuseReconfiguration() {
 		Story.durable(3)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(2)
 			.join(3, 4, 5)
 			.drop(-1, 0, EpochStarted.class)
 			.drop(-1, 1, EpochStarted.class)
 			.reconfigure(2, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.separate(2, 3, 4)
 			.restart(2)
@@ -65,27 +65,27 @@ class D37CheckEpochTests {
 			.now("it still does", (cluster) -> cluster.replica(2).report().role() == Role.PRIMARY)
 			.pass()
 			.heal()
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.converges();
 	}
 
 	@Test
 	void refusingChangesWithoutAQuorumIsCaught() {
 		NaiveRule
-			.replace("if (this.liveness.reachable() < this.state.quorums().needed()) {",
-					"if (this.liveness.reachable() < 0) {")
-			.isCaughtBy(getClass(), "primaryWithoutAQuorumRefusesNoChange", "STORY");
+			.replace("if (this.failureDetector.reachable() < this.state.quorums().needed()) {",
+					"if (this.failureDetector.reachable() < 0) {")
+			.isCaughtBy(getClass(), "primaryWithoutQuorumDoesNotRefuseReconfiguration", "STORY");
 	}
 
 	@Test
 	void groupOfTwoIsRefused() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.reconfigure(0, 1)
-			.operatorIsAnswered(Outcome.INVALID)
+			.operatorReceives(Outcome.INVALID)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -94,22 +94,22 @@ class D37CheckEpochTests {
 	 */
 	@Test
 	void epochsFollowOneAnother() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.join(3, 4)
 			.reconfigure(0, 1, 2, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.reconfigure(2, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(2)
 			.eventuallyRetired(0, 1)
 			.switchOff(0, 1)
 			.join(5, 6)
 			.reconfigure(2, 3, 4, 5, 6)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(3)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 

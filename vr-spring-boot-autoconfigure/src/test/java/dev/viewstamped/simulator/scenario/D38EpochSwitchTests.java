@@ -21,26 +21,26 @@ class D38EpochSwitchTests {
 	 * view while member 2, which was partitioned, lacks the entries committed in epoch 1.
 	 */
 	@Test
-	void viewsBeginAgain() {
-		Story.formed(3)
+	void viewNumbersRestartInNewEpoch() {
+		Story.bootstrapped(3)
 			.join(3)
 			.isolate(0)
 			.eventuallyNormalIn(1, 1, 2)
 			.heal()
 			.write()
-			.answered()
+			.succeeds()
 			.eventuallyNormalIn(1, 0, 1, 2)
 			.reconfigure(0, 1, 2, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyInEpoch(1, 0, 1, 2, 3)
 			.eventuallyChecked(1)
 			.drop(0, 2, Prepare.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(0)
 			.pass()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(0)
 			.converges();
 	}
@@ -50,7 +50,8 @@ class D38EpochSwitchTests {
 		NaiveRule.replace("this.state.setView(0, 0);", "this.state.setView(0, this.state.lastNormalView());")
 			.and("this.state.setView(newView, newView);",
 					"this.state.setView(newView, Math.max(this.state.lastNormalView(), newView));")
-			.isCaughtBy(getClass(), "viewsBeginAgain", "LOG-VIEW", "VIEW-HAS-COMMITTED", "ACKNOWLEDGED-IS-HELD");
+			.isCaughtBy(getClass(), "viewNumbersRestartInNewEpoch", "LOG-VIEW", "VIEW-HAS-COMMITTED",
+					"ACKNOWLEDGED-IS-HELD");
 	}
 
 	/**
@@ -58,16 +59,16 @@ class D38EpochSwitchTests {
 	 * before it takes part.
 	 */
 	@Test
-	void memberThatLagsFetchesTheLogFirst() {
-		Story.formed(3)
+	void laggingMemberFetchesLogFirst() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3)
 			.isolate(2)
 			.write()
-			.answered()
+			.succeeds()
 			.reconfigure(0, 1, 2, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyInEpoch(1, 0, 1, 3)
 			.hold(0, 2, NewState.class)
 			.hold(1, 2, NewState.class)
@@ -80,15 +81,15 @@ class D38EpochSwitchTests {
 			.pass()
 			.eventuallyInEpoch(1, 2)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
 	void takingPartWithoutTheLogIsCaught() {
 		NaiveRule.replace("else { this.next = message; this.transitions.leaveEpoch(membership);",
-				"else if (true) { goTo(membership, message.history()); } else { this.next = message; this.transitions.leaveEpoch(membership);")
-			.isCaughtBy(getClass(), "memberThatLagsFetchesTheLogFirst", "S12-HAS-EPOCH-START", "S6-ACKNOWLEDGED",
+				"else if (true) { enterEpoch(membership, message.history()); } else { this.next = message; this.transitions.leaveEpoch(membership);")
+			.isCaughtBy(getClass(), "laggingMemberFetchesLogFirst", "S12-HAS-EPOCH-START", "S6-ACKNOWLEDGED",
 					"it waits for the log");
 	}
 
@@ -98,13 +99,13 @@ class D38EpochSwitchTests {
 	 * vote, so it installs their checkpoint and acts as a backup of that view.
 	 */
 	@Test
-	void memberThatLagsTakesACheckpointOfTheNewEpoch() {
-		Story.formedWithCheckpoints(3, 4)
+	void laggingMemberInstallsCheckpointOfNewEpoch() {
+		Story.bootstrappedWithCheckpoints(3, 4)
 			.writes(3)
 			.join(3, 4)
 			.isolate(2)
 			.reconfigure(0, 1, 2, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.pause(0)
 			.eventuallyNormalIn(1, 1, 3, 4)
@@ -114,15 +115,15 @@ class D38EpochSwitchTests {
 			.heal()
 			.eventuallyInEpoch(1, 2)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(0, 1)
 			.converges();
 	}
 
 	@Test
-	void waitingForTheEntriesAfterTheBeginIsCaught() {
-		NaiveRule.replace("!fits && target != null && beginsLater(offer, target)", "false")
-			.isCaughtBy(getClass(), "memberThatLagsTakesACheckpointOfTheNewEpoch", "LIVENESS");
+	void waitingForTruncatedEntriesIsCaught() {
+		NaiveRule.replace("!fits && target != null && startsLater(offer, target)", "false")
+			.isCaughtBy(getClass(), "laggingMemberInstallsCheckpointOfNewEpoch", "LIVENESS");
 	}
 
 	/**
@@ -131,19 +132,19 @@ class D38EpochSwitchTests {
 	 * member 2, for which the log up to the start of the epoch is sufficient.
 	 */
 	@Test
-	void memberThatWaitsForALostLogTakesTheBegin() {
-		Story.formed(3)
+	void memberWaitingForLostLogFallsBackToEpochStart() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3, 4)
 			.isolate(2)
 			.reconfigure(0, 1, 2, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.pause(0)
 			.eventuallyNormalIn(1, 1, 3, 4)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(0)
 			.drop(1, 2, NewState.class)
 			.drop(1, 3, Prepare.class, NewState.class)
@@ -156,15 +157,15 @@ class D38EpochSwitchTests {
 			.pass()
 			.eventuallyInEpoch(1, 2)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(0, 1)
 			.converges();
 	}
 
 	@Test
 	void waitingForALostLogIsCaught() {
-		NaiveRule.replace("considerRest(); } fallBack();", "considerRest(); }")
-			.isCaughtBy(getClass(), "memberThatWaitsForALostLogTakesTheBegin", "LIVENESS");
+		NaiveRule.replace("maybeRetire(); } fallBack();", "maybeRetire(); }")
+			.isCaughtBy(getClass(), "memberWaitingForLostLogFallsBackToEpochStart", "LIVENESS");
 	}
 
 }

@@ -17,40 +17,40 @@ import org.junit.jupiter.api.Test;
 class D39IdTests {
 
 	@Test
-	void removedMemberThatComesBackWithItsDiskIsNoMember() {
+	void removedMemberRetiresWhenRestartedWithOldDisk() {
 		Story.durable(3)
 			.write()
-			.answered()
+			.succeeds()
 			.join(3)
 			.crash(2)
 			.reconfigure(0, 1, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.restart(2)
 			.eventuallyRetired(2)
 			.now("it has retired", (cluster) -> cluster.replica(2).report().status() == Status.RETIRED)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
 	void newcomersGetNewIds() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.join(3)
 			.reconfigure(0, 1, 3)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyRetired(2)
 			.switchOff(2)
 			.join(4)
 			.reconfigure(0, 3, 4)
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(2)
 			.converges();
 	}
 
 	@Test
-	void givingIdsAgainIsCaught() {
+	void reusingMemberIdsIsCaught() {
 		NaiveRule.replace("nextMemberId++;", "")
 			.isCaughtBy(getClass(), "newcomersGetNewIds", "S12-ID-REUSED", "gets id 4");
 	}

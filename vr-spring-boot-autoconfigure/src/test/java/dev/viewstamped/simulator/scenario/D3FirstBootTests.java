@@ -24,17 +24,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 class D3FirstBootTests {
 
 	@Test
-	void memberThatRestartsIsNotNormalBeforeItHasTheState() {
-		Story story = Story.formed(3)
+	void restartedMemberIsNotNormalUntilItHasState() {
+		Story story = Story.bootstrapped(3)
 			.drop(A, C, Prepare.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, Prepare.class, Commit.class)
 			.crash(B)
 			.restart(B)
 			.eventually("member 1 is normal", (cluster) -> cluster.replica(B).isNormal())
 			.crash(A);
-		story.eventuallyNormalIn(1, B, C).pass().write().answered().restart(A).converges();
+		story.eventuallyNormalIn(1, B, C).pass().write().succeeds().restart(A).converges();
 	}
 
 	/**
@@ -43,7 +43,7 @@ class D3FirstBootTests {
 	 */
 	@Test
 	void memberWhoseDiskIsLostIsNotNew() {
-		Story story = Story.durable(3).drop(A, C, Prepare.class, NewState.class).write().answered();
+		Story story = Story.durable(3).drop(A, C, Prepare.class, NewState.class).write().succeeds();
 		story.crash(A, B, C)
 			.happens(Disks.lose(B))
 			.restart(B, C)
@@ -53,17 +53,17 @@ class D3FirstBootTests {
 			.restart(A)
 			.recovers(B)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
-		assertThat(story.executed()).isEqualTo(2);
+		assertThat(story.appliedCommands()).isEqualTo(2);
 	}
 
 	@Test
-	void processThatBeginsWithAnEmptyLogIsCaught() {
+	void startingWithEmptyLogIsCaught() {
 		NaiveRule
 			.replace("if (this.state.configuration().size() == 1) {",
 					"if (true) { form(new UUID(0, 1)); return; } if (this.state.configuration().size() == 1) {")
-			.isCaughtBy(D3FirstBootTests.class, "memberThatRestartsIsNotNormalBeforeItHasTheState", "RECOVERED-LOG",
+			.isCaughtBy(D3FirstBootTests.class, "restartedMemberIsNotNormalUntilItHasState", "RECOVERED-LOG",
 					"S4-MONOTONE-INCARNATION");
 	}
 

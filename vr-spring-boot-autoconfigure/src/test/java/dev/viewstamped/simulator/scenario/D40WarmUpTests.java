@@ -19,7 +19,7 @@ class D40WarmUpTests {
 
 	@Test
 	void groupServesUntilStandbysAreWarm() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.join(3, 4, 5)
 			.drop(-1, 3, Prepare.class, NewState.class)
 			.drop(-1, 4, Prepare.class, NewState.class)
@@ -28,18 +28,18 @@ class D40WarmUpTests {
 			.later(2)
 			.now("the epoch has not ended", (cluster) -> cluster.epoch() == 0)
 			.write()
-			.answered()
+			.succeeds()
 			.pass()
-			.operatorIsAnswered(Outcome.ACCEPTED)
+			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void takingColdStandbysIsCaught() {
-		NaiveRule.replace("&& this.normalCase.lag(standby.memberId()) <= smallLag()", "")
+	void promotingColdStandbysIsCaught() {
+		NaiveRule.replace("&& this.normalCase.lag(standby.memberId()) <= toleratedLag()", "")
 			.isCaughtBy(getClass(), "groupServesUntilStandbysAreWarm", "the epoch has not ended");
 	}
 

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class D4DurableViewTests {
 
 	@Test
-	void promiseIsKnownAfterARestart() {
+	void viewChangeSurvivesRestart() {
 		Story.durable(3)
 			.isolate(A)
 			.hold(C, B, DoViewChange.class)
@@ -35,25 +35,25 @@ class D4DurableViewTests {
 			.heal()
 			.drop(-1, B, Prepare.class, NewState.class, Commit.class)
 			.restart(C)
-			.look(C, (report) -> assertThat(report.status()).isEqualTo(Status.VIEW_CHANGE))
+			.inspect(C, (report) -> assertThat(report.status()).isEqualTo(Status.VIEW_CHANGE))
 			.write()
 			.later(0.2)
 			.resume(B)
 			.release(C, B, DoViewChange.class)
 			.later(1)
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void viewThatIsForgottenIsCaught() {
-		NaiveRule.replace("PersistentState promises = stored.promises();",
+	void forgettingViewOnRestartIsCaught() {
+		NaiveRule.replace("PersistentState persistentState = stored.persistentState();",
 				"""
 						PersistentState all = stored.promises();
 						PersistentState promises = new PersistentState(all.groupId(), all.configuration(), all.lastNormalView(),
 								all.lastNormalView(), all.incarnation(), all.crashVector(), all.commitNumber(), all.protocol());""")
-			.isCaughtBy(getClass(), "promiseIsKnownAfterARestart", "NORMAL", "S4-MONOTONE-ON-DISK",
+			.isCaughtBy(getClass(), "viewChangeSurvivesRestart", "NORMAL", "S4-MONOTONE-ON-DISK",
 					"S5-NO-ACK-AFTER-PROMISE");
 	}
 

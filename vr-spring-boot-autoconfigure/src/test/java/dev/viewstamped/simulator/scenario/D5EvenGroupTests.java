@@ -24,7 +24,7 @@ import static dev.viewstamped.simulator.scenario.Members.D;
  */
 class D5EvenGroupTests {
 
-	private static final NaiveRule F_AND_ONE = NaiveRule.replace("return this.size / 2 + 1;",
+	private static final NaiveRule F_PLUS_ONE = NaiveRule.replace("return this.size / 2 + 1;",
 			"return (this.size - 1) / 2 + 1;");
 
 	/**
@@ -32,15 +32,15 @@ class D5EvenGroupTests {
 	 * immediately. This variant reports the correct size, so that the effect of the wrong
 	 * one becomes visible.
 	 */
-	private static final NaiveRule HIDDEN = F_AND_ONE.and("new QuorumReport(this.state.quorums().needed(),",
+	private static final NaiveRule HIDDEN = F_PLUS_ONE.and("new QuorumReport(this.state.quorums().needed(),",
 			"new QuorumReport(this.state.configuration().size() / 2 + 1,");
 
 	/**
 	 * Half of the members do not form a quorum, either to commit or to start a view.
 	 */
 	@Test
-	void halfOfAGroupDoesNothing() {
-		Story story = Story.formed(4).write().answered();
+	void halfOfGroupIsNotQuorum() {
+		Story story = Story.bootstrapped(4).write().succeeds();
 		story.separate(A, C, D);
 		story.separate(B, C, D);
 		story.write().later(6).now("no view was started", (cluster) -> cluster.maxView() == 0).converges();
@@ -50,10 +50,10 @@ class D5EvenGroupTests {
 	 * With two members, f is 0, so each member would be a quorum on its own.
 	 */
 	@Test
-	void oneOfTwoDoesNothing() {
-		Story.formed(2)
+	void oneOfTwoMembersIsNotQuorum() {
+		Story.bootstrapped(2)
 			.write()
-			.answered()
+			.succeeds()
 			.separate(A, B)
 			.write()
 			.later(6)
@@ -67,9 +67,9 @@ class D5EvenGroupTests {
 	 */
 	@Test
 	void halfWithThePrimaryIsEnoughToRecoverFrom() {
-		Story.formed(4)
+		Story.bootstrapped(4)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(C, D)
 			.drop(A, -1, RecoveryResponse.class)
 			.restart(C, D)
@@ -80,7 +80,7 @@ class D5EvenGroupTests {
 			.recovers(C)
 			.recovers(D)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -90,9 +90,9 @@ class D5EvenGroupTests {
 	 */
 	@Test
 	void halfWithoutThePrimaryHasLostTheState() {
-		Story.formed(4)
+		Story.bootstrapped(4)
 			.write()
-			.answered()
+			.succeeds()
 			.crash(A, D)
 			.restart(A, D)
 			.eventuallyCondition(A, Code.STATE_LOST)
@@ -108,13 +108,13 @@ class D5EvenGroupTests {
 
 	@Test
 	void quorumThatIsTooSmallIsCaught() {
-		F_AND_ONE.isCaughtBy(D5EvenGroupTests.class, "halfOfAGroupDoesNothing", "QUORUM");
+		F_PLUS_ONE.isCaughtBy(D5EvenGroupTests.class, "halfOfGroupIsNotQuorum", "QUORUM");
 	}
 
 	@Test
-	void viewThatHalfOfAGroupBeginsIsCaught() {
-		HIDDEN.isCaughtBy(D5EvenGroupTests.class, "halfOfAGroupDoesNothing", "HELD-BY-QUORUM");
-		HIDDEN.isCaughtBy(D5EvenGroupTests.class, "oneOfTwoDoesNothing", "FORGOTTEN-PROMISE");
+	void viewStartedByHalfOfGroupIsCaught() {
+		HIDDEN.isCaughtBy(D5EvenGroupTests.class, "halfOfGroupIsNotQuorum", "HELD-BY-QUORUM");
+		HIDDEN.isCaughtBy(D5EvenGroupTests.class, "oneOfTwoMembersIsNotQuorum", "FORGOTTEN-PROMISE");
 	}
 
 }

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class D6LateStartViewTests {
 
-	private static final NaiveRule TAKEN_AGAIN = NaiveRule
+	private static final NaiveRule ACCEPTED_AGAIN = NaiveRule
 		.replace("if (view == this.state.view() && this.state.isBackup()) {", "if (false) {")
 		.and("if (view == this.state.view() && this.state.status() == Status.VIEW_CHANGE) { extendDeadline();",
 				"if (view == this.state.view() && this.state.primary() != this.state.self()) { extendDeadline();");
@@ -30,19 +30,19 @@ class D6LateStartViewTests {
 	 */
 	@Test
 	void lateStartViewDoesNotReplaceTheLog() {
-		inViewOneWithACopy().drop(B, C, Commit.class)
+		inViewOneWithDuplicateStartView().drop(B, C, Commit.class)
 			.write()
-			.answered()
+			.succeeds()
 			.release()
 			.later(0.02)
-			.look(C, (report) -> assertThat(report.opNumber()).isEqualTo(4))
-			.look(C, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
+			.inspect(C, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.inspect(C, (report) -> assertThat(report.commitNumber()).isEqualTo(3))
 			.pass()
 			.restart(A)
 			.eventually("member 0 recovers", (cluster) -> cluster.replica(A).isNormal())
 			.crash(B)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(B)
 			.converges();
 	}
@@ -51,37 +51,43 @@ class D6LateStartViewTests {
 	 * C knows that x is committed.
 	 */
 	@Test
-	void lateStartViewDoesNotReplaceWhatIsCommitted() {
-		inViewOneWithACopy().write()
-			.answered()
+	void lateStartViewDoesNotReplaceCommittedEntries() {
+		inViewOneWithDuplicateStartView().write()
+			.succeeds()
 			.later(0.02)
 			.release()
 			.later(0.02)
-			.look(C, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.inspect(C, (report) -> assertThat(report.opNumber()).isEqualTo(4))
 			.restart(A)
 			.eventually("member 0 recovers", (cluster) -> cluster.replica(A).isNormal())
 			.crash(B)
 			.write()
-			.answered()
+			.succeeds()
 			.restart(B)
 			.converges();
 	}
 
 	@Test
-	void startViewThatIsTakenAgainIsCaught() {
-		TAKEN_AGAIN.isCaughtBy(D6LateStartViewTests.class, "lateStartViewDoesNotReplaceTheLog", "LOG-KEPT");
+	void acceptingDuplicateStartViewIsCaught() {
+		ACCEPTED_AGAIN.isCaughtBy(D6LateStartViewTests.class, "lateStartViewDoesNotReplaceTheLog", "LOG-KEPT");
 	}
 
 	/**
 	 * A replica stops rather than drop an entry that it knows to be committed.
 	 */
 	@Test
-	void replicaThatWouldDropWhatIsCommittedStops() {
-		TAKEN_AGAIN.isCaughtBy(D6LateStartViewTests.class, "lateStartViewDoesNotReplaceWhatIsCommitted", "NOT-STOPPED");
+	void replicaStopsRatherThanDropCommittedEntries() {
+		ACCEPTED_AGAIN.isCaughtBy(D6LateStartViewTests.class, "lateStartViewDoesNotReplaceCommittedEntries",
+				"NOT-STOPPED");
 	}
 
-	private static Story inViewOneWithACopy() {
-		Story story = Story.formedWithLateCommits(3).write().answered().later(10).copy(B, C, StartView.class).crash(A);
+	private static Story inViewOneWithDuplicateStartView() {
+		Story story = Story.bootstrappedWithLateCommits(3)
+			.write()
+			.succeeds()
+			.later(10)
+			.copy(B, C, StartView.class)
+			.crash(A);
 		return story.eventuallyNormalIn(1, B, C).pass();
 	}
 

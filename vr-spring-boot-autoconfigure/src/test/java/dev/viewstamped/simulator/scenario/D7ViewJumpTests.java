@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class D7ViewJumpTests {
 
-	private static final NaiveRule JUMPS = NaiveRule.replace("if (view > this.state.view()) { askForView(view); }",
+	private static final NaiveRule JUMPS = NaiveRule.replace("if (view > this.state.view()) { requestView(view); }",
 			"if (view > this.state.view() && this.state.isNormal()) { this.transitions.becomeNormal(view, () -> { }); }");
 
 	/**
@@ -37,10 +37,10 @@ class D7ViewJumpTests {
 			.drop(C, A)
 			.heal()
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.later(0.2)
-			.look(A, (report) -> assertThat(report.view()).isZero())
-			.look(A, (report) -> assertThat(report.commitNumber()).isEqualTo(6))
+			.inspect(A, (report) -> assertThat(report.view()).isZero())
+			.inspect(A, (report) -> assertThat(report.commitNumber()).isEqualTo(6))
 			.converges();
 	}
 
@@ -53,13 +53,13 @@ class D7ViewJumpTests {
 			.drop(C, A)
 			.heal()
 			.later(0.3)
-			.look(A, (report) -> assertThat(report.view()).isZero())
-			.look(A, (report) -> assertThat(report.commitNumber()).isEqualTo(6))
+			.inspect(A, (report) -> assertThat(report.view()).isZero())
+			.inspect(A, (report) -> assertThat(report.commitNumber()).isEqualTo(6))
 			.converges();
 	}
 
 	@Test
-	void commitThatIsTakenForTheLogAtHandIsCaught() {
+	void applyingLaterCommitToOldLogIsCaught() {
 		JUMPS.isCaughtBy(D7ViewJumpTests.class, "commitOfALaterViewCommitsNothing", "ONE-LOG-IN-VIEW");
 	}
 
@@ -67,7 +67,7 @@ class D7ViewJumpTests {
 	 * The replica detects that the preceding entries differ, and stops.
 	 */
 	@Test
-	void viewThatIsTakenWithoutItsLogIsCaught() {
+	void enteringViewWithoutItsLogIsCaught() {
 		JUMPS.isCaughtBy(D7ViewJumpTests.class, "prepareOfALaterViewIsNotAppended", "SAME-COMMITTED");
 	}
 
@@ -75,7 +75,7 @@ class D7ViewJumpTests {
 	 * As in the paper, the preceding entry is not checked.
 	 */
 	@Test
-	void prepareThatIsAppendedByItsOpNumberIsCaught() {
+	void appendingByOpNumberAloneIsCaught() {
 		JUMPS.and("if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {", "if (false) {")
 			.isCaughtBy(D7ViewJumpTests.class, "prepareOfALaterViewIsNotAppended", "ONE-LOG-IN-VIEW");
 	}
@@ -85,19 +85,19 @@ class D7ViewJumpTests {
 	 * entry y. All messages from view 1 to A have been lost so far.
 	 */
 	private static Story viewOneHasY() {
-		return Story.formed(3)
+		return Story.bootstrapped(3)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.later(10)
 			.isolate(A)
 			.writeAt(A)
 			.later(0.1)
-			.look(A, (report) -> assertThat(report.opNumber()).isEqualTo(7))
+			.inspect(A, (report) -> assertThat(report.opNumber()).isEqualTo(7))
 			.writeAt(B)
-			.answered()
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(7))
+			.succeeds()
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(7))
 			.later(0.02);
 	}
 

@@ -31,9 +31,9 @@ class D8StaleAcknowledgementTests {
 
 	@Test
 	void acknowledgementOfAnEarlierViewDoesNotCount() {
-		Story story = Story.formed(5)
+		Story story = Story.bootstrapped(5)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.later(10)
 			.copy(B, A, PrepareOk.class)
 			.drop(A, C, Prepare.class, NewState.class)
@@ -41,18 +41,18 @@ class D8StaleAcknowledgementTests {
 			.drop(A, E, Prepare.class, NewState.class)
 			.writeAt(A)
 			.later(0.1)
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
 			.isolate(A)
 			.isolate(B)
 			.drop(C, D, StartView.class)
 			.drop(C, E, StartView.class);
 		story.eventuallyNormalIn(2, C).heal().isolate(A);
 		story.eventuallyNormalIn(2, B)
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(3))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(3))
 			.drop(C, -1, Prepare.class, NewState.class)
 			.writeAt(C)
 			.later(0.1)
-			.look(C, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.inspect(C, (report) -> assertThat(report.opNumber()).isEqualTo(4))
 			.pass()
 			.heal();
 		story.separate(B, A, D, E);
@@ -69,12 +69,12 @@ class D8StaleAcknowledgementTests {
 			.eventually("a view is started without members 0 and 3",
 					(cluster) -> cluster.count((replica) -> replica.isNormal() && replica.report().view() > 5) == 3)
 			.write()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void acknowledgementThatIsLateAndCountedIsCaught() {
+	void countingLateAcknowledgementIsCaught() {
 		NaiveRule
 			.replace("TO_PRIMARY -> state.isPrimary() && header.view() == state.view()",
 					"TO_PRIMARY -> state.isPrimary()")
@@ -93,7 +93,7 @@ class D8StaleAcknowledgementTests {
 	}
 
 	@Test
-	void acknowledgementThatWasCountedInAnEarlierViewIsCaught() {
+	void retainingAcknowledgementsAcrossViewsIsCaught() {
 		NaiveRule.replace("this.state.peers().forEach(Peer::forgetAcknowledged);", "")
 			.isCaughtBy(D8StaleAcknowledgementTests.class, "acknowledgementOfAnEarlierViewDoesNotCount",
 					"HELD-BY-QUORUM");

@@ -33,23 +33,23 @@ class D9LogOfTheLatestViewTests {
 	 * uncommitted.
 	 */
 	@Test
-	void logOfTheLatestNormalViewIsTakenNotTheLongest() {
-		Story.formed(3)
+	void latestNormalViewOutranksLongerLog() {
+		Story.bootstrapped(3)
 			.writeAt(A)
-			.answered()
+			.succeeds()
 			.isolate(A)
 			.writeAt(A)
 			.writeAt(A)
 			.writeAt(A)
 			.writeAt(A)
 			.write()
-			.answered()
-			.look(A, (report) -> assertThat(report.opNumber()).isGreaterThanOrEqualTo(6))
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
+			.succeeds()
+			.inspect(A, (report) -> assertThat(report.opNumber()).isGreaterThanOrEqualTo(6))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(4))
 			.crash(B)
 			.heal()
 			.write()
-			.answered()
+			.succeeds()
 			.restart(B)
 			.converges();
 	}
@@ -60,8 +60,8 @@ class D9LogOfTheLatestViewTests {
 	 * later view than x, but its last normal view is older.
 	 */
 	@Test
-	void logOfTheLatestNormalViewIsTakenNotThatOfTheLatestEntry() {
-		Story story = Story.formed(5).writeAt(A).answered().writeAt(B).answered().later(10);
+	void latestNormalViewOutranksLaterLastEntry() {
+		Story story = Story.bootstrapped(5).writeAt(A).succeeds().writeAt(B).succeeds().later(10);
 		story.separate(A, B, C, D, E).writeAt(A).later(0.1);
 		for (int member : new int[] { C, D, E }) {
 			story.drop(B, member, StartView.class, Prepare.class, NewState.class);
@@ -69,14 +69,14 @@ class D9LogOfTheLatestViewTests {
 		story.eventuallyNormalIn(1, B)
 			.writeAt(B)
 			.later(0.1)
-			.look(A, (report) -> assertThat(report.opNumber()).isEqualTo(7))
-			.look(B, (report) -> assertThat(report.opNumber()).isEqualTo(7))
+			.inspect(A, (report) -> assertThat(report.opNumber()).isEqualTo(7))
+			.inspect(B, (report) -> assertThat(report.opNumber()).isEqualTo(7))
 			.pass();
 		// C has to wait for A's log
 		story.separate(B, A, C, D, E).drop(D, C, DoViewChange.class);
 		story.eventuallyNormalIn(2, A, C, D, E)
 			.later(0.2)
-			.look(C, (report) -> assertThat(report.commitNumber()).isEqualTo(7))
+			.inspect(C, (report) -> assertThat(report.commitNumber()).isEqualTo(7))
 			.pass();
 		story.separate(A, B, C, D, E);
 		story.separate(C, A, B, D, E);
@@ -88,7 +88,7 @@ class D9LogOfTheLatestViewTests {
 
 	@Test
 	void rankingByLengthIsCaught() {
-		ranking("").isCaughtBy(D9LogOfTheLatestViewTests.class, "logOfTheLatestNormalViewIsTakenNotTheLongest",
+		ranking("").isCaughtBy(D9LogOfTheLatestViewTests.class, "latestNormalViewOutranksLongerLog",
 				"VIEW-HAS-COMMITTED");
 	}
 
@@ -102,8 +102,8 @@ class D9LogOfTheLatestViewTests {
 				long latestOfBest = best.history().viewstamp(best.history().opNumber()).view();
 				if (latest != latestOfBest) {
 					return latest > latestOfBest;
-				}""").isCaughtBy(D9LogOfTheLatestViewTests.class,
-				"logOfTheLatestNormalViewIsTakenNotThatOfTheLatestEntry", "VIEW-HAS-COMMITTED");
+				}""").isCaughtBy(D9LogOfTheLatestViewTests.class, "latestNormalViewOutranksLaterLastEntry",
+				"VIEW-HAS-COMMITTED");
 	}
 
 	/**

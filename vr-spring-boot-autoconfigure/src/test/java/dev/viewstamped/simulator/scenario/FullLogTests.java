@@ -23,12 +23,12 @@ class FullLogTests {
 	@Test
 	@Tag("slow")
 	void logStaysSmallAlthoughCheckpointsTakeLong() {
-		Story story = Story.formedWithSmallLogs(3, MAX_LOG_BYTES).writes(100);
-		long[] mostBytes = new long[1];
+		Story story = Story.bootstrappedWithSmallLogs(3, MAX_LOG_BYTES).writes(100);
+		long[] maxBytes = new long[1];
 		for (int i = 0; i < 300; i++) {
-			story.writes(1).look(A, (report) -> mostBytes[0] = Math.max(mostBytes[0], report.figures().logBytes()));
+			story.writes(1).inspect(A, (report) -> maxBytes[0] = Math.max(maxBytes[0], report.statistics().logBytes()));
 		}
-		assertThat(mostBytes[0]).isLessThanOrEqualTo(MAX_LOG_BYTES);
+		assertThat(maxBytes[0]).isLessThanOrEqualTo(MAX_LOG_BYTES);
 		story.converges();
 	}
 
@@ -37,8 +37,8 @@ class FullLogTests {
 	 * log, so the mutation removes that limit too.
 	 */
 	@Test
-	void leavingOutCheckpointsWithALargeLogIsCaught() {
-		NaiveRule.replace("rank != CheckpointSchedule.NOT_DUE && hasLog(2.0 / 3)", "false")
+	void skippingCheckpointsWithLargeLogIsCaught() {
+		NaiveRule.replace("rank != CheckpointSchedule.NOT_DUE && logExceeds(2.0 / 3)", "false")
 			.and("state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES", "Long.MAX_VALUE")
 			.isCaughtBy(getClass(), "logStaysSmallAlthoughCheckpointsTakeLong", "to be less than or equal to");
 	}
@@ -47,14 +47,14 @@ class FullLogTests {
 	 * The log always exceeds its limit.
 	 */
 	@Test
-	void commandsWaitForACheckpointOnly() {
-		Story.formedWithSmallLogs(3, 1).writes(50).converges();
+	void commandsWaitOnlyWhileCheckpointIsInProgress() {
+		Story.bootstrappedWithSmallLogs(3, 1).writes(50).converges();
 	}
 
 	@Test
 	void waitingWithoutACheckpointIsCaught() {
-		NaiveRule.replace("this.underWay && hasLog(part)", "hasLog(part)")
-			.isCaughtBy(getClass(), "commandsWaitForACheckpointOnly", "should be [OK]");
+		NaiveRule.replace("this.inProgress && logExceeds(fraction)", "logExceeds(fraction)")
+			.isCaughtBy(getClass(), "commandsWaitOnlyWhileCheckpointIsInProgress", "should be [OK]");
 	}
 
 }

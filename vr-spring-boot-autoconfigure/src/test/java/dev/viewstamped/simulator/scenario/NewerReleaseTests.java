@@ -22,7 +22,7 @@ class NewerReleaseTests {
 	private static final int C = 2;
 
 	@Test
-	void roleMovesWhileClientsWrite() {
+	void leadershipMovesWhileClientsWrite() {
 		ofOldRelease().busy()
 			.happens((cluster) -> cluster.releases().set(C, NEW))
 			.crash(C)
@@ -35,7 +35,7 @@ class NewerReleaseTests {
 	}
 
 	@Test
-	void roleComesBackAfterACrashOfTheNewRelease() {
+	void leadershipReturnsToNewReleaseAfterCrash() {
 		replace(ofOldRelease(), NEW, C).eventuallyPrimary(C)
 			.writes(3)
 			.crash(C)
@@ -47,7 +47,7 @@ class NewerReleaseTests {
 	}
 
 	private static Story ofOldRelease() {
-		return replace(Story.formed(3), OLD, B, C, A).writes(3);
+		return replace(Story.bootstrapped(3), OLD, B, C, A).writes(3);
 	}
 
 	private static Story replace(Story story, Versions release, int... members) {

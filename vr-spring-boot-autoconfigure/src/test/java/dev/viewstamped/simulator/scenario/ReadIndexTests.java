@@ -33,63 +33,63 @@ class ReadIndexTests {
 	 * The query is not forwarded, and the third member is not needed.
 	 */
 	@Test
-	void backupAnswersItself() {
-		Story.formed(3)
+	void backupServesQueryLocally() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(B, A, Forward.class)
 			.separate(C, A, B)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.02)
-			.answeredAlready()
+			.hasSucceeded()
 			.converges();
 	}
 
 	@Test
-	void handingTheQueryOnIsCaught() {
+	void forwardingTheQueryIsCaught() {
 		NaiveRule.replace("return this.state.isBackup() && (soon", "return false && (soon")
-			.isCaughtBy(getClass(), "backupAnswersItself", "should be answered by now");
+			.isCaughtBy(getClass(), "backupServesQueryLocally", "should be answered by now");
 	}
 
 	/**
 	 * B lacks an acknowledged command.
 	 */
 	@Test
-	void backupWaitsForWhatThePrimaryTells() {
-		Story.formed(3)
+	void backupWaitsForReadIndex() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.1)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void answeringFromWhatIsThereIsCaught() {
-		NaiveRule.replace("each.readIndex = answer.opNumber();", "each.readIndex = 0;")
-			.isCaughtBy(getClass(), "backupWaitsForWhatThePrimaryTells", "LINEARIZABLE-READ");
+	void ignoringReadIndexIsCaught() {
+		NaiveRule.replace("each.readIndex = response.opNumber();", "each.readIndex = 0;")
+			.isCaughtBy(getClass(), "backupWaitsForReadIndex", "LINEARIZABLE-READ");
 	}
 
 	/**
 	 * B has the command but has not learned that it is committed.
 	 */
 	@Test
-	void backupHearsAtOnceWhatIsCommitted() {
-		Story story = Story.formed(3).write().answered().later(1);
+	void backupLearnsCommitNumberWithReadIndex() {
+		Story story = Story.bootstrapped(3).write().succeeds().later(1);
 		for (int i = 0; i < 5; i++) {
 			story.drop(A, B, Commit.class)
 				.write()
-				.answered()
+				.succeeds()
 				.pass()
 				.readAt(B, Consistency.LINEARIZABLE)
 				.later(0.01)
-				.answeredAlready()
+				.hasSucceeded()
 				.later(0.02);
 		}
 	}
@@ -100,21 +100,21 @@ class ReadIndexTests {
 	 */
 	@Test
 	void twoOfFiveDoNotConfirmAView() {
-		Story.formed(5)
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.separate(A, C, D, E)
 			.separate(B, C, D, E)
 			.eventuallyPrimary(C)
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.readAt(B, Consistency.LINEARIZABLE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void takingTheQuestionForAQuorumIsCaught() {
+	void treatingRequestAsQuorumIsCaught() {
 		NaiveRule
 			.replace("from != this.state.self() && this.state.quorums().needed() <= 2", "from != this.state.self()")
 			.isCaughtBy(getClass(), "twoOfFiveDoNotConfirmAView", "LINEARIZABLE-READ");
@@ -125,10 +125,10 @@ class ReadIndexTests {
 	 * C, D and E commit a command in view 2, and then B receives a query.
 	 */
 	@Test
-	void roundThatIsUnderWayIsNotForLaterQuestions() {
-		Story.formed(5)
+	void laterRequestDoesNotJoinRoundInProgress() {
+		Story.bootstrapped(5)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(-1, A, ConfirmViewOk.class)
 			.readAt(A, Consistency.LINEARIZABLE)
 			.eventuallyHeld(C, A, ConfirmViewOk.class)
@@ -137,20 +137,20 @@ class ReadIndexTests {
 			.separate(B, C, D, E)
 			.eventuallyPrimary(C)
 			.writeAt(C)
-			.answered()
+			.succeeds()
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.01)
 			.release(ConfirmViewOk.class)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void joiningARoundThatIsUnderWayIsCaught() {
+	void joiningRoundInProgressIsCaught() {
 		NaiveRule
-			.replace("this.arrived.put(from, question);",
-					"(this.isUnderWay ? this.asked : this.arrived).put(from, question);")
-			.isCaughtBy(getClass(), "roundThatIsUnderWayIsNotForLaterQuestions", "LINEARIZABLE-READ");
+			.replace("this.arrived.put(from, request);",
+					"(this.roundInFlight ? this.confirming : this.arrived).put(from, request);")
+			.isCaughtBy(getClass(), "laterRequestDoesNotJoinRoundInProgress", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -158,24 +158,24 @@ class ReadIndexTests {
 	 */
 	@Test
 	void onlyLeaseReadsTrustTheLease() {
-		Story.formedWithLeases(5)
+		Story.bootstrappedWithLeases(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, -1, ConfirmView.class)
 			.readAt(B, Consistency.LEASE)
 			.later(0.02)
-			.answeredAlready()
+			.hasSucceeded()
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.02)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
 	void trustingTheLeaseForOtherReadsIsCaught() {
-		NaiveRule.replace("question.onLease() &&", "")
+		NaiveRule.replace("request.onLease() &&", "")
 			.isCaughtBy(getClass(), "onlyLeaseReadsTrustTheLease", "should be pending");
 	}
 
@@ -184,23 +184,23 @@ class ReadIndexTests {
 	 * view 1.
 	 */
 	@Test
-	void answerInAnEarlierViewDoesNotCount() {
-		Story.formed(3)
+	void responseFromEarlierViewIsIgnored() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(C, A, GetReadIndex.class)
 			.readAt(C, Consistency.LINEARIZABLE)
 			.eventuallyHeld(C, A, GetReadIndex.class)
 			.separate(A, B, C)
 			.eventuallyNormalIn(1, B, C)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.drop(B, C)
 			.readAt(C, Consistency.LINEARIZABLE)
 			.later(0.01)
 			.release(GetReadIndex.class)
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -209,10 +209,10 @@ class ReadIndexTests {
 	 * request, and lacks a command that was acknowledged in the meantime.
 	 */
 	@Test
-	void answerToAnEarlierProcessDoesNotCount() {
+	void responseToEarlierProcessIsIgnored() {
 		Story.durable(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(A, B, ReadIndex.class)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.eventuallyHeld(A, B, ReadIndex.class)
@@ -222,13 +222,13 @@ class ReadIndexTests {
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.drop(B, A, GetReadIndex.class)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.01)
 			.release(ReadIndex.class)
 			.later(0.01)
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
@@ -237,10 +237,10 @@ class ReadIndexTests {
 	 * process.
 	 */
 	@Test
-	void questionOfAnEarlierProcessIsAnotherOne() {
+	void requestOfEarlierProcessIsTreatedAsDistinct() {
 		Story.durable(5)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, -1, ConfirmView.class)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.05)
@@ -249,56 +249,56 @@ class ReadIndexTests {
 			.recovers(B)
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.02)
 			.pass()
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.later(0.5)
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void countingQuestionsAnewIsCaught() {
-		NaiveRule.replace("this.question = state.random().nextLong(MAX_FIRST_QUESTION);", "")
-			.isCaughtBy(getClass(), "answerToAnEarlierProcessDoesNotCount", "LINEARIZABLE-READ");
+	void restartingRequestNumbersIsCaught() {
+		NaiveRule.replace("this.round = state.random().nextLong(MAX_FIRST_ROUND);", "")
+			.isCaughtBy(getClass(), "responseToEarlierProcessIsIgnored", "LINEARIZABLE-READ");
 	}
 
 	@Test
-	void lostQuestionIsAskedAgainSoon() {
-		Story.formed(3)
+	void lostRequestIsRetransmittedPromptly() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(B, A, GetReadIndex.class)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.05)
 			.pass()
 			.later(0.3)
-			.answeredAlready()
+			.hasSucceeded()
 			.converges();
 	}
 
 	@Test
-	void askingOnlyOnceIsCaught() {
-		NaiveRule.replace(">= heartbeatNanos) { ask(); }", ">= heartbeatNanos) { }")
-			.isCaughtBy(getClass(), "lostQuestionIsAskedAgainSoon", "should be answered by now");
+	void sendingRequestOnlyOnceIsCaught() {
+		NaiveRule.replace(">= heartbeatNanos) { requestReadIndex(); }", ">= heartbeatNanos) { }")
+			.isCaughtBy(getClass(), "lostRequestIsRetransmittedPromptly", "should be answered by now");
 	}
 
 	/**
 	 * A crashes before its response reaches B.
 	 */
 	@Test
-	void queryGoesOnInTheNextView() {
-		Story.formed(3)
+	void queryContinuesInNextView() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, ReadIndex.class)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.05)
 			.crash(A)
-			.answered()
+			.succeeds()
 			.converges();
 	}
 

@@ -29,7 +29,7 @@ class ScenarioListTests {
 	private static final int LAST_DEFECT = 40;
 
 	@Test
-	void eachEntryHasItsScenarios() throws IOException, URISyntaxException {
+	void everyScenarioHasTestClass() throws IOException, URISyntaxException {
 		assertThat(classes()).containsAll(entries());
 	}
 

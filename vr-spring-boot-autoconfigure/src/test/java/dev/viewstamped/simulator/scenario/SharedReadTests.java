@@ -27,25 +27,25 @@ class SharedReadTests {
 	 * B lacks an acknowledged command.
 	 */
 	@Test
-	void callersWaitForWhatWasAcknowledged() {
-		Story.formed(3)
+	void callersWaitForAcknowledgedCommands() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(A, B, Prepare.class, Commit.class, NewState.class)
 			.write()
-			.answered()
+			.succeeds()
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.02)
 			.pending()
 			.pass()
-			.answered()
+			.succeeds()
 			.converges();
 	}
 
 	@Test
-	void lookingAtWhatIsThereIsCaught() {
-		NaiveRule.replace("each.readIndex = answer.opNumber();", "each.readIndex = 0;")
-			.isCaughtBy(getClass(), "callersWaitForWhatWasAcknowledged", "LINEARIZABLE-READ");
+	void ignoringReadIndexIsCaught() {
+		NaiveRule.replace("each.readIndex = response.opNumber();", "each.readIndex = 0;")
+			.isCaughtBy(getClass(), "callersWaitForAcknowledgedCommands", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -53,10 +53,10 @@ class SharedReadTests {
 	 * event to wake the loop.
 	 */
 	@Test
-	void callersWhoComeMeanwhileAreNext() {
-		Story.formed(3)
+	void laterCallersAreServedNext() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.hold(A, B, ReadIndex.class)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.eventuallyHeld(A, B, ReadIndex.class)
@@ -64,7 +64,7 @@ class SharedReadTests {
 			.release(ReadIndex.class)
 			.pass()
 			.later(0.01)
-			.answeredAlready()
+			.hasSucceeded()
 			.converges();
 	}
 
@@ -73,17 +73,17 @@ class SharedReadTests {
 	 */
 	@Test
 	void callersAskTheNextPrimary() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(B, A, GetReadIndex.class)
 			.readAt(B, Consistency.LINEARIZABLE)
 			.later(0.01)
 			.pending()
 			.crash(A)
-			.gone(A, B)
-			.gone(A, C)
-			.answered()
+			.reportGone(A, B)
+			.reportGone(A, C)
+			.succeeds()
 			.restart(A)
 			.converges();
 	}
@@ -92,13 +92,13 @@ class SharedReadTests {
 	 * B's request is lost, and no view change occurs.
 	 */
 	@Test
-	void callersDoNotWaitForEver() {
-		Story.formed(3)
+	void callersDoNotWaitForever() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(B, A, GetReadIndex.class)
 			.readAt(B, Consistency.LINEARIZABLE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
@@ -106,26 +106,26 @@ class SharedReadTests {
 	 * A is isolated, and B and C continue without it.
 	 */
 	@Test
-	void callersAtAPrimaryThatIsLeftBehindSeeNothing() {
-		Story.formed(3)
+	void callersAtDeposedPrimaryAreNotServed() {
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.later(1)
 			.drop(A, -1, ConfirmView.class)
 			.readAt(A, Consistency.LINEARIZABLE)
 			.separate(A, B, C)
 			.eventuallyNormalIn(1, B, C)
 			.writeAt(B)
-			.answered()
+			.succeeds()
 			.readAt(A, Consistency.LINEARIZABLE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.converges();
 	}
 
 	@Test
-	void lookingWithoutAConfirmedViewIsCaught() {
+	void readingWithoutConfirmedViewIsCaught() {
 		NaiveRule.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().needed())", "if (true)")
-			.isCaughtBy(getClass(), "callersAtAPrimaryThatIsLeftBehindSeeNothing", "LINEARIZABLE-READ");
+			.isCaughtBy(getClass(), "callersAtDeposedPrimaryAreNotServed", "LINEARIZABLE-READ");
 	}
 
 	/**
@@ -134,15 +134,15 @@ class SharedReadTests {
 	 */
 	@Test
 	void callersDoNotWaitForAReplicaThatHasStopped() {
-		Story.formed(3)
+		Story.bootstrapped(3)
 			.write()
-			.answered()
+			.succeeds()
 			.drop(C, A, GetReadIndex.class)
 			.readAt(C, Consistency.LINEARIZABLE)
 			.happens((cluster) -> cluster.replica(C).breakService())
 			.write()
 			.readAt(C, Consistency.LINEARIZABLE)
-			.ends(Outcome.DID_NOT_HAPPEN)
+			.completesWith(Outcome.DID_NOT_HAPPEN)
 			.crash(C)
 			.restart(C)
 			.converges();

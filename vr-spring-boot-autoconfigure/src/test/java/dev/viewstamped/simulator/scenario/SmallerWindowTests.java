@@ -16,27 +16,27 @@ class SmallerWindowTests {
 	private static final int B = 1;
 
 	@Test
-	void burstBeyondTheWindowOfThePrimaryIsAnswered() {
-		Story story = Story.formedWithOwnBounds(3)
+	void burstBeyondWindowOfPrimarySucceeds() {
+		Story story = Story.bootstrappedWithMixedSessionLimits(3)
 			.write()
-			.answered()
-			.handOver(A)
+			.succeeds()
+			.transferLeadership(A)
 			.eventuallyPrimary(B)
 			.write()
-			.answered();
+			.succeeds();
 		for (int i = 0; i < 16; i++) {
 			story.write();
 		}
-		story.answered().converges();
+		story.succeeds().converges();
 	}
 
 	@Test
-	void burstThatAnEarlierPrimaryDroppedIsAnswered() {
-		Story story = Story.formedWithOwnBounds(3).write().answered().drop(A, -1, Prepare.class);
+	void burstDroppedByEarlierPrimarySucceeds() {
+		Story story = Story.bootstrappedWithMixedSessionLimits(3).write().succeeds().drop(A, -1, Prepare.class);
 		for (int i = 0; i < 16; i++) {
 			story.write();
 		}
-		story.later(0.1).crash(A).pass().eventuallyPrimary(B).answered().converges();
+		story.later(0.1).crash(A).pass().eventuallyPrimary(B).succeeds().converges();
 	}
 
 }

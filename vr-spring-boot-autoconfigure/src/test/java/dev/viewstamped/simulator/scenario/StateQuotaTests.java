@@ -12,7 +12,7 @@ class StateQuotaTests {
 
 	@Test
 	void memberThatIsDownCanStillHoldTheState() {
-		Story story = Story.beginWithQuotas(3).crash(0, 1, 2);
+		Story story = Story.startWithQuotas(3).crash(0, 1, 2);
 		for (int member = 0; member < 3; member++) {
 			int id = member;
 			story.happens((cluster) -> cluster.releases().set(id, new Versions(Versions.NEWEST_PROTOCOL, 0)));
@@ -24,7 +24,7 @@ class StateQuotaTests {
 			.later(5)
 			.writes(3)
 			.now("the primary enforces the quota of member 1",
-					(cluster) -> cluster.replica(0).report().figures().quota().quotaBytes() == 2048)
+					(cluster) -> cluster.replica(0).report().statistics().quota().quotaBytes() == 2048)
 			.restart(1)
 			.converges();
 	}

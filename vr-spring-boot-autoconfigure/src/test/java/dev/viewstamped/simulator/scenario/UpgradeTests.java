@@ -18,8 +18,8 @@ class UpgradeTests {
 	private static final long TIMEOUT_NANOS = 300_000_000;
 
 	@Test
-	void groupGoesOnWhenTheLastMemberIsReplaced() {
-		replace(Story.formed(3).writes(3), 1, 2).later(5)
+	void groupUpgradesWhenLastMemberIsReplaced() {
+		replace(Story.bootstrapped(3).writes(3), 1, 2).later(5)
 			.now("an old member can read everything", (cluster) -> !isAgreed(cluster))
 			.writes(3)
 			.happens((cluster) -> cluster.releases().set(0, NEWER))
@@ -31,8 +31,9 @@ class UpgradeTests {
 	}
 
 	@Test
-	void memberThatGoesBackIsServed() {
-		replace(Story.formed(3).writes(3), 1, 2, 0).happens((cluster) -> cluster.releases().set(2, Versions.FIRST))
+	void memberCanRollBackBeforeGroupUpgrades() {
+		replace(Story.bootstrapped(3).writes(3), 1, 2, 0)
+			.happens((cluster) -> cluster.releases().set(2, Versions.FIRST))
 			.crash(2)
 			.restart(2)
 			.recovers(2)
@@ -43,8 +44,8 @@ class UpgradeTests {
 	}
 
 	@Test
-	void silentMemberIsWaitedFor() {
-		replace(Story.formed(3).writes(3), 1, 2, 0).pause(2)
+	void upgradeWaitsForSilentMember() {
+		replace(Story.bootstrapped(3).writes(3), 1, 2, 0).pause(2)
 			.later(8)
 			.resume(2)
 			.eventually("the group upgrades", UpgradeTests::isAgreed)
@@ -52,14 +53,14 @@ class UpgradeTests {
 	}
 
 	@Test
-	void goingOnWithoutASilentMemberIsCaught() {
-		NaiveRule.replace("builds.silent() == null &&", "")
-			.isCaughtBy(getClass(), "silentMemberIsWaitedFor", "ALL-CAN");
+	void upgradingWithoutSilentMemberIsCaught() {
+		NaiveRule.replace("survey.silent() == null &&", "")
+			.isCaughtBy(getClass(), "upgradeWaitsForSilentMember", "ALL-CAN");
 	}
 
 	@Test
-	void standbyIsWaitedFor() {
-		replace(Story.formed(3).join(3).writes(3), 1, 2, 0).later(5)
+	void upgradeWaitsForStandby() {
+		replace(Story.bootstrapped(3).join(3).writes(3), 1, 2, 0).later(5)
 			.now("a standby can read everything", (cluster) -> !isAgreed(cluster))
 			.happens((cluster) -> cluster.releases().set(3, NEWER))
 			.crash(3)
@@ -69,9 +70,9 @@ class UpgradeTests {
 	}
 
 	@Test
-	void goingOnWithoutAStandbyIsCaught() {
-		NaiveRule.replace("liveness.silentNanos(standby.memberId()) <= goneNanos", "false")
-			.isCaughtBy(getClass(), "standbyIsWaitedFor", "ALL-CAN");
+	void upgradingWithoutStandbyIsCaught() {
+		NaiveRule.replace("failureDetector.silentNanos(standby.memberId()) <= resignNanos", "false")
+			.isCaughtBy(getClass(), "upgradeWaitsForStandby", "ALL-CAN");
 	}
 
 	@Test
@@ -79,12 +80,12 @@ class UpgradeTests {
 		NaiveRule
 			.replace("displaced).encode(this.state.participants().membership().versions().protocol())",
 					"displaced).encode(12)")
-			.isCaughtBy(getClass(), "standbyIsWaitedFor", "FORMAT-AGREED");
+			.isCaughtBy(getClass(), "upgradeWaitsForStandby", "FORMAT-AGREED");
 	}
 
 	@Test
-	void commandDoesNotSeeALevelThatMayBeLost() {
-		replace(Story.formed(3).writes(3), 1, 2, 0).eventuallyPrimary(1)
+	void commandDoesNotSeeUncommittedLevel() {
+		replace(Story.bootstrapped(3).writes(3), 1, 2, 0).eventuallyPrimary(1)
 			.drop(1, -1, Prepare.class)
 			.eventually("the primary has it in its log", (cluster) -> NEWER.equals(cluster.releases().raised()))
 			.write()
@@ -93,22 +94,22 @@ class UpgradeTests {
 			.crash(1)
 			.pass()
 			.restart(1)
-			.answered()
+			.succeeds()
 			.eventually("the group upgrades", UpgradeTests::isAgreed)
 			.converges();
 	}
 
 	@Test
-	void takingTheLevelFromTheEndOfTheLogIsCaught() {
+	void usingUncommittedLevelIsCaught() {
 		NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-			.and("this.execution.executedMembership().versions().level()",
-					"this.execution.lastMembership().versions().level()")
-			.isCaughtBy(getClass(), "commandDoesNotSeeALevelThatMayBeLost", "LEVEL-AGREED");
+			.and("this.applier.appliedMembership().versions().level()",
+					"this.applier.lastMembership().versions().level()")
+			.isCaughtBy(getClass(), "commandDoesNotSeeUncommittedLevel", "LEVEL-AGREED");
 	}
 
 	@Test
-	void oldProcessThatComesLaterDisturbsNobody() {
-		replace(Story.formed(3).writes(3), 1, 2, 0).eventually("the group upgrades", UpgradeTests::isAgreed)
+	void oldReleaseStartedAfterUpgradeDoesNotDisruptGroup() {
+		replace(Story.bootstrapped(3).writes(3), 1, 2, 0).eventually("the group upgrades", UpgradeTests::isAgreed)
 			.happens((cluster) -> cluster.releases().set(2, Versions.FIRST))
 			.crash(2)
 			.restart(2)

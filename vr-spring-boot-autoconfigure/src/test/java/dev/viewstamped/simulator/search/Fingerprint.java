@@ -53,10 +53,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fingerprint {
 
-	private static final Set<String> UNSEEN = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
+	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
 			"Peer.aliveNanos", "Peer.earliestClockNanos", "Peer.latestClockNanos", "ReplicaState.viewChanges",
 			"ReplicaState.header", "ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos",
-			"BootstrapConsent.tickedNanos", "BootstrapConsent.leftNanos", "NormalCase.primaryOpNumber");
+			"BootstrapConsent.tickedNanos", "BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber");
 
 	/**
 	 * The classes for reconfiguration, upgrades and local callers.
@@ -81,7 +81,7 @@ final class Fingerprint {
 			List<NamedField> fields = new ArrayList<>();
 			for (Field field : (kind == Kind.OBJECT) ? type.getDeclaredFields() : new Field[0]) {
 				String name = type.getSimpleName() + "." + field.getName();
-				if (!Modifier.isStatic(field.getModifiers()) && !UNSEEN.contains(name)) {
+				if (!Modifier.isStatic(field.getModifiers()) && !IGNORED.contains(name)) {
 					field.setAccessible(true);
 					fields.add(new NamedField(name, field, SINCE.contains(name)));
 				}
@@ -97,11 +97,11 @@ final class Fingerprint {
 
 	private final long nowNanos;
 
-	private final Set<String> unseen;
+	private final Set<String> ignored;
 
-	private Fingerprint(long nowNanos, Set<String> unseen) {
+	private Fingerprint(long nowNanos, Set<String> ignored) {
 		this.nowNanos = nowNanos;
-		this.unseen = unseen;
+		this.ignored = ignored;
 	}
 
 	/**
@@ -121,31 +121,31 @@ final class Fingerprint {
 	 * @return the fingerprint
 	 */
 	static String of(Replica replica, long nowNanos, boolean contacts) {
-		Set<String> unseen = new HashSet<>(NOT_IN_THESE_WORLDS);
+		Set<String> ignored = new HashSet<>(NOT_IN_THESE_WORLDS);
 		ReplicaReport report = replica.report();
 		if (report.status() != Status.RECOVERING) {
-			unseen.addAll(WITHOUT_STATE);
-			unseen.add("Counter");
+			ignored.addAll(WITHOUT_STATE);
+			ignored.add("Counter");
 		}
 		if (!contacts) {
-			unseen.add("Peer.heardNanos");
+			ignored.add("Peer.heardNanos");
 		}
-		unseen.add((report.memberId() == 0) ? "Bootstrap.latest" : "HelloResponse.nonce");
-		return of(replica, nowNanos, unseen);
+		ignored.add((report.memberId() == 0) ? "Bootstrap.latest" : "HelloResponse.nonce");
+		return of(replica, nowNanos, ignored);
 	}
 
 	/**
 	 * Return the production class names and qualified field names that this class refers
 	 * to.
 	 */
-	static Set<String> namesOfMain() {
-		return Stream.of(UNSEEN, NOT_IN_THESE_WORLDS, WITHOUT_STATE, SINCE)
+	static Set<String> productionNames() {
+		return Stream.of(IGNORED, NOT_IN_THESE_WORLDS, WITHOUT_STATE, SINCE)
 			.flatMap(Set::stream)
 			.collect(Collectors.toSet());
 	}
 
-	private static String of(Object object, long nowNanos, Set<String> unseen) {
-		Fingerprint fingerprint = new Fingerprint(nowNanos, unseen);
+	private static String of(Object object, long nowNanos, Set<String> ignored) {
+		Fingerprint fingerprint = new Fingerprint(nowNanos, ignored);
 		fingerprint.add(object);
 		return fingerprint.text.toString();
 	}
@@ -185,7 +185,7 @@ final class Fingerprint {
 	}
 
 	private String text(Object value) {
-		return of(value, this.nowNanos, this.unseen);
+		return of(value, this.nowNanos, this.ignored);
 	}
 
 	private void addMap(Map<?, ?> map) {
@@ -240,7 +240,7 @@ final class Fingerprint {
 
 	private void addObject(Object object, Shape shape) {
 		String type = shape.name();
-		if (this.unseen.contains(type)) {
+		if (this.ignored.contains(type)) {
 			this.text.append('~');
 			return;
 		}
@@ -252,7 +252,7 @@ final class Fingerprint {
 		this.text.append(type).append('{');
 		try {
 			for (NamedField each : shape.fields()) {
-				if (!this.unseen.contains(each.name())) {
+				if (!this.ignored.contains(each.name())) {
 					Object value = each.field().get(object);
 					if (each.since()) {
 						addSince(value);

@@ -22,14 +22,14 @@ class FingerprintTests {
 	 */
 	@Test
 	@Tag("slow")
-	void whatIsNotSeenIsInMain() throws IOException {
+	void ignoredNamesExistInMainSources() throws IOException {
 		List<String> sources = new ArrayList<>();
 		try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				sources.add(Files.readString(file));
 			}
 		}
-		assertThat(Fingerprint.namesOfMain()).allSatisfy((name) -> {
+		assertThat(Fingerprint.productionNames()).allSatisfy((name) -> {
 			String[] classAndField = name.split("\\.");
 			String field = (classAndField.length == 2) ? "\n\t+\\w[^;(\n]* " + classAndField[1] + "( =|;)" : "";
 			assertThat(sources).anySatisfy((source) -> assertThat(source)

@@ -20,19 +20,19 @@ class LargerWorldsTests {
 
 	@Test
 	void viewChangeWithTwoRequestsAndARestart() {
-		Searches.formed("view change with two requests and a restart",
+		Searches.fromBootstrapped("view change with two requests and a restart",
 				Bounds.of(WORLDS).requests(2, 2).restarts(1).commonClock(0, 1).lastView(1));
 	}
 
 	@Test
 	void viewChangeWithTwoRestarts() {
-		Searches.formed("view change with two restarts",
+		Searches.fromBootstrapped("view change with two restarts",
 				Bounds.of(WORLDS).requests(1, 1).restarts(2).commonClock(0, 1).lastView(1));
 	}
 
 	@Test
 	void groupOfFourWithTwoRestarts() {
-		SearchResult result = Searches.formed("a group of four with two restarts",
+		SearchResult result = Searches.fromBootstrapped("a group of four with two restarts",
 				Bounds.of(WORLDS).members(4).requests(1, 1).restarts(2));
 		assertThat(result.exhausted()).isTrue();
 		assertThat(result.recovered()).isPositive();
@@ -40,17 +40,17 @@ class LargerWorldsTests {
 
 	@Test
 	void viewChangeInAGroupOfFourWithARestart() {
-		Searches.formed("view change in a group of four with a restart",
+		Searches.fromBootstrapped("view change in a group of four with a restart",
 				Bounds.of(WORLDS).members(4).requests(1, 1).restarts(1).commonClock(0, 1).lastView(1));
 	}
 
 	@Test
 	void twoViewChangesAfterACommand() {
-		Searches.executed("two view changes", Bounds.of(WORLDS).requests(2, 1).commonClock(0, 2).lastView(2));
+		Searches.fromAppliedCommand("two view changes", Bounds.of(WORLDS).requests(2, 1).commonClock(0, 2).lastView(2));
 	}
 
 	@Test
-	void genesisWithARestartAndTimeouts() {
+	void bootstrapWithRestartAndTimeouts() {
 		SearchResult result = Searches.fromStart("bootstrap with a restart and timeouts",
 				Bounds.of(WORLDS).restarts(1).commonClock(0, 1).identities(6));
 		assertThat(result.exhausted()).isTrue();
@@ -58,7 +58,7 @@ class LargerWorldsTests {
 	}
 
 	@Test
-	void genesisWithTwoRestartsAndMoreQuestions() {
+	void bootstrapWithTwoRestartsAndMoreRequests() {
 		Searches.fromStart("bootstrap with two restarts and more requests",
 				Bounds.of(WORLDS).restarts(2).identities(6));
 	}

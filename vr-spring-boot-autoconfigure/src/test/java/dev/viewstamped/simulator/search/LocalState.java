@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number the number of the state
  * @param memberId the member ID of the replica
- * @param life the sequence number of its process, starting at 1
+ * @param incarnation the sequence number of its process, starting at 1
  * @param before the state before the last step, or {@code null} for a newly started
  * process
  * @param step the last step, or {@code null} if there is no previous state
@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param identities the number of random IDs that it has used
  * @param transitions the transitions from this state that have been computed so far
  */
-record LocalState(int number, int memberId, int life, @Nullable LocalState before, @Nullable Step step,
+record LocalState(int number, int memberId, int incarnation, @Nullable LocalState before, @Nullable Step step,
 		ReplicaReport report, List<String> applied, int identities, Transitions transitions) {
 
-	LocalState(int number, int memberId, int life, @Nullable LocalState before, @Nullable Step step, ReplicaRun run) {
-		this(number, memberId, life, before, step, run.report(), run.applied(), run.identities(), new Transitions());
+	LocalState(int number, int memberId, int incarnation, @Nullable LocalState before, @Nullable Step step,
+			ReplicaRun run) {
+		this(number, memberId, incarnation, before, step, run.report(), run.applied(), run.identities(),
+				new Transitions());
 	}
 
 	@Override
@@ -39,7 +41,7 @@ record LocalState(int number, int memberId, int life, @Nullable LocalState befor
 
 	@Override
 	public String toString() {
-		return "member " + this.memberId + " incarnation " + this.life + ": " + this.report;
+		return "member " + this.memberId + " incarnation " + this.incarnation + ": " + this.report;
 	}
 
 }

@@ -64,7 +64,6 @@ final class LocalStates {
 
 	/**
 	 * Create an empty instance.
-	 *
 	 * @param members the group size
 	 * @param contacts whether states include when other members were last heard from
 	 */
@@ -96,7 +95,7 @@ final class LocalStates {
 	 * @param id the group ID
 	 * @param lost selects the messages to drop from now on
 	 */
-	void formed(UUID id, Predicate<PeerMessage> lost) {
+	void markBootstrapped(UUID id, Predicate<PeerMessage> lost) {
 		this.groupId = id;
 		this.noise = lost;
 	}
@@ -129,14 +128,14 @@ final class LocalStates {
 	/**
 	 * Return the state and the sent messages of a newly started process.
 	 * @param memberId the member
-	 * @param life the sequence number of the process
+	 * @param incarnation the sequence number of the process
 	 * @return the transition to the initial state
 	 */
-	Transition start(int memberId, int life) {
-		Step start = new Step(Kind.RESTART, memberId, life);
+	Transition start(int memberId, int incarnation) {
+		Step start = new Step(Kind.RESTART, memberId, incarnation);
 		Transition known = this.starts.get(start);
 		if (known == null) {
-			known = transition(started(memberId, life), memberId, life, null, null);
+			known = transition(started(memberId, incarnation), memberId, incarnation, null, null);
 			this.starts.put(start, known);
 		}
 		return known;
@@ -150,14 +149,14 @@ final class LocalStates {
 	 */
 	Transition step(LocalState from, Step step) {
 		if (step.kind() == Kind.RESTART) {
-			return start(from.memberId(), from.life() + 1);
+			return start(from.memberId(), from.incarnation() + 1);
 		}
 		Transition known = from.transitions().get(step);
 		if (known == null) {
 			ReplicaRun run = take(from);
-			run.forgetOutputs();
+			run.clearOutputs();
 			play(run, step);
-			known = transition(run, from.memberId(), from.life(), from, step);
+			known = transition(run, from.memberId(), from.incarnation(), from, step);
 			from.transitions().put(step, known);
 			this.runs.put(known.next(), run);
 		}
@@ -191,7 +190,7 @@ final class LocalStates {
 				steps.addFirst(at.step());
 			}
 		}
-		ReplicaRun run = started(state.memberId(), state.life());
+		ReplicaRun run = started(state.memberId(), state.incarnation());
 		for (Step step : steps) {
 			play(run, step);
 		}
@@ -201,8 +200,8 @@ final class LocalStates {
 	/**
 	 * Create and start a replica.
 	 */
-	ReplicaRun started(int memberId, int life) {
-		ReplicaRun run = new ReplicaRun(this.members, memberId, life, this.contacts);
+	ReplicaRun started(int memberId, int incarnation) {
+		ReplicaRun run = new ReplicaRun(this.members, memberId, incarnation, this.contacts);
 		run.start();
 		return run;
 	}
@@ -214,8 +213,8 @@ final class LocalStates {
 		switch (step.kind()) {
 			case DELIVER -> run.deliver(message(step.argument()));
 			case SUBMIT -> run.submit(request(step.argument()));
-			case HEARTBEAT -> run.pass(2 * ReplicaRun.HEARTBEAT_NANOS);
-			case TIMEOUT -> run.pass(ReplicaRun.LONGEST_NANOS + 1);
+			case HEARTBEAT -> run.advanceClock(2 * ReplicaRun.HEARTBEAT_NANOS);
+			case TIMEOUT -> run.advanceClock(ReplicaRun.LONGEST_NANOS + 1);
 			case RESTART -> throw new IllegalArgumentException("A restart starts a new incarnation");
 		}
 	}
@@ -229,11 +228,12 @@ final class LocalStates {
 	/**
 	 * Capture the outcome of a step.
 	 */
-	Transition transition(ReplicaRun run, int memberId, int life, @Nullable LocalState from, @Nullable Step step) {
-		Digest digest = Digest.of(memberId + " " + life + " " + run.fingerprint());
+	Transition transition(ReplicaRun run, int memberId, int incarnation, @Nullable LocalState from,
+			@Nullable Step step) {
+		Digest digest = Digest.of(memberId + " " + incarnation + " " + run.fingerprint());
 		LocalState next = this.states.get(digest);
 		if (next == null) {
-			next = new LocalState(this.states.size(), memberId, life, from, step, run);
+			next = new LocalState(this.states.size(), memberId, incarnation, from, step, run);
 			this.states.put(digest, next);
 		}
 		int[] sent = run.sent()

@@ -15,7 +15,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 class NaiveSearchTests {
 
 	@Test
-	void stateTransferThatForgetsD1() {
+	void findsD1TruncatingStateTransfer() {
 		String ours = "int primary = this.state.participants().primaryToAsk(view);";
 		NaiveRule
 			.replace(ours,
@@ -27,7 +27,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
-	void promiseOfALifeThatIsOverD2() {
+	void findsD2DoViewChangeFromDeadIncarnation() {
 		String known = "message.header().incarnation() < this.state.crashVector().get(message.header().from())";
 		String naive = "message.header().incarnation() < 0";
 		NaiveRule
@@ -39,15 +39,15 @@ class NaiveSearchTests {
 	}
 
 	@Test
-	void restartTakenForAFirstBootD3() {
+	void findsD3RestartMistakenForFirstBoot() {
 		NaiveRule.replace(
-				"if (this.state.configuration().size() == 1) { if (allMayForm(this.answers)) { this.proposed = supported(); form(this.state.randomId());",
+				"if (this.state.configuration().size() == 1) { if (allMayBootstrap(this.responses)) { this.proposed = supported(); form(this.state.randomId());",
 				"if (this.state.configuration().size() > 0) { if (true) { form(new UUID(0, 1));")
 			.isCaughtBy(NaiveSearches.class, "afterARestart", "LOST: member");
 	}
 
 	@Test
-	void startViewThatReplacesTheLogInItsOwnViewD6() {
+	void findsD6DuplicateStartViewReplacingLog() {
 		NaiveRule.replace(
 				"if (message.history().opNumber() > this.state.log().opNumber()) { this.stateTransfer.fillGap(); } return;",
 				"this.state.log().replaceAfter(Math.min(this.state.log().opNumber(), message.history().opNumber()), "

@@ -16,7 +16,7 @@ final class NaiveSearches {
 	static void inAViewChange() {
 		Search search = new Search("loss in a view change",
 				Bounds.of(20_000).requests(1, 1).commonClock(0, 1).lastView(1));
-		find(search, search.lookingFor("EXECUTED-COMMIT-OP").fromFormed());
+		find(search, search.lookingFor("EXECUTED-COMMIT-OP").fromBootstrapped());
 	}
 
 	static void afterARestart() {
@@ -32,20 +32,21 @@ final class NaiveSearches {
 	static void inTwoViewChanges() {
 		Search search = new Search("loss in two view changes",
 				Bounds.of(200_000).requests(2, 1).commonClock(0, 2).lastView(2));
-		find(search, search.lookingFor("LOST").fromExecuted());
+		find(search, search.lookingFor("LOST").fromAppliedCommand());
 	}
 
 	private static void find(Search search) {
-		find(search, search.lookingFor("LOST").fromFormed());
+		find(search, search.lookingFor("LOST").fromBootstrapped());
 	}
 
 	private static void find(Search search, SearchResult result) {
 		System.out.println(result);
 		if (!result.shortest().isEmpty()) {
 			Replay replay = search.replay();
-			List<Step> way = result.shortest();
-			way.subList(0, way.size() - 1).forEach(replay::take);
-			assertThat(replay.violationOf(way.get(way.size() - 1))).as("replayed").isEqualTo(result.violation());
+			List<Step> schedule = result.shortest();
+			schedule.subList(0, schedule.size() - 1).forEach(replay::take);
+			assertThat(replay.violationOf(schedule.get(schedule.size() - 1))).as("replayed")
+				.isEqualTo(result.violation());
 		}
 		assertThat(result.violation()).as("%s", result).isEmpty();
 	}

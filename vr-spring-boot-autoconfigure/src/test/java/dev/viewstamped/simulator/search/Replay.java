@@ -23,7 +23,6 @@ final class Replay {
 
 	/**
 	 * Create a replay.
-	 *
 	 * @param states the states that the search has computed
 	 * @param first the initial world
 	 */
@@ -67,11 +66,11 @@ final class Replay {
 		while (more) {
 			MessageSet before = this.messages;
 			for (int i = before.next(0); i >= 0; i = before.next(i + 1)) {
-				Step answer = new Step(Step.Kind.DELIVER, this.states.receiver(i), i);
-				LocalState member = this.members[answer.memberId()];
-				Transition transition = this.states.step(member, answer);
+				Step delivery = new Step(Step.Kind.DELIVER, this.states.receiver(i), i);
+				LocalState member = this.members[delivery.memberId()];
+				Transition transition = this.states.step(member, delivery);
 				if (transition.onlySends(member) && !before.includes(MessageSet.EMPTY.with(transition.sent()))) {
-					play(answer);
+					play(delivery);
 				}
 			}
 			more = this.messages != before;
@@ -95,23 +94,23 @@ final class Replay {
 	private void play(Step step) {
 		int id = step.memberId();
 		LocalState before = this.members[id];
-		Transition believed = this.states.step(before, step);
+		Transition predicted = this.states.step(before, step);
 		if (step.kind() == Step.Kind.RESTART) {
-			this.runs[id] = this.states.started(id, before.life() + 1);
+			this.runs[id] = this.states.started(id, before.incarnation() + 1);
 		}
 		else {
-			this.runs[id].forgetOutputs();
+			this.runs[id].clearOutputs();
 			this.states.play(this.runs[id], step);
 		}
-		Transition real = this.states.transition(this.runs[id], id, believed.next().life(), before, step);
-		if (real.next() != believed.next() || !Arrays.equals(real.sent(), believed.sent())
-				|| real.replies().size() != believed.replies().size()) {
+		Transition real = this.states.transition(this.runs[id], id, predicted.next().incarnation(), before, step);
+		if (real.next() != predicted.next() || !Arrays.equals(real.sent(), predicted.sent())
+				|| real.replies().size() != predicted.replies().size()) {
 			throw new IllegalStateException(
-					this.states.describe(step) + " leads to " + real.next() + " and not to " + believed.next());
+					this.states.describe(step) + " leads to " + real.next() + " and not to " + predicted.next());
 		}
-		this.members[id] = believed.next();
-		this.messages = this.messages.with(believed.sent());
-		this.witness = this.witness.after((step.kind() == Step.Kind.RESTART) ? believed.next() : before, real);
+		this.members[id] = predicted.next();
+		this.messages = this.messages.with(predicted.sent());
+		this.witness = this.witness.after((step.kind() == Step.Kind.RESTART) ? predicted.next() : before, real);
 		this.witness.checkNothingLost(this.members);
 	}
 

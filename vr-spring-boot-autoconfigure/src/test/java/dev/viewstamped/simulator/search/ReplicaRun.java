@@ -76,19 +76,19 @@ final class ReplicaRun {
 	 * Create a process without starting it.
 	 * @param size the group size
 	 * @param memberId the member ID
-	 * @param life the sequence number of the process
+	 * @param incarnation the sequence number of the process
 	 * @param contacts whether the fingerprint includes when other members were last heard
 	 * from
 	 */
-	ReplicaRun(int size, int memberId, int life, boolean contacts) {
+	ReplicaRun(int size, int memberId, int incarnation, boolean contacts) {
 		this.contacts = contacts;
-		this.random = new Counter(memberId, life);
+		this.random = new Counter(memberId, incarnation);
 		List<Member> members = IntStream.range(0, size).mapToObj((id) -> new Member(id, "member" + id + ":1")).toList();
-		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0xB007, memberId * 100L + life),
+		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0xB007, memberId * 100L + incarnation),
 				new Configuration(0, members), true, new ReplicaTiming(HEARTBEAT_NANOS, TIMEOUT_NANOS, false),
 				new ReplicaLimits(8, 4, 4096, 4, 4, 4096, TIMEOUT_NANOS, 100, 2_000_000_000), Checkpointing.never());
 		this.replica = new Replica(options, new Recorder(), new Clock(), this.random, this.history,
-				Checkpointing.atOnce(), Storage.NONE);
+				Checkpointing.directExecutor(), Storage.NONE);
 	}
 
 	void start() {
@@ -110,13 +110,13 @@ final class ReplicaRun {
 	 * Advance the clock.
 	 * @param nanos the amount of time
 	 */
-	void pass(long nanos) {
+	void advanceClock(long nanos) {
 		this.nowNanos += nanos;
 		this.replica.tick();
 		flush();
 	}
 
-	void forgetOutputs() {
+	void clearOutputs() {
 		this.sent.clear();
 		this.replies.clear();
 	}
@@ -160,8 +160,8 @@ final class ReplicaRun {
 		@Override
 		public void send(int memberId, PeerMessage message) {
 			if (!(message instanceof Ping) && !(message instanceof Pong)) {
-				PeerMessage read = Unread.blank(memberId, message);
-				ReplicaRun.this.random.show(Unread.identity(read));
+				PeerMessage read = MessageNormalizer.normalize(memberId, message);
+				ReplicaRun.this.random.show(MessageNormalizer.identity(read));
 				ReplicaRun.this.sent.add(new Sent(memberId, read));
 			}
 		}
@@ -195,25 +195,25 @@ final class ReplicaRun {
 	 */
 	private static final class Counter implements RandomGenerator {
 
-		private final long life;
+		private final long incarnation;
 
 		private long count;
 
 		private long shown;
 
-		private Counter(int memberId, int life) {
-			this.life = memberId * 100L + life;
+		private Counter(int memberId, int incarnation) {
+			this.incarnation = memberId * 100L + incarnation;
 		}
 
 		private void show(UUID id) {
-			if (id.getLeastSignificantBits() >> 20 == this.life) {
+			if (id.getLeastSignificantBits() >> 20 == this.incarnation) {
 				this.shown = Math.max(this.shown, id.getLeastSignificantBits() & 0xFFFFF);
 			}
 		}
 
 		@Override
 		public long nextLong() {
-			return (this.life << 20) + ++this.count;
+			return (this.incarnation << 20) + ++this.count;
 		}
 
 		@Override

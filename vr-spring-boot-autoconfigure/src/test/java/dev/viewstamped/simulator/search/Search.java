@@ -41,7 +41,7 @@ final class Search {
 	 * The number of heartbeat steps that can pass before any member has been silent for
 	 * too long.
 	 */
-	private static final int FEW = 4;
+	private static final int MAX_HEARTBEATS_BEFORE_SUSPICION = 4;
 
 	private final String name;
 
@@ -67,7 +67,7 @@ final class Search {
 
 	private int depth;
 
-	private int maxExecuted;
+	private int maxApplied;
 
 	private long lastView;
 
@@ -75,15 +75,14 @@ final class Search {
 
 	/**
 	 * Create a search.
-	 *
 	 * @param name the name of the search
 	 * @param bounds its bounds
 	 */
 	Search(String name, Bounds bounds) {
 		this.name = name;
 		this.bounds = bounds;
-		this.states = new LocalStates(bounds.members(),
-				bounds.heartbeats() > 0 && (bounds.timeouts() > 0 || bounds.heartbeats() > FEW));
+		this.states = new LocalStates(bounds.members(), bounds.heartbeats() > 0
+				&& (bounds.timeouts() > 0 || bounds.heartbeats() > MAX_HEARTBEATS_BEFORE_SUSPICION));
 	}
 
 	/**
@@ -113,7 +112,7 @@ final class Search {
 	 * @return the result
 	 */
 	SearchResult fromStart() {
-		return search(new FirstWorlds(this.states, this.bounds).started());
+		return search(new InitialWorlds(this.states, this.bounds).started());
 	}
 
 	/**
@@ -122,8 +121,8 @@ final class Search {
 	 * dropped, because every member except a recovering one has state.
 	 * @return the result
 	 */
-	SearchResult fromFormed() {
-		return search(new FirstWorlds(this.states, this.bounds).formed());
+	SearchResult fromBootstrapped() {
+		return search(new InitialWorlds(this.states, this.bounds).bootstrapped());
 	}
 
 	/**
@@ -131,14 +130,15 @@ final class Search {
 	 * 1 has acknowledged the command, and member 2 has not received it.
 	 * @return the result
 	 */
-	SearchResult fromExecuted() {
-		return search(new FirstWorlds(this.states, this.bounds).executed());
+	SearchResult fromAppliedCommand() {
+		return search(new InitialWorlds(this.states, this.bounds).withAppliedCommand());
 	}
 
-	private SearchResult search(World begin) {
+	private SearchResult search(World initial) {
 		long startedNanos = System.nanoTime();
-		World start = new World(begin.members(), withAnswers(begin.members(), begin.messages(), begin.witness()),
-				begin.left(), begin.witness(), number(begin.witness()), 0, -1);
+		World start = new World(initial.members(),
+				withResponses(initial.members(), initial.messages(), initial.witness()), initial.left(),
+				initial.witness(), number(initial.witness()), 0, -1);
 		this.first = start;
 		this.visited.add(start);
 		this.queue.add(start);
@@ -158,9 +158,9 @@ final class Search {
 		}
 		boolean exhausted = this.queue.isEmpty() && violation.isEmpty();
 		return new SearchResult(this.name, this.bounds, this.visited.size(), this.visited.keys(), this.stepsTaken,
-				this.states.size(), this.states.messages(), this.states.types(), exhausted, this.depth,
-				this.maxExecuted, this.lastView, this.recovered, (System.nanoTime() - startedNanos) / 1e9, violation,
-				schedule, schedule.stream().map(this.states::describe).toList());
+				this.states.size(), this.states.messages(), this.states.types(), exhausted, this.depth, this.maxApplied,
+				this.lastView, this.recovered, (System.nanoTime() - startedNanos) / 1e9, violation, schedule,
+				schedule.stream().map(this.states::describe).toList());
 	}
 
 	private void expand(World world) {
@@ -189,26 +189,26 @@ final class Search {
 
 	/** Return whether the search covers the same case with members 1 and 2 swapped. */
 	private boolean isMirrored(World world, int memberId) {
-		return this.bounds.lastView() == 0 && memberId == 2 && world.members()[1].life() == 1;
+		return this.bounds.lastView() == 0 && memberId == 2 && world.members()[1].incarnation() == 1;
 	}
 
-	private void pass(World world, int what, Kind kind) {
+	private void pass(World world, int budgetIndex, Kind kind) {
 		Step[] all = Arrays.stream(world.members())
 			.map((member) -> new Step(kind, member.memberId(), 0))
 			.toArray(Step[]::new);
 		if (this.bounds.together()) {
-			spend(world, what, all);
+			spend(world, budgetIndex, all);
 		}
 		else {
 			for (Step step : all) {
-				spend(world, what, step);
+				spend(world, budgetIndex, step);
 			}
 		}
 	}
 
-	private void spend(World world, int what, Step... together) {
-		if (world.left()[what] > 0) {
-			take(world, world.leftAfter(what), together);
+	private void spend(World world, int budgetIndex, Step... together) {
+		if (world.left()[budgetIndex] > 0) {
+			take(world, world.leftAfter(budgetIndex), together);
 		}
 	}
 
@@ -256,7 +256,7 @@ final class Search {
 		}
 		checkOneGroup(members);
 		witness.checkNothingLost(members);
-		World next = new World(members, withAnswers(members, messages, witness), left, witness, number(witness),
+		World next = new World(members, withResponses(members, messages, witness), left, witness, number(witness),
 				world.depth() + this.steps.size() - nodes, node);
 		if (this.visited.add(next)) {
 			count(next);
@@ -271,7 +271,7 @@ final class Search {
 		return state.report().view() > this.bounds.lastView() || state.identities() > this.bounds.identities();
 	}
 
-	private MessageSet withAnswers(LocalState[] members, MessageSet messages, Witness witness) {
+	private MessageSet withResponses(LocalState[] members, MessageSet messages, Witness witness) {
 		MessageSet all = messages;
 		MessageSet before;
 		do {
@@ -312,11 +312,11 @@ final class Search {
 		this.depth = Math.max(this.depth, world.depth());
 		boolean anyRecovered = false;
 		for (LocalState member : world.members()) {
-			this.maxExecuted = Math.max(this.maxExecuted, member.applied().size());
+			this.maxApplied = Math.max(this.maxApplied, member.applied().size());
 			if (member.report().role() == Role.PRIMARY) {
 				this.lastView = Math.max(this.lastView, member.report().view());
 			}
-			anyRecovered |= member.life() > 1 && member.report().status() == Status.NORMAL;
+			anyRecovered |= member.incarnation() > 1 && member.report().status() == Status.NORMAL;
 		}
 		if (anyRecovered) {
 			this.recovered++;

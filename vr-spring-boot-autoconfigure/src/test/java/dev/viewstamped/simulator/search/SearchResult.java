@@ -16,7 +16,7 @@ import java.util.Set;
  * @param types the types of those messages
  * @param exhausted whether all worlds within the bounds were visited
  * @param depth the number of steps from the initial world to the farthest one
- * @param maxExecuted the highest number of commands that a replica applied in any world
+ * @param maxApplied the highest number of commands that a replica applied in any world
  * @param lastView the latest view in which a primary was seen
  * @param recovered the number of worlds in which a restarted member is in normal status
  * @param seconds the duration of the search
@@ -25,7 +25,7 @@ import java.util.Set;
  * @param schedule the same schedule in readable form
  */
 record SearchResult(String world, Bounds bounds, int worlds, int joint, long steps, int localStates, int messages,
-		Set<String> types, boolean exhausted, int depth, int maxExecuted, long lastView, int recovered, double seconds,
+		Set<String> types, boolean exhausted, int depth, int maxApplied, long lastView, int recovered, double seconds,
 		String violation, List<Step> shortest, List<String> schedule) {
 
 	@Override
@@ -36,7 +36,7 @@ record SearchResult(String world, Bounds bounds, int worlds, int joint, long ste
 						+ "recovered member",
 				this.world, this.bounds, this.worlds, this.joint, this.steps, this.depth,
 				this.exhausted ? "exhausted" : "not exhausted", this.seconds, this.localStates, this.messages,
-				this.maxExecuted, this.lastView, this.recovered);
+				this.maxApplied, this.lastView, this.recovered);
 		if (this.violation.isEmpty()) {
 			return summary;
 		}

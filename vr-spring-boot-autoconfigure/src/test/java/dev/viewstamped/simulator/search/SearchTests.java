@@ -19,12 +19,12 @@ class SearchTests {
 
 	private static final Bounds VIEW_CHANGE = Bounds.of(3_000).requests(1, 1).clocks(1, 2).restarts(1).lastView(1);
 
-	private static final Bounds GENESIS = Bounds.of(3_000).restarts(2).clocks(0, 1).identities(6);
+	private static final Bounds BOOTSTRAP = Bounds.of(3_000).restarts(2).clocks(0, 1).identities(6);
 
 	@Test
-	void sameWorldIsSearchedInTheSameWay() {
-		SearchResult first = new Search("view change", VIEW_CHANGE).fromFormed();
-		SearchResult second = new Search("view change", VIEW_CHANGE).fromFormed();
+	void searchIsDeterministic() {
+		SearchResult first = new Search("view change", VIEW_CHANGE).fromBootstrapped();
+		SearchResult second = new Search("view change", VIEW_CHANGE).fromBootstrapped();
 		assertThat(second.worlds()).isEqualTo(first.worlds());
 		assertThat(second.joint()).isEqualTo(first.joint());
 		assertThat(second.steps()).isEqualTo(first.steps());
@@ -33,34 +33,34 @@ class SearchTests {
 	}
 
 	@Test
-	void nothingIsLeftOutByABudgetThatIsNotReached() {
+	void searchIsExhaustiveOnlyWithinItsBudget() {
 		Bounds bounds = Bounds.of(50_000).requests(1, 1).restarts(1);
-		SearchResult result = new Search("recovery", bounds).fromFormed();
+		SearchResult result = new Search("recovery", bounds).fromBootstrapped();
 		SearchResult cut = new Search("recovery",
 				Bounds.of(result.worlds() - 10).requests(bounds.requests(), bounds.submissions()).restarts(1))
-			.fromFormed();
+			.fromBootstrapped();
 		assertThat(result.exhausted()).isTrue();
 		assertThat(cut.exhausted()).isFalse();
 	}
 
 	@Test
-	void replicasWithARealPastDoWhatTheSearchBelieves() {
+	void replayMatchesSearchDuringViewChange() {
 		Search search = new Search("view change", VIEW_CHANGE);
-		search.fromFormed();
+		search.fromBootstrapped();
 		walk(search, VIEW_CHANGE);
 	}
 
 	@Test
-	void processesWithARealPastDoWhatTheSearchBelieves() {
-		Search search = new Search("genesis", GENESIS);
+	void replayMatchesSearchDuringBootstrap() {
+		Search search = new Search("genesis", BOOTSTRAP);
 		search.fromStart();
-		walk(search, GENESIS);
+		walk(search, BOOTSTRAP);
 	}
 
 	@Test
-	void replayRefusesAMessageThatNobodyHasSent() {
+	void replayRejectsMessageThatWasNeverSent() {
 		Search search = new Search("view change", VIEW_CHANGE);
-		search.fromFormed();
+		search.fromBootstrapped();
 		Replay replay = search.replay();
 		Step step = new Step(Step.Kind.DELIVER, 0, search.messages() - 1);
 		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> replay.take(step))

@@ -12,49 +12,49 @@ final class Searches {
 	}
 
 	static SearchResult normalCase() {
-		return formed("normal case", Bounds.of(50_000).requests(1, 2).submittedAnywhere().clocks(1, 0));
+		return fromBootstrapped("normal case", Bounds.of(50_000).requests(1, 2).submittedAnywhere().clocks(1, 0));
 	}
 
 	static SearchResult twoRequests() {
-		return formed("two requests", Bounds.of(50_000).requests(2, 2).clocks(1, 0));
+		return fromBootstrapped("two requests", Bounds.of(50_000).requests(2, 2).clocks(1, 0));
 	}
 
 	static SearchResult recovery() {
-		return formed("recovery", Bounds.of(50_000).requests(1, 1).restarts(1));
+		return fromBootstrapped("recovery", Bounds.of(50_000).requests(1, 1).restarts(1));
 	}
 
 	static SearchResult viewChange() {
-		return formed("view change", Bounds.of(50_000).requests(1, 1).clocks(0, 2).lastView(1));
+		return fromBootstrapped("view change", Bounds.of(50_000).requests(1, 1).clocks(0, 2).lastView(1));
 	}
 
 	static SearchResult viewChangeWithRestart() {
-		return formed("view change with a restart",
+		return fromBootstrapped("view change with a restart",
 				Bounds.of(400_000).requests(1, 1).restarts(1).commonClock(0, 1).lastView(1));
 	}
 
-	static SearchResult viewChangeWithRestartAndSingleClocks() {
-		return formed("view change with a restart and single clocks",
+	static SearchResult viewChangeWithRestartAndIndependentClocks() {
+		return fromBootstrapped("view change with a restart and single clocks",
 				Bounds.of(400_000).requests(1, 1).restarts(1).clocks(0, 2).lastView(1));
 	}
 
-	static SearchResult genesis() {
+	static SearchResult bootstrap() {
 		return fromStart("genesis", Bounds.of(10_000));
 	}
 
-	static SearchResult genesisWithRestarts() {
+	static SearchResult bootstrapWithRestarts() {
 		return fromStart("bootstrap with two restarts", Bounds.of(400_000).restarts(2).identities(5));
 	}
 
-	static SearchResult formed(String name, Bounds bounds) {
-		return print(new Search(name, bounds).fromFormed());
+	static SearchResult fromBootstrapped(String name, Bounds bounds) {
+		return print(new Search(name, bounds).fromBootstrapped());
 	}
 
 	static SearchResult fromStart(String name, Bounds bounds) {
 		return print(new Search(name, bounds).fromStart());
 	}
 
-	static SearchResult executed(String name, Bounds bounds) {
-		return print(new Search(name, bounds).fromExecuted());
+	static SearchResult fromAppliedCommand(String name, Bounds bounds) {
+		return print(new Search(name, bounds).fromAppliedCommand());
 	}
 
 	private static SearchResult print(SearchResult result) {

@@ -17,14 +17,14 @@ class SmallWorldsTests {
 	void normalCaseWithLosses() {
 		SearchResult result = Searches.normalCase();
 		assertThat(result.exhausted()).isTrue();
-		assertThat(result.maxExecuted()).isEqualTo(1);
+		assertThat(result.maxApplied()).isEqualTo(1);
 	}
 
 	@Test
 	void normalCaseWithTwoRequests() {
 		SearchResult result = Searches.twoRequests();
 		assertThat(result.exhausted()).isTrue();
-		assertThat(result.maxExecuted()).isEqualTo(2);
+		assertThat(result.maxApplied()).isEqualTo(2);
 	}
 
 	@Test
@@ -35,7 +35,7 @@ class SmallWorldsTests {
 	}
 
 	@Test
-	void viewChangeInWhichEachClockGoesOnByItself() {
+	void viewChangeWithIndependentClocks() {
 		SearchResult result = Searches.viewChange();
 		assertThat(result.exhausted()).isTrue();
 		assertThat(result.lastView()).isEqualTo(1);
@@ -50,23 +50,23 @@ class SmallWorldsTests {
 	}
 
 	@Test
-	void viewChangeWithACrashAndRecoveryInWhichEachClockGoesOnByItself() {
-		SearchResult result = Searches.viewChangeWithRestartAndSingleClocks();
+	void viewChangeWithRecoveryAndIndependentClocks() {
+		SearchResult result = Searches.viewChangeWithRestartAndIndependentClocks();
 		assertThat(result.exhausted()).isTrue();
 		assertThat(result.lastView()).isEqualTo(1);
 		assertThat(result.recovered()).isPositive();
 	}
 
 	@Test
-	void genesis() {
-		SearchResult result = Searches.genesis();
+	void bootstrapWithoutRestarts() {
+		SearchResult result = Searches.bootstrap();
 		assertThat(result.exhausted()).isTrue();
 		assertThat(result.types()).contains("Propose", "Consent");
 	}
 
 	@Test
-	void genesisWithTwoRestarts() {
-		SearchResult result = Searches.genesisWithRestarts();
+	void bootstrapWithTwoRestarts() {
+		SearchResult result = Searches.bootstrapWithRestarts();
 		assertThat(result.exhausted()).isTrue();
 		assertThat(result.recovered()).isPositive();
 		assertThat(result.types()).contains("Withdraw");

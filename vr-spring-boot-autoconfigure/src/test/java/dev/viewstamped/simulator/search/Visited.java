@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class Visited {
 
-	private final Map<World.Key, List<Rest>> worlds = new HashMap<>();
+	private final Map<World.Key, List<Remaining>> worlds = new HashMap<>();
 
 	private int size;
 
@@ -23,9 +23,9 @@ final class Visited {
 	 * @param messages the messages that may be delivered
 	 * @param left the remaining budgets
 	 */
-	private record Rest(MessageSet messages, int[] left) {
+	private record Remaining(MessageSet messages, int[] left) {
 
-		boolean includes(Rest other) {
+		boolean includes(Remaining other) {
 			for (int i = 0; i < this.left.length; i++) {
 				if (this.left[i] < other.left[i]) {
 					return false;
@@ -34,7 +34,7 @@ final class Visited {
 			return this.messages.includes(other.messages);
 		}
 
-		boolean isSameAs(Rest other) {
+		boolean isSameAs(Remaining other) {
 			return Arrays.equals(this.left, other.left) && this.messages.equals(other.messages);
 		}
 
@@ -46,15 +46,15 @@ final class Visited {
 	 * @return whether the world must be visited
 	 */
 	boolean add(World world) {
-		Rest rest = new Rest(world.messages(), world.left());
-		List<Rest> known = this.worlds.computeIfAbsent(world.key(), (key) -> new ArrayList<>(1));
-		for (Rest other : known) {
-			if (other.includes(rest)) {
+		Remaining remaining = new Remaining(world.messages(), world.left());
+		List<Remaining> known = this.worlds.computeIfAbsent(world.key(), (key) -> new ArrayList<>(1));
+		for (Remaining other : known) {
+			if (other.includes(remaining)) {
 				return false;
 			}
 		}
-		known.removeIf(rest::includes);
-		known.add(rest);
+		known.removeIf(remaining::includes);
+		known.add(remaining);
 		this.size++;
 		return true;
 	}
@@ -66,8 +66,8 @@ final class Visited {
 	 * @return {@code true} if it must be visited
 	 */
 	boolean isNeeded(World world) {
-		Rest rest = new Rest(world.messages(), world.left());
-		return this.worlds.getOrDefault(world.key(), List.of()).stream().anyMatch(rest::isSameAs);
+		Remaining remaining = new Remaining(world.messages(), world.left());
+		return this.worlds.getOrDefault(world.key(), List.of()).stream().anyMatch(remaining::isSameAs);
 	}
 
 	int size() {

@@ -15,11 +15,11 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 /**
  * The facts established on the path to a world, which must never be contradicted.
  *
- * @param executed the commands that any replica has applied, in order, by group
+ * @param appliedCommands the commands that any replica has applied, in order, by group
  * @param views for each command, the view of the replica that first applied it
  * @param primaries the process that was primary, by group and view
  */
-record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Map<String, String> primaries) {
+record Witness(Map<UUID, List<String>> appliedCommands, Map<UUID, List<Long>> views, Map<String, String> primaries) {
 
 	static final Witness NOTHING = new Witness(Map.of(), Map.of(), Map.of());
 
@@ -48,14 +48,14 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 
 	private static void checkReport(ReplicaReport before, ReplicaReport after) {
 		Violation.check(after.status() != Status.STOPPED, "NOT-STOPPED", after::toString);
-		Violation.check(after.executedNumber() <= after.commitNumber() && after.commitNumber() <= after.opNumber(),
+		Violation.check(after.appliedNumber() <= after.commitNumber() && after.commitNumber() <= after.opNumber(),
 				"EXECUTED-COMMIT-OP", after::toString);
 		Violation.check(after.view() >= before.view() && after.commitNumber() >= before.commitNumber()
-				&& after.executedNumber() >= before.executedNumber(), "MONOTONE", after::toString);
+				&& after.appliedNumber() >= before.appliedNumber(), "MONOTONE", after::toString);
 	}
 
 	private Witness withApplied(LocalState state) {
-		List<String> known = this.executed.getOrDefault(groupOf(state), List.of());
+		List<String> known = this.appliedCommands.getOrDefault(groupOf(state), List.of());
 		List<String> applied = state.applied();
 		int common = Math.min(known.size(), applied.size());
 		Violation.check(known.subList(0, common).equals(applied.subList(0, common)), "AGREEMENT",
@@ -66,7 +66,7 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 		List<String> commands = new ArrayList<>();
 		applied.forEach((command) -> commands.add(command.substring(command.indexOf(' '))));
 		Violation.check(new HashSet<>(commands).size() == commands.size(), "EXACTLY-ONCE", applied::toString);
-		Map<UUID, List<String>> longer = new TreeMap<>(this.executed);
+		Map<UUID, List<String>> longer = new TreeMap<>(this.appliedCommands);
 		longer.put(groupOf(state), applied);
 		Map<UUID, List<Long>> longerViews = new TreeMap<>(this.views);
 		List<Long> of = new ArrayList<>(this.views.getOrDefault(groupOf(state), List.of()));
@@ -83,7 +83,7 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 			return this;
 		}
 		String view = report.groupId() + " view " + report.view();
-		String process = "member " + state.memberId() + " life " + state.life();
+		String process = "member " + state.memberId() + " life " + state.incarnation();
 		String known = this.primaries.get(view);
 		Violation.check(known == null || known.equals(process), "ONE-PRIMARY",
 				() -> process + " and " + known + " in " + view);
@@ -92,17 +92,17 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 		}
 		Map<String, String> more = new TreeMap<>(this.primaries);
 		more.put(view, process);
-		return new Witness(this.executed, this.views, more);
+		return new Witness(this.appliedCommands, this.views, more);
 	}
 
 	private void checkReply(Reply reply) {
 		String start = reply.viewstamp() + " ";
 		Violation.check(
-				reply.requestNumber() == 0 || this.executed.getOrDefault(reply.groupId(), List.of())
+				reply.requestNumber() == 0 || this.appliedCommands.getOrDefault(reply.groupId(), List.of())
 					.stream()
 					.anyMatch((command) -> command.startsWith(start)
 							&& command.endsWith("command " + reply.requestNumber())),
-				"ACKNOWLEDGED", () -> reply + " although " + this.executed);
+				"ACKNOWLEDGED", () -> reply + " although " + this.appliedCommands);
 	}
 
 	/**
@@ -120,7 +120,7 @@ record Witness(Map<UUID, List<String>> executed, Map<UUID, List<Long>> views, Ma
 	}
 
 	private void checkNothingLost(ReplicaReport report) {
-		List<String> commands = this.executed.getOrDefault(report.groupId(), List.of());
+		List<String> commands = this.appliedCommands.getOrDefault(report.groupId(), List.of());
 		List<Long> inViews = this.views.getOrDefault(report.groupId(), List.of());
 		for (int i = 0; i < commands.size(); i++) {
 			long opNumber = Long.parseLong(commands.get(i).split("[. ]")[2]);

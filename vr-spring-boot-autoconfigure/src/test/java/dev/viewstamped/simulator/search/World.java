@@ -41,8 +41,8 @@ record World(LocalState[] members, MessageSet messages, int[] left, Witness witn
 	 */
 	Key key() {
 		int[] members = new int[this.members.length];
-Arrays.setAll(members, (member) -> this.members[member].number());
-return new Key(members, this.witnessNumber);
+		Arrays.setAll(members, (member) -> this.members[member].number());
+		return new Key(members, this.witnessNumber);
 	}
 
 	/**
@@ -50,19 +50,19 @@ return new Key(members, this.witnessNumber);
 	 */
 	record Key(int[] members, int witness) {
 
-@Override
-public boolean equals(@Nullable Object other) {
-return other instanceof Key key && this.witness == key.witness && Arrays.equals(this.members, key.members);
-}
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Key key && this.witness == key.witness && Arrays.equals(this.members, key.members);
+		}
 
-@Override
-public int hashCode() {
-int hash = this.witness;
-for (int member : this.members) {
-hash = hash * 0x9E3779B1 + member;
-}
-return hash;
-}
+		@Override
+		public int hashCode() {
+			int hash = this.witness;
+			for (int member : this.members) {
+				hash = hash * 0x9E3779B1 + member;
+			}
+			return hash;
+		}
 
 	}
 

@@ -25,7 +25,7 @@ final class Endpoints {
 
 	private static final long MAX_PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
-	private static final int PORTS_OF_MEMBER = 10;
+	private static final int PORTS_PER_MEMBER = 10;
 
 	private Endpoints() {
 	}
@@ -35,7 +35,7 @@ final class Endpoints {
 	}
 
 	static String endpoint(int member, int purpose) {
-		return Settings.address(PORTS_OF_MEMBER * member + purpose);
+		return Settings.address(PORTS_PER_MEMBER * member + purpose);
 	}
 
 	static String ingress() {

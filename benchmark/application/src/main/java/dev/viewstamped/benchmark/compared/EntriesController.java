@@ -64,7 +64,7 @@ class EntriesController {
 	@ExceptionHandler({ CommandRejectedException.class, ReplicaUnavailableException.class,
 			CommandOutcomeUnknownException.class })
 	@ResponseStatus(HttpStatus.SERVICE_UNAVAILABLE)
-	String again(VrException ex) {
+	String unavailable(VrException ex) {
 		return ex.toString();
 	}
 

@@ -17,7 +17,7 @@ final class ScanKv implements Kv {
 
 	private static final int ENTRIES = 100_000;
 
-	private static final int ENTRIES_OF_COMMAND = 1000;
+	private static final int ENTRIES_PER_COMMAND = 1000;
 
 	private final VrOperations operations;
 
@@ -31,13 +31,13 @@ final class ScanKv implements Kv {
 	 */
 	ScanKv(VrOperations operations, String name) {
 		this.operations = operations;
-		this.range = name.endsWith("-all") ? ENTRIES : ENTRIES_OF_COMMAND;
+		this.range = name.endsWith("-all") ? ENTRIES : ENTRIES_PER_COMMAND;
 	}
 
 	@Override
 	public void connect() {
-		for (int first = 0; first < ENTRIES; first += ENTRIES_OF_COMMAND) {
-			this.operations.execute(PutEntries.of(first, 1, ENTRIES_OF_COMMAND));
+		for (int first = 0; first < ENTRIES; first += ENTRIES_PER_COMMAND) {
+			this.operations.execute(PutEntries.of(first, 1, ENTRIES_PER_COMMAND));
 		}
 	}
 

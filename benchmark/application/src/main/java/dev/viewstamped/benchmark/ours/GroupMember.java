@@ -2,7 +2,6 @@ package dev.viewstamped.benchmark.ours;
 
 import dev.viewstamped.benchmark.Settings;
 
-
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.expression.spel.standard.SpelExpressionParser;

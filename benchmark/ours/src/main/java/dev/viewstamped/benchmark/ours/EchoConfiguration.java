@@ -23,7 +23,7 @@ class EchoConfiguration implements WebSocketConfigurer {
 
 	static final String WEB_SOCKET = "/echo";
 
-	static final String LINK = "/echo-link";
+	static final String PEER_CONNECTION = "/echo-link";
 
 	static final int MAX_MESSAGE_BYTES = 1 << 17;
 
@@ -48,7 +48,7 @@ class EchoConfiguration implements WebSocketConfigurer {
 
 	@Bean
 	ServletRegistrationBean<EchoServlet> echoLink() {
-		return new ServletRegistrationBean<>(new EchoServlet(MAX_MESSAGE_BYTES), LINK);
+		return new ServletRegistrationBean<>(new EchoServlet(MAX_MESSAGE_BYTES), PEER_CONNECTION);
 	}
 
 }

@@ -3,7 +3,7 @@ package dev.viewstamped.benchmark.ours;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-import dev.viewstamped.benchmark.Counted;
+import dev.viewstamped.benchmark.CountingKv;
 import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
@@ -17,7 +17,7 @@ public class EchoKv implements Kv {
 
 	private final int roundTrips;
 
-	private EchoLink link;
+	private EchoConnection connection;
 
 	private Kv counted;
 
@@ -37,9 +37,9 @@ public class EchoKv implements Kv {
 	@Override
 	public void connect() throws Exception {
 		close();
-		EchoLink echo = new EchoLink(this.path);
-		this.link = echo;
-		this.counted = new Counted((operation) -> {
+		EchoConnection echo = new EchoConnection(this.path);
+		this.connection = echo;
+		this.counted = new CountingKv((operation) -> {
 			CompletableFuture<Long> reply = echo.put(operation);
 			for (int i = 1; i < this.roundTrips; i++) {
 				reply = reply.thenCompose((last) -> echo.put(operation));
@@ -55,8 +55,8 @@ public class EchoKv implements Kv {
 
 	@Override
 	public void close() throws IOException {
-		if (this.link != null) {
-			this.link.close();
+		if (this.connection != null) {
+			this.connection.close();
 		}
 	}
 
@@ -85,7 +85,7 @@ public class EchoKv implements Kv {
 		 * @param lanes the number of lanes
 		 */
 		public Link(int lanes) {
-			super(EchoConfiguration.LINK, 1);
+			super(EchoConfiguration.PEER_CONNECTION, 1);
 		}
 
 	}
@@ -100,7 +100,7 @@ public class EchoKv implements Kv {
 		 * @param lanes the number of lanes
 		 */
 		public LinkFloor(int lanes) {
-			super(EchoConfiguration.LINK, 2);
+			super(EchoConfiguration.PEER_CONNECTION, 2);
 		}
 
 	}

@@ -3,7 +3,7 @@ package dev.viewstamped.benchmark.ours;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-import dev.viewstamped.benchmark.Counted;
+import dev.viewstamped.benchmark.CountingKv;
 import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
@@ -24,7 +24,7 @@ public class EmptyRestKv implements Kv {
 	}
 
 	EmptyRestKv(int lanes, String path) throws IOException {
-		this.counted = new Counted(new RestKv(lanes, path));
+		this.counted = new CountingKv(new RestKv(lanes, path));
 	}
 
 	@Override

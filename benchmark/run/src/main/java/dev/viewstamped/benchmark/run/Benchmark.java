@@ -103,9 +103,9 @@ public final class Benchmark {
 	private void report(String machine) throws IOException {
 		StringBuilder page = new StringBuilder();
 		page.append("Machine: %s.%n%n".formatted(machine));
-		page.append("Rounds: %d. Burn-in at least %d s, warm-up %d s, measured %d s; medians (min..max).%n%n"
-			.formatted(this.options.rounds(), this.options.burnInSeconds(), this.options.warmupSeconds(),
-					this.options.seconds()));
+		page.append("Rounds: %d. Burn-in at least %d s, warm-up %d s, measured %d s; medians (min..max).%n%n".formatted(
+				this.options.rounds(), this.options.burnInSeconds(), this.options.warmupSeconds(),
+				this.options.seconds()));
 		if (!this.cells.isEmpty()) {
 			page.append(new Table(Cell.HEADINGS, this.cells.values().stream().map(Cell::texts).toList())).append("\n");
 		}

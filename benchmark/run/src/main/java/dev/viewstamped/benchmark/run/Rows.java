@@ -63,7 +63,8 @@ final class Rows {
 		ours("floor-64k", "EchoKv$Floor", "floor with values of 64 KB").replicas(1)
 			.valueBytes(64 * KILOBYTE)
 			.maxClients(MAX_CLIENTS_WITH_LARGE_VALUES);
-		ours("floor-link", "EchoKv$LinkFloor", "floor, bypassing Tomcat's WebSockets as replica connections do").replicas(1);
+		ours("floor-link", "EchoKv$LinkFloor", "floor, bypassing Tomcat's WebSockets as replica connections do")
+			.replicas(1);
 		ours("echo", "EchoKv",
 				"one WebSocket round trip, our client and Tomcat, one connection, a frame for each message")
 			.replicas(1);
@@ -130,7 +131,8 @@ final class Rows {
 			.place(Place.REPLICAS);
 		ours("locks-client", "OurLocks$Free", "from a process without a replica");
 		ours("locks-client-uncached", "OurLocks$Uncached", "locks-client, with a new name each time");
-		ours("lock-passed", "OurLocks$Passed", "passed between two replicas, all in the load generator's process").replicas(0)
+		ours("lock-passed", "OurLocks$Passed", "passed between two replicas, all in the load generator's process")
+			.replicas(0)
 			.maxClients(1);
 		ours("lock-passed-client", "OurLocks$PassedByClients", "passed between two clients").maxClients(1);
 		locks("jdbc", 0, "none", "JdbcLocks",

@@ -109,7 +109,8 @@ final class Trials {
 	private void heap(LargeGroup group, String role, long emptyBytes, Figures figures) throws Exception {
 		double bytes = group.heapBytes(role) - emptyBytes;
 		figures.add(role + ", bytes per entry", bytes / this.entries, Limit.atMost(0.45));
-		figures.add(role + ", bytes per entry without the log", (bytes - group.logBytes(role)) / this.entries, Limit.NONE);
+		figures.add(role + ", bytes per entry without the log", (bytes - group.logBytes(role)) / this.entries,
+				Limit.NONE);
 	}
 
 	private void mostEntries(Options options, Figures figures) throws Exception {
@@ -169,7 +170,8 @@ final class Trials {
 	private void storm(Options options, Figures figures) throws Exception {
 		Row row = row("storm", "compared.ScanKv-all", "").reads()
 			.place(Place.BACKUP)
-			.flags("-Xmx3g", "-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=5s", "-Dvr.limits.state-size=2500MB");
+			.flags("-Xmx3g", "-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=5s",
+					"-Dvr.limits.state-size=2500MB");
 		try (Cluster cluster = new Cluster(row, options)) {
 			cluster.burnIn();
 			double few = 0;
@@ -179,7 +181,8 @@ final class Trials {
 				cluster.checkAlive();
 				few = (few != 0) ? few : result.throughput();
 				figures.add(callers + " callers, lists/s", result.throughput(), Limit.atLeast(1));
-				figures.add(callers + " callers, throughput relative to the first", result.throughput() / few, Limit.NONE);
+				figures.add(callers + " callers, throughput relative to the first", result.throughput() / few,
+						Limit.NONE);
 				figures.add(callers + " callers, failures", result.errors(), Limit.NONE);
 			}
 		}
@@ -205,7 +208,8 @@ final class Trials {
 	 */
 	static Row row(String name, String kv, String settings) {
 		return new Row(name, "application", "compared.ComparedReplica", kv, settings).flags("-Xmx3g",
-				"-XX:+ExitOnOutOfMemoryError", "-Xlog:safepoint", "-Dvr.timing.request-timeout=60s", "-Dvr.limits.state-size=2500MB");
+				"-XX:+ExitOnOutOfMemoryError", "-Xlog:safepoint", "-Dvr.timing.request-timeout=60s",
+				"-Dvr.limits.state-size=2500MB");
 	}
 
 	/**

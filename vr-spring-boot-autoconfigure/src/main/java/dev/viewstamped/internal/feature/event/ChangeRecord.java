@@ -33,17 +33,17 @@ final class ChangeRecord {
 	 * {@link EventPublisher#MAP}.
 	 */
 	List<Published> events() {
-		List<Published> known = this.events;
-		if (known == null) {
-			known = new ArrayList<>();
+		List<Published> cached = this.events;
+		if (cached == null) {
+			cached = new ArrayList<>();
 			if (this.change.after() instanceof Publication all) {
 				for (int i = 0; i < all.events().size(); i++) {
-					known.add(new Published(all.events().get(i), EventPublisher.context(all, i)));
+					cached.add(new Published(all.events().get(i), EventPublisher.context(all, i)));
 				}
 			}
-			this.events = known;
+			this.events = cached;
 		}
-		return known;
+		return cached;
 	}
 
 	/**
@@ -75,12 +75,12 @@ final class ChangeRecord {
 		 * @param type the parameter type of the listener
 		 */
 		Object value(EventPublisher publisher, Class<?> type) {
-			Object known = this.value;
-			if (known == null) {
-				known = publisher.read(type, this.event);
-				this.value = known;
+			Object cached = this.value;
+			if (cached == null) {
+				cached = publisher.read(type, this.event);
+				this.value = cached;
 			}
-			return known;
+			return cached;
 		}
 
 	}

@@ -17,21 +17,21 @@ final class ChangeRing {
 	 * The maximum number of changes to retain after all local listeners have read them,
 	 * unless clients may still request them.
 	 */
-	private static final int MOST_READ = 1 << 12;
+	private static final int MAX_RETAINED_AFTER_READ = 1 << 12;
 
 	/**
 	 * Changes that all listeners have read may use only an eighth of the byte limit,
 	 * because they also hold their deserialized objects.
 	 */
-	private static final int MAX_BYTES_PER_READ_BYTES = 8;
+	private static final int READ_BYTES_DIVISOR = 8;
 
 	private final AtomicReferenceArray<@Nullable ChangeRecord> slots;
 
 	private final long maxBytes;
 
-	private final Signal news = new Signal();
+	private final Signal signal = new Signal();
 
-	private volatile long begin;
+	private volatile long start;
 
 	private volatile long end;
 
@@ -39,7 +39,7 @@ final class ChangeRing {
 
 	private volatile long gap = -1;
 
-	private volatile long read;
+	private volatile long readUpTo;
 
 	private volatile boolean shared;
 
@@ -63,13 +63,13 @@ final class ChangeRing {
 		long position = this.end;
 		ChangeRecord added = new ChangeRecord(change);
 		this.bytes += change.bytes();
-		while (this.begin < position
-				&& (this.bytes > this.maxBytes || position - this.begin == this.slots.length() || isFirstObsolete())) {
+		while (this.start < position
+				&& (this.bytes > this.maxBytes || position - this.start == this.slots.length() || isFirstObsolete())) {
 			dropFirst();
 		}
 		this.slots.set(slot(position), added);
 		this.end = position + 1;
-		this.news.raise();
+		this.signal.raise();
 	}
 
 	/**
@@ -77,14 +77,14 @@ final class ChangeRing {
 	 * Otherwise the garbage collector would copy them repeatedly.
 	 * @param position the first position that at least one listener has not yet read
 	 */
-	void read(long position) {
-		this.read = position;
+	void readUpTo(long position) {
+		this.readUpTo = position;
 	}
 
 	/**
 	 * Set whether clients also read from the ring. Their positions are not known.
 	 */
-	void share(boolean withClients) {
+	void setShared(boolean withClients) {
 		if (this.shared != withClients) {
 			this.shared = withClients;
 		}
@@ -96,51 +96,51 @@ final class ChangeRing {
 	 * @param opNumber the op-number up to which anything may have changed
 	 */
 	void restart(long opNumber) {
-		if (this.begin == this.end && this.gap == this.end - 1 && this.droppedNumber == opNumber) {
+		if (this.start == this.end && this.gap == this.end - 1 && this.droppedNumber == opNumber) {
 			return;
 		}
-		while (this.begin < this.end) {
+		while (this.start < this.end) {
 			dropFirst();
 		}
 		this.droppedNumber = opNumber;
 		this.gap = this.end;
-		this.begin = this.end + 1;
-		this.end = this.begin;
-		this.news.raise();
+		this.start = this.end + 1;
+		this.end = this.start;
+		this.signal.raise();
 	}
 
 	private boolean isFirstObsolete() {
-		return !this.shared && (this.begin < this.read - MOST_READ
-				|| (this.begin < this.read && this.bytes > this.maxBytes / MAX_BYTES_PER_READ_BYTES));
+		return !this.shared && (this.start < this.readUpTo - MAX_RETAINED_AFTER_READ
+				|| (this.start < this.readUpTo && this.bytes > this.maxBytes / READ_BYTES_DIVISOR));
 	}
 
 	private void dropFirst() {
-		long first = this.begin;
+		long first = this.start;
 		ChangeRecord dropped = this.slots.get(slot(first));
 		if (dropped != null) {
 			this.bytes -= dropped.change().bytes();
 			this.droppedNumber = dropped.change().opNumber();
 		}
 		// Advance before modifying the slot, so that readers can detect the drop
-		this.begin = first + 1;
+		this.start = first + 1;
 		this.slots.set(slot(first), null);
 	}
 
 	/**
 	 * Return the change at a position before {@link #end()}.
 	 * @return the change, or {@code null} if it was dropped or the position is before
-	 * {@link #begin()}
+	 * {@link #start()}
 	 */
 	@Nullable ChangeRecord get(long position) {
 		ChangeRecord found = this.slots.get(slot(position));
-		return (position >= this.begin) ? found : null;
+		return (position >= this.start) ? found : null;
 	}
 
 	/**
 	 * Return the position of the oldest retained change.
 	 */
-	long begin() {
-		return this.begin;
+	long start() {
+		return this.start;
 	}
 
 	/**
@@ -152,7 +152,7 @@ final class ChangeRing {
 
 	/**
 	 * Return whether only a gap of unknown changes lies between the position and
-	 * {@link #begin()}. If so, the reader did not miss anything by being slow.
+	 * {@link #start()}. If so, the reader did not miss anything by being slow.
 	 */
 	boolean isAtGap(long position) {
 		return position == this.gap;
@@ -160,7 +160,7 @@ final class ChangeRing {
 
 	/**
 	 * Return the op-number up to which changes were dropped. Call this after
-	 * {@link #begin()}.
+	 * {@link #start()}.
 	 */
 	long droppedNumber() {
 		return this.droppedNumber;
@@ -169,8 +169,8 @@ final class ChangeRing {
 	/**
 	 * Return the signal that is raised when there are changes to read.
 	 */
-	Signal news() {
-		return this.news;
+	Signal signal() {
+		return this.signal;
 	}
 
 	private int slot(long position) {

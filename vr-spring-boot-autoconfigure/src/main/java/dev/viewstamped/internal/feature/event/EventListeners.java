@@ -101,7 +101,7 @@ final class EventListeners {
 			.map(ListenerMethod::new)
 			.forEach(this::add);
 		if (this.outbox != null && !this.deliveries.isEmpty()) {
-			keepEvents(this.outbox);
+			connectOutbox(this.outbox);
 		}
 	}
 
@@ -112,7 +112,7 @@ final class EventListeners {
 		else if (method.eventClass() != EventsMissed.class) {
 			checkEvent(method);
 		}
-		if (method.isForOneCopy()) {
+		if (method.isForOneInstance()) {
 			addDelivery(method);
 			return;
 		}
@@ -128,7 +128,7 @@ final class EventListeners {
 
 	private void observe(ListenerMethod method, String map, ResolvableType change) {
 		try {
-			this.recent.observe(this.maps.listenedTo(map, change, this.outbox == null));
+			this.recent.observe(this.maps.resolveForListener(map, change, this.outbox == null));
 		}
 		catch (StartupException ex) {
 			throw new StartupException(
@@ -165,27 +165,27 @@ final class EventListeners {
 	 * Make commands store their events in the outbox for this instance's outbox
 	 * listeners. All instances have the same listeners, except during a deployment.
 	 */
-	private void keepEvents(Outbox kept) {
+	private void connectOutbox(Outbox eventOutbox) {
 		EventPublisher publisher = this.service.events();
 		publisher.observe((publication, index) -> {
 			Class<?> type = publisher.classOf(publication.events().get(index));
 			this.deliveries.forEach((id, delivery) -> {
 				if (delivery.accepts(type)) {
-					kept.keep(id, publication, index);
+					eventOutbox.store(id, publication, index);
 				}
 			});
 		});
-		this.service.changes().listen(kept.events(), new ChangeListener<>() {
+		this.service.changes().listen(eventOutbox.events(), new ChangeListener<>() {
 
 			@Override
-			public void changed(Change<Outbox.Key, Outbox.Kept> change) {
+			public void onChange(Change<Outbox.Key, Outbox.StoredEvent> change) {
 				if (!change.isRemoval()) {
-					restored();
+					onRestore();
 				}
 			}
 
 			@Override
-			public void restored() {
+			public void onRestore() {
 				wakeDeliveries();
 			}
 
@@ -279,9 +279,9 @@ final class EventListeners {
 		if (this.listenerThreads != null) {
 			this.listenerThreads.stop(STOP_TIMEOUT);
 		}
-		long beginNanos = System.nanoTime();
+		long startNanos = System.nanoTime();
 		for (Thread thread : this.threads) {
-			join(thread, outboxTimeout.minusNanos(System.nanoTime() - beginNanos));
+			join(thread, outboxTimeout.minusNanos(System.nanoTime() - startNanos));
 		}
 
 	}

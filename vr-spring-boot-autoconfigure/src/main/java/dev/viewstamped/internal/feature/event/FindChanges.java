@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 record FindChanges(List<String> maps, long after, long waitMillis) implements LongPoll<FindChanges.Page> {
 
 	@Override
-	public boolean isNews(Page page) {
-		return page.isNews();
+	public boolean isReady(Page page) {
+		return page.isReady();
 	}
 
 	/**
@@ -35,7 +35,7 @@ record FindChanges(List<String> maps, long after, long waitMillis) implements Lo
 	 */
 	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown) {
 
-		boolean isNews() {
+		boolean isReady() {
 			return this.missed || !this.changes.isEmpty();
 		}
 

@@ -72,7 +72,7 @@ final class ListenerMethod {
 	private void checkParameters(Method declared) {
 		Class<?>[] parameters = declared.getParameterTypes();
 		boolean takesEvent = parameters.length == 1
-				|| (parameters.length == 2 && parameters[1] == EventContext.class && !isOwn(parameters[0]));
+				|| (parameters.length == 2 && parameters[1] == EventContext.class && !isBuiltIn(parameters[0]));
 		if (!takesEvent || (declared.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
 			throw invalid("it is private or static, or its parameters are not an event and an optional EventContext",
 					"Declare it like 'void on(OrderPlaced event)', where OrderPlaced is a record that a command "
@@ -84,7 +84,7 @@ final class ListenerMethod {
 		}
 	}
 
-	private static boolean isOwn(Class<?> type) {
+	private static boolean isBuiltIn(Class<?> type) {
 		return type == MapChange.class || type == EventsMissed.class;
 	}
 
@@ -99,7 +99,7 @@ final class ListenerMethod {
 					"Change the parameter to a MapChange<K, V> with the map's types, or remove "
 							+ "'map' from the annotation");
 		}
-		if (isForOneCopy() && isOwn(eventClass())) {
+		if (isForOneInstance() && isBuiltIn(eventClass())) {
 			throw invalid("ONE_INSTANCE delivery is only available for events that a command publishes",
 					"Call CommandContext.publish in the commands that "
 							+ "change the map, and listen to that event instead");
@@ -127,7 +127,7 @@ final class ListenerMethod {
 		return this.annotation.map();
 	}
 
-	boolean isForOneCopy() {
+	boolean isForOneInstance() {
 		return this.annotation.delivery() == Delivery.ONE_INSTANCE;
 	}
 
@@ -166,7 +166,7 @@ final class ListenerMethod {
 	 * @param context the context of a published event, or {@code null} for other
 	 * notifications
 	 */
-	void call(Object event, @Nullable EventContext context) throws Throwable {
+	void invoke(Object event, @Nullable EventContext context) throws Throwable {
 		try {
 			this.invocation.invokeExact(event, context);
 		}
@@ -179,9 +179,9 @@ final class ListenerMethod {
 	/**
 	 * Invoke the listener method, logging any failure instead of propagating it.
 	 */
-	void tell(Object event) {
+	void deliver(Object event) {
 		try {
-			call(event, null);
+			invoke(event, null);
 		}
 		catch (Throwable ex) {
 			logFailure(event, ex);
@@ -191,9 +191,9 @@ final class ListenerMethod {
 	/**
 	 * Deserialize the event and invoke the listener method, logging any failure.
 	 */
-	void tell(Published event, EventPublisher publisher) {
+	void deliver(Published event, EventPublisher publisher) {
 		try {
-			call(event.value(publisher, eventClass()), event.context());
+			invoke(event.value(publisher, eventClass()), event.context());
 		}
 		catch (Throwable ex) {
 			logFailure(event.context(), ex);
@@ -204,15 +204,15 @@ final class ListenerMethod {
 	 * Notify the listener that events were missed.
 	 * @return whether the method returned normally
 	 */
-	boolean tell(EventsMissed event, long pauseMillis) {
+	boolean deliver(EventsMissed event, long backoffMillis) {
 		try {
-			call(event, null);
+			invoke(event, null);
 			return true;
 		}
 		catch (Throwable ex) {
 			logger.error(("%s failed to handle %s. It will be retried in %s ms, and later events "
 					+ "wait until it succeeds")
-				.formatted(this, event, pauseMillis), ex);
+				.formatted(this, event, backoffMillis), ex);
 			return false;
 		}
 	}

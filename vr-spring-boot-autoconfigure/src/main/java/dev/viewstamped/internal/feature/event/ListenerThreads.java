@@ -58,7 +58,7 @@ final class ListenerThreads {
 
 	private void dispatch() {
 		while (!this.stopped) {
-			this.ring.news()
+			this.ring.signal()
 				.await(() -> this.stopped || !this.due.isEmpty()
 						|| this.subscribers.stream().anyMatch(Subscriber::isDue), Long.MAX_VALUE);
 			int slow = 0;
@@ -66,14 +66,14 @@ final class ListenerThreads {
 			for (Subscriber subscriber : this.subscribers) {
 				read = Math.min(read, subscriber.position());
 				if (subscriber.isDue()) {
-					subscriber.queued();
+					subscriber.markQueued();
 					this.due.add(subscriber);
 				}
 				else if (subscriber.isSlow(SLOW_NANOS)) {
 					slow++;
 				}
 			}
-			this.ring.read(read);
+			this.ring.readUpTo(read);
 			if (!this.due.isEmpty() && this.runners.get() <= slow) {
 				this.runners.incrementAndGet();
 				this.executor.execute(this::runDue);
@@ -100,7 +100,7 @@ final class ListenerThreads {
 	void stop(Duration timeout) {
 		this.stopped = true;
 		this.subscribers.forEach(Subscriber::stop);
-		this.ring.news().raise();
+		this.ring.signal().raise();
 		boolean interrupted = false;
 		try {
 			this.thread.join(timeout.toMillis());

@@ -23,25 +23,25 @@ import dev.viewstamped.internal.service.execution.EventPublisher;
  */
 final class Outbox {
 
-	private static final int MOST_AT_ONCE = 100;
+	private static final int MAX_BATCH_SIZE = 100;
 
 	/**
 	 * Query results are limited in size, so a batch ends with the event that reaches this
 	 * length.
 	 */
-	private static final int MOST_CHARACTERS = 1 << 20;
+	private static final int MAX_BATCH_CHARACTERS = 1 << 20;
 
-	private final ReplicatedMap<Key, Kept> events;
+	private final ReplicatedMap<Key, StoredEvent> events;
 
 	/**
 	 * Create the outbox.
 	 * @param state the replicated state
 	 */
 	Outbox(ReplicatedState state) {
-		this.events = state.map("vr.outbox", Key.class, Kept.class);
+		this.events = state.map("vr.outbox", Key.class, StoredEvent.class);
 	}
 
-	ReplicatedMap<Key, Kept> events() {
+	ReplicatedMap<Key, StoredEvent> events() {
 		return this.events;
 	}
 
@@ -49,10 +49,10 @@ final class Outbox {
 	 * Store an event that the current command publishes.
 	 * @param listener the ID of the listener to deliver it to
 	 */
-	void keep(String listener, Publication publication, int index) {
+	void store(String listener, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
 		EventContext context = EventPublisher.context(publication, index);
-		this.events.put(new Key(listener, context.opNumber(), index), new Kept(context.id(), event));
+		this.events.put(new Key(listener, context.opNumber(), index), new StoredEvent(context.id(), event));
 	}
 
 	/**
@@ -63,13 +63,13 @@ final class Outbox {
 	@ReplicatedQuery("vr.outbox.next")
 	List<Next> next(FindNext query) {
 		Key after = query.after();
-		Iterator<Map.Entry<Key, Kept>> entries = this.events
+		Iterator<Map.Entry<Key, StoredEvent>> entries = this.events
 			.entries(new Key(after.listener(), after.opNumber(), after.index() + 1), last(after))
 			.iterator();
 		List<Next> next = new ArrayList<>();
 		int characters = 0;
-		while (next.size() < MOST_AT_ONCE && characters < MOST_CHARACTERS && entries.hasNext()) {
-			Map.Entry<Key, Kept> entry = entries.next();
+		while (next.size() < MAX_BATCH_SIZE && characters < MAX_BATCH_CHARACTERS && entries.hasNext()) {
+			Map.Entry<Key, StoredEvent> entry = entries.next();
 			next.add(new Next(entry.getKey(), entry.getValue()));
 			characters += entry.getValue().event().json().length();
 		}
@@ -84,7 +84,7 @@ final class Outbox {
 	@ReplicatedQuery("vr.outbox.listeners")
 	List<String> listeners(FindListeners query) {
 		List<String> listeners = new ArrayList<>();
-		Optional<Map.Entry<Key, Kept>> next = this.events.entries().findFirst();
+		Optional<Map.Entry<Key, StoredEvent>> next = this.events.entries().findFirst();
 		while (next.isPresent()) {
 			Key key = next.get().getKey();
 			listeners.add(key.listener());
@@ -134,11 +134,11 @@ final class Outbox {
 	 * @param id the event ID
 	 * @param event the event
 	 */
-	record Kept(UUID id, Publication.Event event) {
+	record StoredEvent(UUID id, Publication.Event event) {
 
 	}
 
-	record Next(Key key, Kept kept) {
+	record Next(Key key, StoredEvent kept) {
 
 	}
 

@@ -44,9 +44,9 @@ final class OutboxDelivery implements Runnable {
 	 */
 	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-	private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+	private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	private static final String LOCK_PREFIX = "outbox:";
 
@@ -80,9 +80,9 @@ final class OutboxDelivery implements Runnable {
 	 * Whether a request for the lock has exceeded the state quota since the last request
 	 * that did not fail.
 	 */
-	private boolean refused;
+	private boolean quotaRejected;
 
-	private volatile boolean news;
+	private volatile boolean woken;
 
 	private volatile boolean stopped;
 
@@ -116,7 +116,7 @@ final class OutboxDelivery implements Runnable {
 	 * not block.
 	 */
 	void wake() {
-		this.news = true;
+		this.woken = true;
 		this.signal.raise();
 	}
 
@@ -129,10 +129,10 @@ final class OutboxDelivery implements Runnable {
 	public void run() {
 		try {
 			while (!this.stopped) {
-				this.news = false;
+				this.woken = false;
 				boolean leading = this.primary.getAsBoolean();
 				if (!leading || !deliverPending()) {
-					this.signal.await(() -> this.news || this.stopped, leading ? IDLE_NANOS : Long.MAX_VALUE);
+					this.signal.await(() -> this.woken || this.stopped, leading ? IDLE_NANOS : Long.MAX_VALUE);
 				}
 			}
 		}
@@ -151,7 +151,7 @@ final class OutboxDelivery implements Runnable {
 				return false;
 			}
 			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
-				this.refused = false;
+				this.quotaRejected = false;
 				return lock != null && deliverAndAcknowledge(lock);
 			}
 		}
@@ -166,9 +166,9 @@ final class OutboxDelivery implements Runnable {
 	 * persists, is logged as a warning.
 	 */
 	private void logFailure(VrException failure) {
-		if (!this.refused && failure instanceof CommandRejectedException rejection
+		if (!this.quotaRejected && failure instanceof CommandRejectedException rejection
 				&& rejection.getReason() == Reason.STATE_FULL) {
-			this.refused = true;
+			this.quotaRejected = true;
 			logger.warn("Events for %s are delayed until the state has capacity for the listener's lock. %s"
 				.formatted(this.listener, failure.getMessage()));
 		}
@@ -196,7 +196,7 @@ final class OutboxDelivery implements Runnable {
 			return this.handled != this.first;
 		}
 		finally {
-			awaitReport(lock);
+			awaitAcknowledgement(lock);
 		}
 	}
 
@@ -209,27 +209,27 @@ final class OutboxDelivery implements Runnable {
 	 * @return {@code false} if the event is left to the next holder of the lock
 	 */
 	private boolean deliver(Next event, HeldLock lock) {
-		long pauseNanos = FIRST_PAUSE_NANOS;
+		long backoffNanos = INITIAL_BACKOFF_NANOS;
 		while (mayDeliver(lock)) {
 			try {
 				Object value = this.publisher.read(this.listener.eventClass(), event.kept().event());
-				this.listener.call(value, new EventContext(event.key().opNumber(), event.kept().id()));
+				this.listener.invoke(value, new EventContext(event.key().opNumber(), event.kept().id()));
 				return true;
 			}
 			catch (Throwable ex) {
 				logger.error(("%s failed to handle an event of op %s. It will be retried in %s ms, and later events "
 						+ "wait until it succeeds")
-					.formatted(this.listener, event.key().opNumber(), TimeUnit.NANOSECONDS.toMillis(pauseNanos)), ex);
+					.formatted(this.listener, event.key().opNumber(), TimeUnit.NANOSECONDS.toMillis(backoffNanos)), ex);
 			}
-			backOff(pauseNanos, lock);
-			pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+			backOff(backoffNanos, lock);
+			backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
 		}
 		return false;
 	}
 
 	private void backOff(long nanos, HeldLock lock) {
-		long beginNanos = this.nanoTime.getAsLong();
-		for (long left = nanos; left > 0; left = nanos - (this.nanoTime.getAsLong() - beginNanos)) {
+		long startNanos = this.nanoTime.getAsLong();
+		for (long left = nanos; left > 0; left = nanos - (this.nanoTime.getAsLong() - startNanos)) {
 			if (!mayDeliver(lock)) {
 				return;
 			}
@@ -258,7 +258,7 @@ final class OutboxDelivery implements Runnable {
 	/**
 	 * Wait until the group has removed all delivered events, or the lock is lost.
 	 */
-	private void awaitReport(HeldLock lock) throws InterruptedException {
+	private void awaitAcknowledgement(HeldLock lock) throws InterruptedException {
 		do {
 			try {
 				report();
@@ -272,7 +272,7 @@ final class OutboxDelivery implements Runnable {
 			}
 			catch (ExecutionException | TimeoutException ex) {
 				logger.debug("The events that " + this.listener + " handled have not been acknowledged yet", ex);
-				TimeUnit.NANOSECONDS.sleep(FIRST_PAUSE_NANOS);
+				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
 			}
 		}
 		while (lock.isHeld());

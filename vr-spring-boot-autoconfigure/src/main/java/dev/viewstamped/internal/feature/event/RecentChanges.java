@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class RecentChanges {
 
 	/** Enough for a few seconds of changes in a busy group. */
-	private static final int MOST_CHANGES = 1 << 16;
+	private static final int MAX_CHANGES = 1 << 16;
 
-	private static final long MOST_BYTES_OF_PAGE = 1 << 20;
+	private static final long MAX_PAGE_BYTES = 1 << 20;
 
 	/** How long changes are buffered for clients after the last client activity. */
 	static final long SUBSCRIPTION_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -52,7 +52,7 @@ final class RecentChanges {
 	 * @param nanoTime a monotonic clock
 	 */
 	RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
-		this.ring = new ChangeRing(MOST_CHANGES, maxBytes);
+		this.ring = new ChangeRing(MAX_CHANGES, maxBytes);
 		this.nanoTime = nanoTime;
 		this.sharedUntilNanos = nanoTime.getAsLong();
 		this.maps = maps;
@@ -83,12 +83,12 @@ final class RecentChanges {
 			observation.skippedUpTo(this.feed.listen(map, new ChangeListener<>() {
 
 				@Override
-				public void changed(Change<K, V> change) {
+				public void onChange(Change<K, V> change) {
 					add(change, observation);
 				}
 
 				@Override
-				public void restored() {
+				public void onRestore() {
 					RecentChanges.this.ring.restart(RecentChanges.this.feed.appliedNumber());
 				}
 
@@ -99,7 +99,7 @@ final class RecentChanges {
 
 	private void add(ChangeListener.Change<?, ?> change, Observation observation) {
 		long nowNanos = this.nanoTime.getAsLong();
-		this.ring.share(this.sharedUntilNanos - nowNanos > 0);
+		this.ring.setShared(this.sharedUntilNanos - nowNanos > 0);
 		if (observation.local || observation.subscribedUntilNanos - nowNanos > 0) {
 			this.ring.add(change);
 		}
@@ -117,7 +117,7 @@ final class RecentChanges {
 	 * @return the op-number after which the map's changes are buffered, or {@code null}
 	 * if this release has no such map
 	 */
-	@Nullable Long share(String name) {
+	@Nullable Long subscribe(String name) {
 		ReplicatedMap<?, ?> map = this.maps.find(name);
 		if (map == null) {
 			return null;
@@ -140,7 +140,7 @@ final class RecentChanges {
 		long incomplete = 0;
 		List<String> unknown = new ArrayList<>();
 		for (String name : query.maps()) {
-			Long since = share(name);
+			Long since = subscribe(name);
 			if (since != null) {
 				incomplete = Math.max(incomplete, since);
 			}
@@ -164,14 +164,14 @@ final class RecentChanges {
 	private long read(FindChanges query, long upTo, List<EncodedChange> changes) {
 		long end = this.ring.end();
 		long first = end;
-		while (first > this.ring.begin() && opNumber(first - 1) > query.after()) {
+		while (first > this.ring.start() && opNumber(first - 1) > query.after()) {
 			first--;
 		}
 		long bytes = 0;
 		long last = query.after();
 		for (long position = first; position < end && opNumber(position) <= upTo; position++) {
 			ChangeRecord next = this.ring.get(position);
-			if (next == null || (bytes > MOST_BYTES_OF_PAGE && next.change().opNumber() > last)) {
+			if (next == null || (bytes > MAX_PAGE_BYTES && next.change().opNumber() > last)) {
 				return last;
 			}
 			last = next.change().opNumber();
@@ -184,8 +184,8 @@ final class RecentChanges {
 	}
 
 	private long opNumber(long position) {
-		ChangeRecord occurrence = this.ring.get(position);
-		return (occurrence != null) ? occurrence.change().opNumber() : -1;
+		ChangeRecord changeRecord = this.ring.get(position);
+		return (changeRecord != null) ? changeRecord.change().opNumber() : -1;
 	}
 
 	/**

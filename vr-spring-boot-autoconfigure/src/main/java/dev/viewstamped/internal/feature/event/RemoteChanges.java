@@ -30,7 +30,7 @@ final class RemoteChanges implements Runnable {
 
 	private static final long INTERVAL_MILLIS = 10;
 
-	private static final long LONGEST_WAIT_MILLIS = 300;
+	private static final long MAX_WAIT_MILLIS = 300;
 
 	private static final long RETRY_MILLIS = 100;
 
@@ -40,7 +40,7 @@ final class RemoteChanges implements Runnable {
 	 */
 	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
 
-	private static final long SUBSCRIBE_PAUSE_MILLIS = 2000;
+	private static final long SUBSCRIBE_RETRY_MILLIS = 2000;
 
 	private static final long RENEWAL_NANOS = RecentChanges.SUBSCRIPTION_NANOS / 5;
 
@@ -84,9 +84,9 @@ final class RemoteChanges implements Runnable {
 		try {
 			long waitMillis = 0;
 			while (true) {
-				boolean news = ask(waitMillis);
-				waitMillis = news ? 0 : LONGEST_WAIT_MILLIS;
-				if (news) {
+				boolean updated = poll(waitMillis);
+				waitMillis = updated ? 0 : MAX_WAIT_MILLIS;
+				if (updated) {
 					TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
 				}
 			}
@@ -100,19 +100,19 @@ final class RemoteChanges implements Runnable {
 	 * Poll once.
 	 * @return whether there were any updates
 	 */
-	boolean ask(long waitMillis) throws InterruptedException {
+	boolean poll(long waitMillis) throws InterruptedException {
 		List<String> observed = List.copyOf(this.recent.observed());
 		try {
 			// Read causally, because a replica that lags behind the previous one cannot
 			// supply the next changes
 			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
-			QueryResult<FindChanges.Page> answer = this.operations
+			QueryResult<FindChanges.Page> result = this.operations
 				.queryForResult(new FindChanges(observed, this.position, waitMillis), options);
-			this.token = answer.token();
+			this.token = result.token();
 			this.failing = false;
 			subscribe(observed);
-			take(answer.value());
-			return answer.value().isNews();
+			process(result.value());
+			return result.value().isReady();
 		}
 		catch (VrException ex) {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
@@ -141,11 +141,11 @@ final class RemoteChanges implements Runnable {
 				.exceptionallyComposeAsync((failure) -> {
 					logger.debug("Failed to subscribe to the maps that this application listens to; retrying", failure);
 					return CompletableFuture.failedFuture(failure);
-				}, CompletableFuture.delayedExecutor(SUBSCRIBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+				}, CompletableFuture.delayedExecutor(SUBSCRIBE_RETRY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
 		}
 	}
 
-	private void take(FindChanges.Page page) {
+	private void process(FindChanges.Page page) {
 		List<String> before = this.unknown;
 		this.unknown = (page.unknown() != null) ? page.unknown() : List.of();
 		if (!before.containsAll(this.unknown)) {

@@ -38,13 +38,13 @@ final class RemoteSubscriptions {
 		feed.listen(subscribed, new ChangeListener<>() {
 
 			@Override
-			public void changed(Change<String, Boolean> change) {
-				recent.share(change.key());
+			public void onChange(Change<String, Boolean> change) {
+				recent.subscribe(change.key());
 			}
 
 			@Override
-			public void restored() {
-				feed.keys(subscribed).forEach(recent::share);
+			public void onRestore() {
+				feed.keys(subscribed).forEach(recent::subscribe);
 			}
 
 		});

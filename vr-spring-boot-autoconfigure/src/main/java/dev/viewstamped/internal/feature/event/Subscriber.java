@@ -25,9 +25,9 @@ final class Subscriber implements Runnable {
 
 	private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private static final long FIRST_PAUSE_MILLIS = 100;
+	private static final long INITIAL_BACKOFF_MILLIS = 100;
 
-	private static final long LONGEST_PAUSE_MILLIS = 10_000;
+	private static final long MAX_BACKOFF_MILLIS = 10_000;
 
 	private final Signal stopping = new Signal();
 
@@ -43,13 +43,13 @@ final class Subscriber implements Runnable {
 
 	private final Map<String, List<ListenerMethod>> byMap = new HashMap<>();
 
-	private final List<ListenerMethod> ofEvents = new ArrayList<>();
+	private final List<ListenerMethod> eventListeners = new ArrayList<>();
 
-	private final List<ListenerMethod> whenMissed = new ArrayList<>();
+	private final List<ListenerMethod> missedListeners = new ArrayList<>();
 
 	private @Nullable String lastMap;
 
-	private ListenerMethod[] ofLastMap = {};
+	private ListenerMethod[] lastMapListeners = {};
 
 	private volatile State state = State.IDLE;
 
@@ -88,10 +88,10 @@ final class Subscriber implements Runnable {
 			this.byMap.computeIfAbsent(method.map(), (map) -> new ArrayList<>()).add(method);
 		}
 		else if (method.eventClass() == EventsMissed.class) {
-			this.whenMissed.add(method);
+			this.missedListeners.add(method);
 		}
 		else {
-			this.ofEvents.add(method);
+			this.eventListeners.add(method);
 		}
 	}
 
@@ -116,13 +116,13 @@ final class Subscriber implements Runnable {
 	 */
 	void detach() {
 		this.detached = true;
-		this.ring.news().raise();
+		this.ring.signal().raise();
 	}
 
 	/**
 	 * Mark this subscriber as queued for execution.
 	 */
-	void queued() {
+	void markQueued() {
 		this.state = State.QUEUED;
 	}
 
@@ -149,50 +149,50 @@ final class Subscriber implements Runnable {
 			long end = this.ring.end();
 			long next = this.position;
 			while (next < end && !this.stopped) {
-				ChangeRecord occurrence = this.ring.get(next);
-				if (occurrence != null) {
-					tell(occurrence);
+				ChangeRecord changeRecord = this.ring.get(next);
+				if (changeRecord != null) {
+					deliver(changeRecord);
 					next++;
 				}
 				else {
-					next = miss(next);
+					next = skipMissed(next);
 				}
 			}
 			this.position = next;
 			if (this.detached && next == this.ring.end()) {
 				this.detached = false;
-				this.whenMissed.forEach((method) -> insist(method, new EventsMissed(Long.MAX_VALUE)));
+				this.missedListeners.forEach((method) -> deliverWithRetry(method, new EventsMissed(Long.MAX_VALUE)));
 			}
 		}
 		finally {
 			this.state = State.IDLE;
 			if (isDue()) {
-				this.ring.news().raise();
+				this.ring.signal().raise();
 			}
 		}
 	}
 
-	private void tell(ChangeRecord occurrence) {
-		String map = occurrence.change().map();
+	private void deliver(ChangeRecord changeRecord) {
+		String map = changeRecord.change().map();
 		if (!map.equals(this.lastMap)) {
 			// Cache the lookup, because this is a hot path and consecutive changes
 			// usually affect the same map
 			this.lastMap = map;
-			this.ofLastMap = this.byMap.getOrDefault(map, List.of()).toArray(ListenerMethod[]::new);
+			this.lastMapListeners = this.byMap.getOrDefault(map, List.of()).toArray(ListenerMethod[]::new);
 		}
-		for (ListenerMethod method : this.ofLastMap) {
-			method.tell(occurrence.change());
+		for (ListenerMethod method : this.lastMapListeners) {
+			method.deliver(changeRecord.change());
 		}
-		if (!this.ofEvents.isEmpty() && map.equals(EventPublisher.MAP)) {
-			occurrence.events().forEach(this::tell);
+		if (!this.eventListeners.isEmpty() && map.equals(EventPublisher.MAP)) {
+			changeRecord.events().forEach(this::deliver);
 		}
 	}
 
-	private void tell(Published event) {
+	private void deliver(Published event) {
 		Class<?> type = event.type(this.publisher);
-		for (ListenerMethod method : this.ofEvents) {
+		for (ListenerMethod method : this.eventListeners) {
 			if (method.accepts(type)) {
-				method.tell(event, this.publisher);
+				method.deliver(event, this.publisher);
 			}
 		}
 	}
@@ -203,11 +203,11 @@ final class Subscriber implements Runnable {
 	 * before the rebuild completes.
 	 * @return the new position
 	 */
-	private long miss(long from) {
+	private long skipMissed(long from) {
 		long end = this.ring.end();
 		boolean slow = !this.ring.isAtGap(from);
-		ChangeRecord latest = (slow && !this.whenMissed.isEmpty()) ? this.ring.get(end - 1) : null;
-		long next = (latest != null) ? end : this.ring.begin();
+		ChangeRecord latest = (slow && !this.missedListeners.isEmpty()) ? this.ring.get(end - 1) : null;
+		long next = (latest != null) ? end : this.ring.start();
 		EventsMissed event = new EventsMissed(
 				(latest != null) ? latest.change().opNumber() : this.ring.droppedNumber());
 		if (slow) {
@@ -215,7 +215,7 @@ final class Subscriber implements Runnable {
 			this.missedSinceWarning += next - from;
 			warn();
 		}
-		this.whenMissed.forEach((method) -> insist(method, event));
+		this.missedListeners.forEach((method) -> deliverWithRetry(method, event));
 		return next;
 	}
 
@@ -223,11 +223,11 @@ final class Subscriber implements Runnable {
 	 * Deliver the event, retrying with backoff. The bean's derived state is stale until
 	 * the bean has rebuilt it.
 	 */
-	private void insist(ListenerMethod method, EventsMissed event) {
-		long pauseMillis = FIRST_PAUSE_MILLIS;
-		while (!this.stopped && !method.tell(event, pauseMillis)) {
-			this.stopping.await(() -> this.stopped, TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-			pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+	private void deliverWithRetry(ListenerMethod method, EventsMissed event) {
+		long backoffMillis = INITIAL_BACKOFF_MILLIS;
+		while (!this.stopped && !method.deliver(event, backoffMillis)) {
+			this.stopping.await(() -> this.stopped, TimeUnit.MILLISECONDS.toNanos(backoffMillis));
+			backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
 		}
 	}
 

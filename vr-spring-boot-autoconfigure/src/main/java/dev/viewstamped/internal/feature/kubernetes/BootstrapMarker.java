@@ -50,7 +50,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 	 * still recover from a running group.
 	 */
 	@Override
-	public boolean mayForm() {
+	public boolean mayBootstrap() {
 		Marker marker;
 		try {
 			marker = this.cluster.readMarker();
@@ -92,12 +92,12 @@ public final class BootstrapMarker implements BootstrapGuard {
 	 * Record in the marker that the group was bootstrapped, once the group can serve.
 	 * @param node the report of the local node
 	 * @return the reason why the marker cannot be updated, or
-	 * {@link ReconcilerAction#REST}
+	 * {@link ReconcilerAction#NONE}
 	 */
 	ReconcilerAction advance(NodeReport node) {
 		ReplicaReport report = node.replica();
 		if (this.settled || report == null) {
-			return ReconcilerAction.REST;
+			return ReconcilerAction.NONE;
 		}
 		if (report.groupId().equals(Header.NO_GROUP)) {
 			return withoutGroup(report.condition());
@@ -105,34 +105,35 @@ public final class BootstrapMarker implements BootstrapGuard {
 		Marker marker = this.cluster.readMarker();
 		if (marker == null) {
 			this.settled = true;
-			return ReconcilerAction.REST;
+			return ReconcilerAction.NONE;
 		}
 		String groupId = report.groupId().toString().replace("-", "");
 		if (marker.state() == State.FORMED) {
 			this.settled = marker.groupId().equals(groupId);
-			return this.settled ? ReconcilerAction.REST
+			return this.settled ? ReconcilerAction.NONE
 					: new ReconcilerAction.Wait("marker-mismatch",
 							"The " + this.name + " records that group " + marker.groupId()
 									+ " was formed, but this is group " + groupId
 									+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
 		}
-		return node.status().isPrimary() ? remember(marker, groupId) : ReconcilerAction.REST;
+		return node.status().isPrimary() ? recordBootstrap(marker, groupId) : ReconcilerAction.NONE;
 	}
 
 	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
-		String why = this.refusal;
-		return (why != null && condition != null && condition.code() == Code.STATE_LOST)
-				? new ReconcilerAction.Wait("marker-refuses", "The " + this.name + " " + why) : ReconcilerAction.REST;
+		String reason = this.refusal;
+		return (reason != null && condition != null && condition.code() == Code.STATE_LOST)
+				? new ReconcilerAction.Wait("marker-refuses", "The " + this.name + " " + reason)
+				: ReconcilerAction.NONE;
 	}
 
-	private ReconcilerAction remember(Marker marker, String groupId) {
+	private ReconcilerAction recordBootstrap(Marker marker, String groupId) {
 		if (!this.cluster.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
 			return new ReconcilerAction.Wait("marker-conflict",
 					"The " + this.name + " was modified concurrently; retrying");
 		}
 		logger.info("The " + this.name + " now records that group " + groupId + " was formed");
 		this.settled = true;
-		return ReconcilerAction.REST;
+		return ReconcilerAction.NONE;
 	}
 
 }

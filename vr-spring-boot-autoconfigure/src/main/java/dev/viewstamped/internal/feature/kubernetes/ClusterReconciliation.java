@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterReconciliation implements GroupControllers {
 
-	static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
+	static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
+	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
 	private final VrNode node;
 
@@ -49,7 +49,7 @@ public final class ClusterReconciliation implements GroupControllers {
 
 	private final ReconcilerStatus rolloutStatus = new ReconcilerStatus("rollout");
 
-	private @Nullable Asked asked;
+	private @Nullable PendingRequest pendingRequest;
 
 	private long notBeforeNanos;
 
@@ -59,16 +59,16 @@ public final class ClusterReconciliation implements GroupControllers {
 	 * @param cluster the StatefulSet and its pods
 	 * @param marker the marker that records the bootstrap of the group
 	 * @param addresses the addresses of the pods
-	 * @param tolerance the thresholds within which a member is considered healthy
+	 * @param thresholds the thresholds within which a member is considered healthy
 	 * @param nanoTime a monotonic clock
 	 */
 	public ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
-			HealthThresholds tolerance, LongSupplier nanoTime) {
+			HealthThresholds thresholds, LongSupplier nanoTime) {
 		this.node = node;
 		this.cluster = cluster;
 		this.marker = marker;
-		this.membership = new MembershipReconciler(addresses, tolerance);
-		this.rollout = new RolloutReconciler(addresses, tolerance);
+		this.membership = new MembershipReconciler(addresses, thresholds);
+		this.rollout = new RolloutReconciler(addresses, thresholds);
 		this.nanoTime = nanoTime;
 		this.notBeforeNanos = nanoTime.getAsLong();
 	}
@@ -76,9 +76,9 @@ public final class ClusterReconciliation implements GroupControllers {
 	/**
 	 * Run one reconciliation pass, which takes at most one step.
 	 */
-	public void round() {
+	public void reconcile() {
 		advanceMarker();
-		if (isUnderWay() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
+		if (isRequestInFlight() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
 			return;
 		}
 		ReconcilerStatus current = this.membershipStatus;
@@ -89,14 +89,14 @@ public final class ClusterReconciliation implements GroupControllers {
 				set = this.cluster.read();
 				replica = ifPrimary(this.node.report());
 			}
-			if (!take(this.membership.reconcile(set, replica, this.nanoTime.getAsLong()), set, current)) {
+			if (!perform(this.membership.reconcile(set, replica, this.nanoTime.getAsLong()), set, current)) {
 				current = this.rolloutStatus;
-				take(this.rollout.reconcile(set, replica), set, current);
+				perform(this.rollout.reconcile(set, replica), set, current);
 			}
 		}
 		catch (RuntimeException ex) {
-			pause();
-			current.failed("api-error", "A Kubernetes API call failed: " + ex.getMessage());
+			backOff();
+			current.recordFailure("api-error", "A Kubernetes API call failed: " + ex.getMessage());
 		}
 	}
 
@@ -104,46 +104,48 @@ public final class ClusterReconciliation implements GroupControllers {
 		return report.status().isPrimary() ? report.replica() : null;
 	}
 
-	private void pause() {
-		this.notBeforeNanos = this.nanoTime.getAsLong() + PAUSE_AFTER_REFUSAL.toNanos();
+	private void backOff() {
+		this.notBeforeNanos = this.nanoTime.getAsLong() + RETRY_DELAY.toNanos();
 	}
 
 	private void advanceMarker() {
 		try {
-			this.markerStatus.found(this.marker.advance(this.node.report()));
+			this.markerStatus.recordDecision(this.marker.advance(this.node.report()));
 		}
 		catch (RuntimeException ex) {
-			this.markerStatus.failed("api-error", "The marker cannot be read or written: " + ex.getMessage());
+			this.markerStatus.recordFailure("api-error", "The marker cannot be read or written: " + ex.getMessage());
 		}
 	}
 
 	/**
 	 * Return whether a request to the primary is still in flight.
 	 */
-	private boolean isUnderWay() {
-		Asked current = this.asked;
+	private boolean isRequestInFlight() {
+		PendingRequest current = this.pendingRequest;
 		if (current == null) {
 			return false;
 		}
-		if (!current.answer().isDone()) {
+		if (!current.response().isDone()) {
 			return true;
 		}
-		this.asked = null;
-		current.answer().whenComplete((reply, ex) -> finish(current, reply, ex));
+		this.pendingRequest = null;
+		current.response().whenComplete((reply, ex) -> finish(current, reply, ex));
 		return false;
 	}
 
-	private void finish(Asked current, @Nullable OperatorReply reply, @Nullable Throwable failure) {
+	private void finish(PendingRequest current, @Nullable OperatorReply reply, @Nullable Throwable failure) {
 		if (reply != null && reply.outcome() == Outcome.ACCEPTED) {
-			current.status().did(current.action());
+			current.status().recordAction(current.action());
 			return;
 		}
-		pause();
+		backOff();
 		if (reply != null) {
-			current.status().failed("refused", "The group refused to " + current.action() + ": " + reply.message());
+			current.status()
+				.recordFailure("refused", "The group refused to " + current.action() + ": " + reply.message());
 		}
 		else {
-			current.status().failed("no-answer", "No response to the request to " + current.action() + ": " + failure);
+			current.status()
+				.recordFailure("no-answer", "No response to the request to " + current.action() + ": " + failure);
 		}
 	}
 
@@ -151,20 +153,21 @@ public final class ClusterReconciliation implements GroupControllers {
 	 * Perform the given action.
 	 * @return {@code false} if there is currently nothing to do
 	 */
-	private boolean take(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
+	private boolean perform(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
 		if (step instanceof ReconcilerAction.Reconfigure change) {
-			ask(status, change,
+			reconfigure(status, change,
 					"start epoch " + (change.expectedEpoch() + 1) + " with the members " + change.members());
 		}
 		else if (step instanceof ReconcilerAction.Scale scale && set != null) {
 			this.cluster.scale(set, scale.replicas());
-			status.did("scaled the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
+			status.recordAction(
+					"scaled the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
 		}
 		else if (step instanceof ReconcilerAction.Evict eviction) {
 			evict(eviction.pod(), status);
 		}
 		else {
-			status.found(step);
+			status.recordDecision(step);
 			return false;
 		}
 		return true;
@@ -172,18 +175,19 @@ public final class ClusterReconciliation implements GroupControllers {
 
 	private void evict(ObservedPod pod, ReconcilerStatus status) {
 		if (this.cluster.evict(pod)) {
-			status.did("evicted pod " + pod.name());
+			status.recordAction("evicted pod " + pod.name());
 			return;
 		}
-		pause();
-		status.failed("disruption-budget", "The disruption budget does not currently allow evicting pod " + pod.name());
+		backOff();
+		status.recordFailure("disruption-budget",
+				"The disruption budget does not currently allow evicting pod " + pod.name());
 	}
 
-	private void ask(ReconcilerStatus status, ReconcilerAction.Reconfigure change, String action) {
-		CompletableFuture<OperatorReply> answer = this.node.operate(OperatorCommand.RECONFIGURE, change.expectedEpoch(),
-				change.members(), ANSWER_TIMEOUT);
-		this.asked = new Asked(status, action, answer);
-		status.found(new ReconcilerAction.Wait("under-way", "Asked the group to " + action));
+	private void reconfigure(ReconcilerStatus status, ReconcilerAction.Reconfigure change, String action) {
+		CompletableFuture<OperatorReply> response = this.node.operate(OperatorCommand.RECONFIGURE,
+				change.expectedEpoch(), change.members(), RESPONSE_TIMEOUT);
+		this.pendingRequest = new PendingRequest(status, action, response);
+		status.recordDecision(new ReconcilerAction.Wait("under-way", "Asked the group to " + action));
 	}
 
 	@Override
@@ -191,7 +195,7 @@ public final class ClusterReconciliation implements GroupControllers {
 		return List.of(this.markerStatus.report(), this.membershipStatus.report(), this.rolloutStatus.report());
 	}
 
-	private record Asked(ReconcilerStatus status, String action, CompletableFuture<OperatorReply> answer) {
+	private record PendingRequest(ReconcilerStatus status, String action, CompletableFuture<OperatorReply> response) {
 
 	}
 

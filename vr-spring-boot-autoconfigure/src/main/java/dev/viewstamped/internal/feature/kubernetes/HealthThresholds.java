@@ -5,9 +5,9 @@ package dev.viewstamped.internal.feature.kubernetes;
  *
  * @param silenceNanos the maximum time without contact from a member
  * @param lag the maximum number of operations by which a member may lag
- * @param patienceNanos how long scaling waits for an unhealthy member before proceeding
- * without it
+ * @param gracePeriodNanos how long scaling waits for an unhealthy member before
+ * proceeding without it
  */
-public record HealthThresholds(long silenceNanos, long lag, long patienceNanos) {
+public record HealthThresholds(long silenceNanos, long lag, long gracePeriodNanos) {
 
 }

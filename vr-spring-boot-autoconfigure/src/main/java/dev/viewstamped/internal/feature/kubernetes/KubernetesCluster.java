@@ -85,7 +85,7 @@ public final class KubernetesCluster implements Cluster {
 	@Override
 	public boolean evict(ObservedPod pod) {
 		String name = pod.name().toString();
-		DeleteOptions thisOne = new DeleteOptionsBuilder().withNewPreconditions()
+		DeleteOptions sameUid = new DeleteOptionsBuilder().withNewPreconditions()
 			.withUid(pod.uid())
 			.endPreconditions()
 			.build();
@@ -93,7 +93,7 @@ public final class KubernetesCluster implements Cluster {
 			.withName(name)
 			.withNamespace(this.namespace)
 			.endMetadata()
-			.withDeleteOptions(thisOne)
+			.withDeleteOptions(sameUid)
 			.build();
 		return this.client.pods().inNamespace(this.namespace).withName(name).evict(eviction);
 	}
@@ -109,17 +109,17 @@ public final class KubernetesCluster implements Cluster {
 				map.getMetadata().getResourceVersion());
 	}
 
-	private State state(String text) {
+	private State state(String value) {
 		for (State state : State.values()) {
-			if (state.name().equals(text)) {
+			if (state.name().equals(value)) {
 				return state;
 			}
 		}
-		if (text.isEmpty()) {
+		if (value.isEmpty()) {
 			return State.NEW;
 		}
 		throw new IllegalStateException(
-				"The ConfigMap '" + this.marker + "' has the invalid state '" + text + "'. Set it to NEW or FORMED");
+				"The ConfigMap '" + this.marker + "' has the invalid state '" + value + "'. Set it to NEW or FORMED");
 	}
 
 	@Override

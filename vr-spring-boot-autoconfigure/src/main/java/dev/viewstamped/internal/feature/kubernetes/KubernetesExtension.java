@@ -67,7 +67,7 @@ public final class KubernetesExtension implements GroupExtension {
 			// The Kubernetes client may consume an interrupt, so the loop also checks the
 			// field
 			while (this.thread == Thread.currentThread()) {
-				this.reconciliation.round();
+				this.reconciliation.reconcile();
 				Thread.sleep(ROUND_INTERVAL.toMillis());
 			}
 		}

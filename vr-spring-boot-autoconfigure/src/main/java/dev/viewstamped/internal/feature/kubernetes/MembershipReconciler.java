@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipReconciler {
 
-	private static final int MOST_REMOVED = 2;
+	private static final int MAX_REMOVED = 2;
 
 	private static final long NEVER = Long.MIN_VALUE;
 
 	private final PodAddresses addresses;
 
-	private final HealthThresholds tolerance;
+	private final HealthThresholds thresholds;
 
-	private long unsettledSinceNanos = NEVER;
+	private long unhealthySinceNanos = NEVER;
 
-	MembershipReconciler(PodAddresses addresses, HealthThresholds tolerance) {
+	MembershipReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 		this.addresses = addresses;
-		this.tolerance = tolerance;
+		this.thresholds = thresholds;
 	}
 
 	/**
@@ -41,10 +41,10 @@ final class MembershipReconciler {
 	 * @param report the replica of this pod, or {@code null} unless it is the primary
 	 */
 	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report, long nowNanos) {
-		MembershipView leader = MembershipView.of(report, this.tolerance);
-		if (leader == null) {
-			this.unsettledSinceNanos = NEVER;
-			return ReconcilerAction.REST;
+		MembershipView view = MembershipView.of(report, this.thresholds);
+		if (view == null) {
+			this.unhealthySinceNanos = NEVER;
+			return ReconcilerAction.NONE;
 		}
 		if (set == null) {
 			return new ReconcilerAction.Wait("set-missing", "There is no StatefulSet '" + this.addresses.set() + "'");
@@ -53,10 +53,10 @@ final class MembershipReconciler {
 			return new ReconcilerAction.Wait("ordinals", "The ordinals of the StatefulSet start at "
 					+ set.firstOrdinal() + ", but its first pod must be member 0. Remove 'spec.ordinals'");
 		}
-		return reconcile(set, leader, nowNanos);
+		return reconcile(set, view, nowNanos);
 	}
 
-	private ReconcilerAction reconcile(ObservedStatefulSet set, MembershipView leader, long nowNanos) {
+	private ReconcilerAction reconcile(ObservedStatefulSet set, MembershipView view, long nowNanos) {
 		TargetSize target = TargetSize.of(set);
 		if (target.problem() != null) {
 			return target.problem();
@@ -65,41 +65,41 @@ final class MembershipReconciler {
 		if (size > set.replicas()) {
 			return new ReconcilerAction.Scale(Math.min(size, set.replicas() + ((set.replicas() % 2 == 0) ? 1 : 2)));
 		}
-		List<String> wanted = this.addresses.first(size);
-		List<String> removed = without(leader.addresses(), wanted);
-		List<String> added = without(wanted, leader.addresses());
-		if (leader.isChanging()) {
-			return new ReconcilerAction.Wait("change-under-way", leader.change());
+		List<String> desired = this.addresses.first(size);
+		List<String> removed = without(view.addresses(), desired);
+		List<String> added = without(desired, view.addresses());
+		if (view.isChanging()) {
+			return new ReconcilerAction.Wait("change-under-way", view.change());
 		}
 		if (removed.isEmpty() && added.isEmpty()) {
-			this.unsettledSinceNanos = NEVER;
+			this.unhealthySinceNanos = NEVER;
 			return (size < set.replicas()) ? new ReconcilerAction.Scale(Math.max(size, set.replicas() - 2))
-					: ReconcilerAction.REST;
+					: ReconcilerAction.NONE;
 		}
-		ReconcilerAction.Wait refused = refuse(set, leader, removed, added, size);
-		if (refused == null) {
-			refused = awaitMembers(set, leader, removed, size, nowNanos);
+		ReconcilerAction.Wait blocker = findBlocker(set, view, removed, added, size);
+		if (blocker == null) {
+			blocker = awaitMembers(set, view, removed, size, nowNanos);
 		}
-		return (refused != null) ? refused : new ReconcilerAction.Reconfigure(leader.epoch(), wanted);
+		return (blocker != null) ? blocker : new ReconcilerAction.Reconfigure(view.epoch(), desired);
 	}
 
-	private ReconcilerAction.@Nullable Wait refuse(ObservedStatefulSet set, MembershipView leader, List<String> removed,
-			List<String> added, int size) {
+	private ReconcilerAction.@Nullable Wait findBlocker(ObservedStatefulSet set, MembershipView view,
+			List<String> removed, List<String> added, int size) {
 		List<String> foreign = removed.stream().filter((address) -> this.addresses.ordinal(address) < 0).toList();
 		if (!foreign.isEmpty()) {
 			return new ReconcilerAction.Wait("foreign-members",
 					"Members " + foreign + " are not pods of the StatefulSet '" + this.addresses.set()
 							+ "'. Change the membership with POST /actuator/vr/reconfiguration");
 		}
-		if (removed.size() > MOST_REMOVED) {
-			int present = leader.addresses().size();
-			int next = present - MOST_REMOVED;
+		if (removed.size() > MAX_REMOVED) {
+			int current = view.addresses().size();
+			int next = current - MAX_REMOVED;
 			return new ReconcilerAction.Wait("step-too-large",
-					"Scaling from " + present + " to " + size + " members would remove " + removed.size()
+					"Scaling from " + current + " to " + size + " members would remove " + removed.size()
 							+ " members in one step and lose the quorum. Scale to " + (next + 1 - next % 2)
 							+ " first, wait until the group has that size, then continue");
 		}
-		List<String> missing = added.stream().filter((address) -> !leader.hasStandby(address)).toList();
+		List<String> missing = added.stream().filter((address) -> !view.hasStandby(address)).toList();
 		return missing.isEmpty() ? null
 				: new ReconcilerAction.Wait("waiting-for-pods",
 						"The membership will not change until all new pods have joined as standbys; missing: "
@@ -118,34 +118,34 @@ final class MembershipReconciler {
 	 * they may disappear at any moment. The wait is bounded, because growing the group is
 	 * the remedy for a member that stays down.
 	 */
-	private ReconcilerAction.@Nullable Wait awaitMembers(ObservedStatefulSet set, MembershipView leader,
+	private ReconcilerAction.@Nullable Wait awaitMembers(ObservedStatefulSet set, MembershipView view,
 			List<String> removed, int size, long nowNanos) {
-		List<String> unsettled = new ArrayList<>();
+		List<String> unhealthy = new ArrayList<>();
 		int gone = 0;
-		for (Member member : leader.members()) {
+		for (Member member : view.members()) {
 			if (removed.contains(member.address())) {
-				gone += leader.follows(member) ? 0 : 1;
+				gone += view.isCaughtUp(member) ? 0 : 1;
 			}
-			else if (!leader.follows(member)) {
-				unsettled.add(member.address());
+			else if (!view.isCaughtUp(member)) {
+				unhealthy.add(member.address());
 			}
 		}
-		int absent = Math.max(unsettled.size(), leader.absent() - gone);
+		int absent = Math.max(unhealthy.size(), view.absent() - gone);
 		if (absent == 0) {
-			this.unsettledSinceNanos = NEVER;
+			this.unhealthySinceNanos = NEVER;
 			return null;
 		}
-		if (this.unsettledSinceNanos == NEVER) {
-			this.unsettledSinceNanos = nowNanos;
+		if (this.unhealthySinceNanos == NEVER) {
+			this.unhealthySinceNanos = nowNanos;
 		}
 		if (size - absent < size / 2 + 1) {
 			return new ReconcilerAction.Wait("no-quorum-after", "Of the " + size + " members after the change, "
-					+ absent + " would not be in normal status " + unsettled + ". Restore them first");
+					+ absent + " would not be in normal status " + unhealthy + ". Restore them first");
 		}
 		boolean leaving = removed.stream().anyMatch((address) -> isLeaving(set, address));
-		boolean patient = nowNanos - this.unsettledSinceNanos < this.tolerance.patienceNanos();
-		return (!leaving && patient) ? new ReconcilerAction.Wait("member-not-normal",
-				"Waiting for " + absent + " members to return to normal status " + unsettled) : null;
+		boolean withinGracePeriod = nowNanos - this.unhealthySinceNanos < this.thresholds.gracePeriodNanos();
+		return (!leaving && withinGracePeriod) ? new ReconcilerAction.Wait("member-not-normal",
+				"Waiting for " + absent + " members to return to normal status " + unhealthy) : null;
 	}
 
 	private boolean isLeaving(ObservedStatefulSet set, String address) {

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  * The primary's view of the group's members and how well they keep up.
  *
  * @param report the primary's report
- * @param tolerance the thresholds within which a member counts as healthy
+ * @param thresholds the thresholds within which a member counts as healthy
  */
-record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
+record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 
 	/**
 	 * Create the view from a replica's report.
 	 * @return the view, or {@code null} if the replica is not a primary in contact with a
 	 * quorum
 	 */
-	static @Nullable MembershipView of(@Nullable ReplicaReport report, HealthThresholds tolerance) {
-		return (report != null) ? new MembershipView(report, tolerance) : null;
+	static @Nullable MembershipView of(@Nullable ReplicaReport report, HealthThresholds thresholds) {
+		return (report != null) ? new MembershipView(report, thresholds) : null;
 	}
 
 	long epoch() {
@@ -64,7 +64,7 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	 * Return whether a member or standby supports only older versions than this replica,
 	 * which blocks the group's upgrade.
 	 */
-	boolean isHeldUp() {
+	boolean isUpgradeBlocked() {
 		return !upgrade().possible().cover(upgrade().build().newest());
 	}
 
@@ -77,15 +77,15 @@ record MembershipView(ReplicaReport report, HealthThresholds tolerance) {
 	 * recovering member also sends messages, so this alone does not prove that the member
 	 * has its state.
 	 */
-	boolean follows(Member member) {
+	boolean isCaughtUp(Member member) {
 		if (member.memberId() == self()) {
 			return true;
 		}
 		for (PeerReport peer : this.report.peers()) {
 			if (peer.memberId() == member.memberId()) {
 				return !peer.stopping() && peer.silentNanos() >= 0
-						&& peer.silentNanos() <= this.tolerance.silenceNanos() && peer.lag() >= 0
-						&& peer.lag() <= this.tolerance.lag();
+						&& peer.silentNanos() <= this.thresholds.silenceNanos() && peer.lag() >= 0
+						&& peer.lag() <= this.thresholds.lag();
 			}
 		}
 		return false;

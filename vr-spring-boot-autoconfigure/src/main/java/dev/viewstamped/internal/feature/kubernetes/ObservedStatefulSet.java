@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the desired number of pods
  * @param target the value of the {@value #TARGET_ANNOTATION} annotation, or {@code null}
  * if it is absent. The group is resized to this value first, and the StatefulSet follows
- * @param unreadAnnotation the name of an unrecognized annotation that appears to be meant
- * for the group, or {@code null} if there is none
+ * @param unknownAnnotation the name of an unrecognized annotation that appears to be
+ * meant for the group, or {@code null} if there is none
  * @param firstOrdinal the ordinal of the first pod
  * @param onDelete whether the update strategy is {@code OnDelete}, which replaces pods
  * only when they are deleted
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param pods the pods, by ascending ordinal
  */
 public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullable String target,
-		@Nullable String unreadAnnotation, int firstOrdinal, boolean onDelete, boolean settled, String updateRevision,
+		@Nullable String unknownAnnotation, int firstOrdinal, boolean onDelete, boolean settled, String updateRevision,
 		int availablePods, List<ObservedPod> pods) {
 
 	/** Name of the annotation that specifies the desired size of the group. */

@@ -24,7 +24,7 @@ public final class PodDeparture implements Departure {
 
 	private final LongSupplier nanoTime;
 
-	private long askedNanos;
+	private long checkedNanos;
 
 	private boolean expected;
 
@@ -40,20 +40,20 @@ public final class PodDeparture implements Departure {
 		this.cluster = cluster;
 		this.pod = pod;
 		this.nanoTime = nanoTime;
-		this.askedNanos = nanoTime.getAsLong() - INTERVAL_NANOS;
+		this.checkedNanos = nanoTime.getAsLong() - INTERVAL_NANOS;
 	}
 
 	@Override
 	public synchronized boolean isExpected() {
 		long now = this.nanoTime.getAsLong();
-		if (!this.unknown && now - this.askedNanos >= INTERVAL_NANOS) {
-			this.expected = ask();
-			this.askedNanos = now;
+		if (!this.unknown && now - this.checkedNanos >= INTERVAL_NANOS) {
+			this.expected = check();
+			this.checkedNanos = now;
 		}
 		return this.expected;
 	}
 
-	private boolean ask() {
+	private boolean check() {
 		try {
 			ObservedStatefulSet set = this.cluster.read();
 			return set != null && set.replicas() > 0 && this.pod.ordinal() >= set.replicas();

@@ -18,12 +18,12 @@ public record PodName(String set, int ordinal) {
 
 	/**
 	 * Parse a pod name.
-	 * @param text the name to parse
+	 * @param name the name to parse
 	 * @return the parsed name, or {@code null} if it does not end with a hyphen and a
 	 * number
 	 */
-	public static @Nullable PodName parse(String text) {
-		Matcher matcher = FORM.matcher(text);
+	public static @Nullable PodName parse(String name) {
+		Matcher matcher = FORM.matcher(name);
 		return matcher.matches() ? new PodName(matcher.group(1), Integer.parseInt(matcher.group(2))) : null;
 	}
 

@@ -12,12 +12,12 @@ sealed interface ReconcilerAction {
 	 * No action, because the desired state has been reached or another replica is
 	 * responsible.
 	 */
-	ReconcilerAction REST = new Rest();
+	ReconcilerAction NONE = new None();
 
 	/**
 	 * Do nothing.
 	 */
-	record Rest() implements ReconcilerAction {
+	record None() implements ReconcilerAction {
 
 	}
 

@@ -27,16 +27,16 @@ final class ReconcilerStatus {
 		return this.report;
 	}
 
-	void did(String action) {
+	void recordAction(String action) {
 		logger.info("Reconciliation of " + this.name + ": " + action);
 		this.report = new ControllerReport(this.name, action, null);
 	}
 
-	void found(ReconcilerAction step) {
-		block((step instanceof ReconcilerAction.Wait wait) ? new Blocked(wait.code(), wait.message()) : null);
+	void recordDecision(ReconcilerAction decision) {
+		block((decision instanceof ReconcilerAction.Wait wait) ? new Blocked(wait.code(), wait.message()) : null);
 	}
 
-	void failed(String code, String message) {
+	void recordFailure(String code, String message) {
 		block(new Blocked(code, message));
 	}
 

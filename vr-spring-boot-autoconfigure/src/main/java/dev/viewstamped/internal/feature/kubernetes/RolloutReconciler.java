@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * group its quorum.
  *
  * @param addresses the pod addresses
- * @param tolerance the thresholds within which a member counts as healthy
+ * @param thresholds the thresholds within which a member counts as healthy
  */
-record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
+record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 
-	private static final int SMALLEST = 3;
+	private static final int MIN_GROUP_SIZE = 3;
 
 	/**
 	 * Determine the next step from the current state alone, regardless of earlier steps.
@@ -32,9 +32,9 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 	 * @param report the replica of this pod, or {@code null} unless it is the primary
 	 */
 	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report) {
-		MembershipView leader = MembershipView.of(report, this.tolerance);
-		if (leader == null || set == null || !set.onDelete()) {
-			return ReconcilerAction.REST;
+		MembershipView view = MembershipView.of(report, this.thresholds);
+		if (view == null || set == null || !set.onDelete()) {
+			return ReconcilerAction.NONE;
 		}
 		if (!set.settled()) {
 			return new ReconcilerAction.Wait("set-changing",
@@ -42,27 +42,27 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 		}
 		List<ObservedPod> outdated = set.pods().stream().filter(set::isOutdated).toList();
 		if (outdated.isEmpty()) {
-			return leader.isHeldUp() ? new ReconcilerAction.Wait("upgrade-held-up",
+			return view.isUpgradeBlocked() ? new ReconcilerAction.Wait("upgrade-held-up",
 					"All pods use the current "
 							+ "template, but the group has not upgraded to the new formats. It is waiting for "
-							+ leader.upgrade().waitingFor())
-					: ReconcilerAction.REST;
+							+ view.upgrade().waitingFor())
+					: ReconcilerAction.NONE;
 		}
-		ReconcilerAction.Wait refused = refuse(set, leader);
-		return (refused != null) ? refused : next(set, leader, outdated);
+		ReconcilerAction.Wait blocker = findBlocker(set, view);
+		return (blocker != null) ? blocker : next(set, view, outdated);
 	}
 
-	private ReconcilerAction.@Nullable Wait refuse(ObservedStatefulSet set, MembershipView leader) {
-		if (leader.isChanging()) {
-			return new ReconcilerAction.Wait("change-under-way", leader.change());
+	private ReconcilerAction.@Nullable Wait findBlocker(ObservedStatefulSet set, MembershipView view) {
+		if (view.isChanging()) {
+			return new ReconcilerAction.Wait("change-under-way", view.change());
 		}
-		List<String> wanted = this.addresses.first(set.replicas());
-		if (wanted.size() != leader.members().size() || !new HashSet<>(wanted).containsAll(leader.addresses())) {
+		List<String> desired = this.addresses.first(set.replicas());
+		if (desired.size() != view.members().size() || !new HashSet<>(desired).containsAll(view.addresses())) {
 			return new ReconcilerAction.Wait("scale-pending",
-					"Some pods are outdated, but the rollout cannot start until the members " + leader.addresses()
+					"Some pods are outdated, but the rollout cannot start until the members " + view.addresses()
 							+ " match the " + set.replicas() + " pods of the StatefulSet");
 		}
-		if (set.replicas() < SMALLEST) {
+		if (set.replicas() < MIN_GROUP_SIZE) {
 			return new ReconcilerAction.Wait("group-too-small", "A group of " + set.replicas()
 					+ " loses its quorum when one pod restarts. Delete the outdated pods manually");
 		}
@@ -76,27 +76,27 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds tolerance) {
 		return null;
 	}
 
-	private ReconcilerAction next(ObservedStatefulSet set, MembershipView leader, List<ObservedPod> outdated) {
-		List<ObservedPod> broken = new ArrayList<>();
+	private ReconcilerAction next(ObservedStatefulSet set, MembershipView view, List<ObservedPod> outdated) {
+		List<ObservedPod> unhealthy = new ArrayList<>();
 		ObservedPod own = null;
-		for (Member member : leader.members()) {
+		for (Member member : view.members()) {
 			ObservedPod pod = set.pod(this.addresses.ordinal(member.address()));
-			if (member.memberId() == leader.self()) {
+			if (member.memberId() == view.self()) {
 				own = pod;
 			}
-			if (pod != null && (!pod.ready() || !leader.follows(member))) {
-				broken.add(pod);
+			if (pod != null && (!pod.ready() || !view.isCaughtUp(member))) {
+				unhealthy.add(pod);
 			}
 		}
-		if (broken.size() == 1 && leader.absent() <= 1 && outdated.contains(broken.get(0))
-				&& !broken.get(0).equals(own)) {
-			return new ReconcilerAction.Evict(broken.get(0));
+		if (unhealthy.size() == 1 && view.absent() <= 1 && outdated.contains(unhealthy.get(0))
+				&& !unhealthy.get(0).equals(own)) {
+			return new ReconcilerAction.Evict(unhealthy.get(0));
 		}
-		if (!broken.isEmpty() || leader.absent() > 0) {
+		if (!unhealthy.isEmpty() || view.absent() > 0) {
 			return new ReconcilerAction.Wait("member-not-normal",
 					"The rollout is paused with " + outdated.size()
 							+ " outdated pods until all members are in normal status; not normal: "
-							+ (broken.isEmpty() ? leader.absent() + " members" : names(broken)));
+							+ (unhealthy.isEmpty() ? view.absent() + " members" : names(unhealthy)));
 		}
 		if (set.availablePods() < set.replicas()) {
 			return new ReconcilerAction.Wait("pod-not-available", "Only " + set.availablePods() + " of "

@@ -33,8 +33,8 @@ final class StatefulSetMapper {
 		int firstOrdinal = (spec.getOrdinals() != null) ? orElse(spec.getOrdinals().getStart(), 0) : 0;
 		boolean settled = orElse(status.getObservedGeneration(), 0L) >= orElse(set.getMetadata().getGeneration(), 0L);
 		return new ObservedStatefulSet(set.getMetadata().getResourceVersion(), orElse(spec.getReplicas(), 1),
-				annotations.get(ObservedStatefulSet.TARGET_ANNOTATION), unread(annotations.keySet()), firstOrdinal,
-				onDelete, settled, (status.getUpdateRevision() != null) ? status.getUpdateRevision() : "",
+				annotations.get(ObservedStatefulSet.TARGET_ANNOTATION), findUnknownAnnotation(annotations.keySet()),
+				firstOrdinal, onDelete, settled, (status.getUpdateRevision() != null) ? status.getUpdateRevision() : "",
 				orElse(status.getAvailableReplicas(), 0), own(set, pods));
 	}
 
@@ -71,7 +71,7 @@ final class StatefulSetMapper {
 	 * Find an annotation that looks like a misspelling of the target annotation, which
 	 * would otherwise be silently ignored.
 	 */
-	private static @Nullable String unread(Set<String> annotations) {
+	private static @Nullable String findUnknownAnnotation(Set<String> annotations) {
 		return annotations.stream()
 			.filter((name) -> !name.equals(ObservedStatefulSet.TARGET_ANNOTATION)
 					&& OWN_ANNOTATION.matcher(name).matches())

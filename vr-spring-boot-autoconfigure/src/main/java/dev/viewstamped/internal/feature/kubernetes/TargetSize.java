@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  */
 record TargetSize(int members, ReconcilerAction.@Nullable Wait problem) {
 
-	private static final int SMALLEST = 3;
+	private static final int MIN_SIZE = 3;
 
-	private static final int LARGEST = 31;
+	private static final int MAX_SIZE = 31;
 
 	static TargetSize of(ObservedStatefulSet set) {
 		String target = set.target();
 		if (target == null) {
-			return new TargetSize(set.replicas(), (set.unreadAnnotation() != null) ? unread(set.unreadAnnotation())
-					: problem(set.replicas(), "The StatefulSet has "));
+			return new TargetSize(set.replicas(), (set.unknownAnnotation() != null)
+					? unknownAnnotation(set.unknownAnnotation()) : problem(set.replicas(), "The StatefulSet has "));
 		}
 		int members;
 		try {
@@ -35,15 +35,15 @@ record TargetSize(int members, ReconcilerAction.@Nullable Wait problem) {
 				problem(members, "The annotation " + ObservedStatefulSet.TARGET_ANNOTATION + " requests "));
 	}
 
-	private static ReconcilerAction.Wait unread(String annotation) {
+	private static ReconcilerAction.Wait unknownAnnotation(String annotation) {
 		return new ReconcilerAction.Wait("annotation-unknown", "The StatefulSet annotation " + annotation
 				+ " is not recognized. Rename it to " + ObservedStatefulSet.TARGET_ANNOTATION + ", or remove it");
 	}
 
 	private static ReconcilerAction.@Nullable Wait problem(int members, String where) {
-		if (members < SMALLEST || members > LARGEST) {
+		if (members < MIN_SIZE || members > MAX_SIZE) {
 			return new ReconcilerAction.Wait("size-invalid", where + members + " replicas, but a group must have "
-					+ SMALLEST + " to " + LARGEST + " members. The membership remains unchanged");
+					+ MIN_SIZE + " to " + MAX_SIZE + " members. The membership remains unchanged");
 		}
 		if (members % 2 == 0) {
 			return new ReconcilerAction.Wait("size-even",

@@ -28,7 +28,7 @@ final class Candidate implements Runnable {
 	private static final String PREFIX = "leader:";
 
 	/** Backoff after a failure, which gives other instances a chance to take the role. */
-	private static final Duration PAUSE = Duration.ofSeconds(1);
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
 	/** How long a bean's start method may run before the next bean is started. */
 	private static final Duration START_WAIT = Duration.ofSeconds(1);
@@ -43,11 +43,11 @@ final class Candidate implements Runnable {
 	private final ReplicatedLocks locks;
 
 	/** The remaining lease time at which the beans are stopped. */
-	private final Duration timeToStop;
+	private final Duration stopMargin;
 
 	private final ThreadFactory threads;
 
-	private final CompletableFuture<Void> end = new CompletableFuture<>();
+	private final CompletableFuture<Void> terminated = new CompletableFuture<>();
 
 	private volatile boolean stopped;
 
@@ -55,7 +55,7 @@ final class Candidate implements Runnable {
 	private @Nullable Thread interruptible;
 
 	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, Duration lease, ThreadFactory threads) {
-		this.timeToStop = lease.dividedBy(4);
+		this.stopMargin = lease.dividedBy(4);
 		this.role = role;
 		this.beans = beans;
 		this.locks = locks;
@@ -70,7 +70,7 @@ final class Candidate implements Runnable {
 	CompletableFuture<Void> stop() {
 		this.stopped = true;
 		interrupt();
-		return this.end;
+		return this.terminated;
 	}
 
 	private synchronized void interrupt() {
@@ -96,19 +96,19 @@ final class Candidate implements Runnable {
 		while (!this.stopped) {
 			try {
 				allowInterrupts();
-				if (!stand()) {
+				if (!campaign()) {
 					allowInterrupts();
-					Thread.sleep(PAUSE.toMillis());
+					Thread.sleep(RETRY_DELAY.toMillis());
 				}
 			}
 			catch (InterruptedException ex) {
 				logger.debug("Interrupted while holding or waiting for role '" + this.role + "'");
 			}
 		}
-		this.end.complete(null);
+		this.terminated.complete(null);
 	}
 
-	private boolean stand() throws InterruptedException {
+	private boolean campaign() throws InterruptedException {
 		try (HeldLock leadership = this.locks.lock(PREFIX + this.role)) {
 			if (awaitRenewal(leadership)) {
 				lead(leadership);
@@ -132,8 +132,8 @@ final class Candidate implements Runnable {
 	 * @return {@code false} if the lock is lost
 	 */
 	private boolean awaitRenewal(HeldLock leadership) throws InterruptedException {
-		while (leadership.isHeld() && leadership.remaining().compareTo(this.timeToStop.multipliedBy(2)) < 0) {
-			TimeUnit.NANOSECONDS.sleep(this.timeToStop.toNanos() / 10);
+		while (leadership.isHeld() && leadership.remaining().compareTo(this.stopMargin.multipliedBy(2)) < 0) {
+			TimeUnit.NANOSECONDS.sleep(this.stopMargin.toNanos() / 10);
 		}
 		return leadership.isHeld();
 	}
@@ -159,7 +159,7 @@ final class Candidate implements Runnable {
 		finally {
 			forbidInterrupts();
 			runs.forEach(BeanRun::interrupt);
-			runs.forEach((run) -> run.stop(this.timeToStop.dividedBy(runs.size())));
+			runs.forEach((run) -> run.stop(this.stopMargin.dividedBy(runs.size())));
 			runs.forEach(BeanRun::awaitStopped);
 			logger.info("This instance no longer has role '" + this.role + "'");
 		}
@@ -176,7 +176,7 @@ final class Candidate implements Runnable {
 		Semaphore wakeUp = new Semaphore(0);
 		CompletableFuture.anyOf(event, ended).whenComplete((result, failure) -> wakeUp.release());
 		while (!ended.isDone() && !this.stopped) {
-			long usableNanos = leadership.remaining().minus(this.timeToStop).toNanos();
+			long usableNanos = leadership.remaining().minus(this.stopMargin).toNanos();
 			if (usableNanos <= 0) {
 				logger.warn("This instance is stepping down from role '" + this.role
 						+ "' because it cannot renew its lease");

@@ -107,9 +107,11 @@ public final class LeaderElection implements GroupExtension {
 	 * @return a future that completes when all beans have stopped and all roles are free
 	 */
 	CompletableFuture<Void> resign() {
-		CompletableFuture<?>[] ends = this.candidates.stream().map(Candidate::stop).toArray(CompletableFuture[]::new);
+		CompletableFuture<?>[] terminations = this.candidates.stream()
+			.map(Candidate::stop)
+			.toArray(CompletableFuture[]::new);
 		this.candidates = List.of();
-		return CompletableFuture.allOf(ends);
+		return CompletableFuture.allOf(terminations);
 	}
 
 }

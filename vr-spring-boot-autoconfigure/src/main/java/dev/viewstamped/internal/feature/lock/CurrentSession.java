@@ -33,24 +33,24 @@ final class CurrentSession {
 
 	private final Time time;
 
-	private final Supplier<UUID> identities;
+	private final Supplier<UUID> idGenerator;
 
 	/**
 	 * The latest session, which may still be opening, or {@code null} if there is none.
 	 */
 	private @Nullable CompletableFuture<LockSession> latest;
 
-	private volatile boolean refusing;
+	private volatile boolean rejecting;
 
 	private volatile boolean stopped;
 
 	CurrentSession(VrOperations operations, Duration lease, Supplier<String> process, Time time,
-			Supplier<UUID> identities) {
+			Supplier<UUID> idGenerator) {
 		this.operations = operations;
 		this.lease = lease;
 		this.process = process;
 		this.time = time;
-		this.identities = identities;
+		this.idGenerator = idGenerator;
 	}
 
 	/**
@@ -58,24 +58,24 @@ final class CurrentSession {
 	 * session.
 	 */
 	LockSession open(Deadline deadline) throws InterruptedException {
-		return deadline.await(begin());
+		return deadline.await(openAsync());
 	}
 
-	synchronized CompletableFuture<LockSession> begin() {
-		if (this.refusing) {
+	synchronized CompletableFuture<LockSession> openAsync() {
+		if (this.rejecting) {
 			throw new ReplicaUnavailableException("This application is shutting down and no longer acquires locks");
 		}
-		endIfOver();
+		discardIfEnded();
 		CompletableFuture<LockSession> session = this.latest;
 		if (session == null || session.isCompletedExceptionally()) {
-			session = LockSession.open(this.identities.get(), this.process.get(), this.lease, this.operations,
+			session = LockSession.open(this.idGenerator.get(), this.process.get(), this.lease, this.operations,
 					this.time);
 			this.latest = session;
 		}
 		return session;
 	}
 
-	private synchronized @Nullable LockSession present() {
+	private synchronized @Nullable LockSession current() {
 		CompletableFuture<LockSession> session = this.latest;
 		return (session != null && session.isDone() && !session.isCompletedExceptionally()) ? session.join() : null;
 	}
@@ -84,8 +84,8 @@ final class CurrentSession {
 	 * Discard a session that has ended locally, and end it in the group so that the group
 	 * need not wait for its lease to expire.
 	 */
-	private synchronized void endIfOver() {
-		LockSession session = present();
+	private synchronized void discardIfEnded() {
+		LockSession session = current();
 		if (session != null && !session.isOpen()) {
 			this.latest = null;
 			endInGroup(session).whenComplete((ended, failure) -> {
@@ -98,7 +98,7 @@ final class CurrentSession {
 	}
 
 	private CompletableFuture<?> endInGroup(LockSession ended) {
-		return this.operations.submit(ended.ending())
+		return this.operations.submit(ended.endCommand())
 			.thenCompose((more) -> more.value() ? endInGroup(ended) : CompletableFuture.completedFuture(null));
 	}
 
@@ -107,11 +107,11 @@ final class CurrentSession {
 	 * @param needed whether there are any lock requests
 	 */
 	synchronized void maintain(boolean needed) {
-		LockSession session = present();
-		if (session != null && !needed && session.isUnused()) {
+		LockSession session = current();
+		if (session != null && !needed && session.isIdle()) {
 			session.end();
 		}
-		endIfOver();
+		discardIfEnded();
 		if (session != null && session.isOpen()) {
 			session.renew();
 		}
@@ -128,12 +128,12 @@ final class CurrentSession {
 	/**
 	 * Reject all further lock requests.
 	 */
-	void refuseMore() {
-		this.refusing = true;
+	void rejectNewRequests() {
+		this.rejecting = true;
 	}
 
-	boolean isRefusing() {
-		return this.refusing;
+	boolean isRejecting() {
+		return this.rejecting;
 	}
 
 	/**
@@ -142,9 +142,9 @@ final class CurrentSession {
 	 * none
 	 */
 	synchronized @Nullable CompletableFuture<LockSession> stop() {
-		refuseMore();
+		rejectNewRequests();
 		this.stopped = true;
-		LockSession session = present();
+		LockSession session = current();
 		if (session != null) {
 			session.end();
 		}

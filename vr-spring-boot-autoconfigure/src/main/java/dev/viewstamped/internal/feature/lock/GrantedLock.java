@@ -14,9 +14,9 @@ import dev.viewstamped.HeldLock;
  */
 final class GrantedLock implements HeldLock {
 
-	private final LocalLockRequest claim;
+	private final LocalLockRequest request;
 
-	private final LocalLockRequests claims;
+	private final LocalLockRequests requests;
 
 	private final Executor lossCallbacks;
 
@@ -31,42 +31,42 @@ final class GrantedLock implements HeldLock {
 
 	private boolean lost;
 
-	GrantedLock(LocalLockRequest claim, LocalLockRequests claims, Executor lossCallbacks) {
-		this.claim = claim;
-		this.claims = claims;
+	GrantedLock(LocalLockRequest request, LocalLockRequests requests, Executor lossCallbacks) {
+		this.request = request;
+		this.requests = requests;
 		this.lossCallbacks = lossCallbacks;
 	}
 
 	@Override
 	public String name() {
-		return this.claim.lock();
+		return this.request.lock();
 	}
 
 	@Override
 	public long fencingToken() {
-		return this.claim.fencingToken();
+		return this.request.fencingToken();
 	}
 
 	@Override
 	public boolean isHeld() {
-		return !this.released.get() && this.claim.isHeld();
+		return !this.released.get() && this.request.isHeld();
 	}
 
 	@Override
 	public Duration remaining() {
-		return this.released.get() ? Duration.ZERO : Duration.ofNanos(this.claim.remainingNanos());
+		return this.released.get() ? Duration.ZERO : Duration.ofNanos(this.request.remainingNanos());
 	}
 
 	@Override
 	public boolean renew(Duration lease) {
 		LeasedLocks.checkLength("lease", lease);
-		return !this.released.get() && this.claims.renew(this.claim, lease);
+		return !this.released.get() && this.requests.renew(this.request, lease);
 	}
 
 	@Override
 	public void onLoss(Runnable action) {
 		synchronized (this.released) {
-			if (!this.lost && this.claim.isHeld()) {
+			if (!this.lost && this.request.isHeld()) {
 				this.actions = Stream.concat(this.actions.stream(), Stream.of(action)).toList();
 				return;
 			}
@@ -93,16 +93,16 @@ final class GrantedLock implements HeldLock {
 
 	@Override
 	public boolean release() {
-		return this.released.compareAndSet(false, true) && this.claims.release(this.claim);
+		return this.released.compareAndSet(false, true) && this.requests.release(this.request);
 	}
 
 	@Override
-	public boolean releaseAfter(Duration rest) {
-		if (rest.compareTo(Duration.ofMillis(1)) < 0) {
+	public boolean releaseAfter(Duration delay) {
+		if (delay.compareTo(Duration.ofMillis(1)) < 0) {
 			return release();
 		}
-		LeasedLocks.checkLength("rest", rest);
-		return this.released.compareAndSet(false, true) && this.claims.releaseAfter(this.claim, rest);
+		LeasedLocks.checkLength("rest", delay);
+		return this.released.compareAndSet(false, true) && this.requests.releaseAfter(this.request, delay);
 	}
 
 	@Override

@@ -21,35 +21,35 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
  */
 record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 
-	private static final int DRIFT_PART = 20;
+	private static final int DRIFT_DIVISOR = 20;
 
-	private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
+	private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
 	/**
 	 * Return the deadline for a lease that is requested now.
 	 */
-	static LeaseDeadline begin(Duration lease, Time time) {
+	static LeaseDeadline startingNow(Duration lease, Time time) {
 		long nanos = lease.toNanos();
-		return new LeaseDeadline(time.monotonicNanos(), time.wallClockNanos(), nanos - nanos / DRIFT_PART);
+		return new LeaseDeadline(time.monotonicNanos(), time.wallClockNanos(), nanos - nanos / DRIFT_DIVISOR);
 	}
 
 	/**
 	 * Return how long the replicas wait before they expire a lease. Any length is
 	 * accepted, because clients choose it and no replica may fail on it.
 	 */
-	static long watchedNanos(long leaseMillis) {
-		long nanos = Math.min(TimeUnit.MILLISECONDS.toNanos(leaseMillis), LONGEST_NANOS);
-		return nanos + nanos / DRIFT_PART;
+	static long expiryNanos(long leaseMillis) {
+		long nanos = Math.min(TimeUnit.MILLISECONDS.toNanos(leaseMillis), MAX_NANOS);
+		return nanos + nanos / DRIFT_DIVISOR;
 	}
 
 	/**
 	 * Return the lease length that makes the replicas expire the lease after the given
 	 * delay. No holder relies on such a lease.
-	 * @param rest the delay
+	 * @param delay the delay
 	 */
-	static long restMillis(Duration rest) {
-		long millis = rest.toMillis();
-		return Math.max(1, millis - millis / (DRIFT_PART + 1));
+	static long leaseMillisForDelay(Duration delay) {
+		long millis = delay.toMillis();
+		return Math.max(1, millis - millis / (DRIFT_DIVISOR + 1));
 	}
 
 	/**

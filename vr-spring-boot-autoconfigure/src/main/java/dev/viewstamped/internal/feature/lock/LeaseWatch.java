@@ -33,12 +33,12 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	private static final long INTERVAL_MILLIS = 100;
 
 	/** The maximum number of leases to list per query. */
-	private static final int MOST_LISTED = 1000;
+	private static final int PAGE_SIZE = 1000;
 
 	private static final LockRequestId FIRST = LockRequestId.ofSession(new UUID(0, 0));
 
 	/** How long to wait for an expiry command to take effect before resending it. */
-	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final VrOperations operations;
 
@@ -77,18 +77,18 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	}
 
 	@Override
-	public void changed(Change<LockRequestId, LockLease> change) {
+	public void onChange(Change<LockRequestId, LockLease> change) {
 		LockLease lease = change.after();
 		if (lease == null) {
 			this.leases.remove(change.key());
 		}
 		else {
-			saw(change.key(), lease);
+			track(change.key(), lease);
 		}
 	}
 
 	@Override
-	public void restored() {
+	public void onRestore() {
 		this.background.execute(() -> readFrom(FIRST));
 	}
 
@@ -97,32 +97,32 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	 * dropped when it expires locally.
 	 */
 	private void readFrom(LockRequestId first) {
-		ListLeases some = new ListLeases(first, MOST_LISTED);
-		this.operations.submitQuery(some, ReadOptions.stale()).whenComplete((found, failure) -> {
+		ListLeases page = new ListLeases(first, PAGE_SIZE);
+		this.operations.submitQuery(page, ReadOptions.stale()).whenComplete((found, failure) -> {
 			if (failure != null) {
 				logger.debug("The lock leases cannot be read yet", failure);
 				this.background.schedule(() -> readFrom(first), INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			else {
 				List<ListedLease> listed = found.value();
-				listed.forEach((lease) -> saw(lease.id(), lease.lease()));
-				if (listed.size() == MOST_LISTED) {
-					LockRequestId next = listed.get(MOST_LISTED - 1).id().next();
+				listed.forEach((lease) -> track(lease.id(), lease.lease()));
+				if (listed.size() == PAGE_SIZE) {
+					LockRequestId next = listed.get(PAGE_SIZE - 1).id().next();
 					this.background.execute(() -> readFrom(next));
 				}
 			}
 		});
 	}
 
-	private void saw(LockRequestId id, LockLease lease) {
+	private void track(LockRequestId id, LockLease lease) {
 		Watched now = Watched.since(this.time.monotonicNanos(), lease);
-		this.leases.merge(id, now, (before, after) -> before.isAsNewAs(lease) ? before : after);
+		this.leases.merge(id, now, (before, after) -> before.isAtLeastAsRecentAs(lease) ? before : after);
 		if (this.watching.compareAndSet(false, true)) {
-			watchLater();
+			scheduleWatch();
 		}
 	}
 
-	private void watchLater() {
+	private void scheduleWatch() {
 		this.background.schedule(this::watch, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
 	}
 
@@ -131,24 +131,24 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 			long now = this.time.monotonicNanos();
 			this.leases.forEach((id, watched) -> {
 				if (watched.endNanos() - now <= 0) {
-					this.leases.replace(id, watched, watched.until(now + PATIENCE_NANOS));
-					end(id, watched.renewed());
+					this.leases.replace(id, watched, watched.until(now + RESEND_NANOS));
+					expire(id, watched.renewed());
 				}
 			});
 		}
 		this.watching.set(false);
 		if (!this.leases.isEmpty() && this.watching.compareAndSet(false, true)) {
-			watchLater();
+			scheduleWatch();
 		}
 	}
 
-	private void end(LockRequestId id, long renewed) {
+	private void expire(LockRequestId id, long renewed) {
 		this.operations.submit(new EndLease(id, renewed)).whenComplete((more, failure) -> {
 			if (failure != null) {
 				logger.debug("Failed to end an expired lock lease; retrying", failure);
 			}
 			else if (more.value()) {
-				end(id, renewed);
+				expire(id, renewed);
 			}
 			else {
 				// Stop tracking the lease unless it was renewed in the meantime
@@ -167,7 +167,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	private record Watched(long renewed, boolean ending, long endNanos) {
 
 		static Watched since(long nanos, LockLease lease) {
-			long length = lease.ended() ? 0 : LeaseDeadline.watchedNanos(lease.millis());
+			long length = lease.ended() ? 0 : LeaseDeadline.expiryNanos(lease.millis());
 			return new Watched(lease.renewed(), lease.ended(), nanos + length);
 		}
 
@@ -179,7 +179,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 		 * Return whether this record is at least as recent as the given lease, which may
 		 * come from an outdated listing.
 		 */
-		boolean isAsNewAs(LockLease lease) {
+		boolean isAtLeastAsRecentAs(LockLease lease) {
 			return this.renewed > lease.renewed()
 					|| (this.renewed == lease.renewed() && (this.ending || !lease.ended()));
 		}

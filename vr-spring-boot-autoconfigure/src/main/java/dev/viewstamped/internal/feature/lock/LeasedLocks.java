@@ -35,17 +35,17 @@ public final class LeasedLocks implements ReplicatedLocks {
 	private static final long FOREVER = Long.MAX_VALUE / 2;
 
 	/** How long a process may take to report whether it is using a cached lock. */
-	private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** The polling interval once the wait time has elapsed. */
-	private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	/** How long a timed acquisition waits for the group beyond its timeout. */
 	private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private static final long RETRY_MILLIS = 50;
 
-	private final LocalLockRequests claims;
+	private final LocalLockRequests requests;
 
 	private final VrOperations operations;
 
@@ -53,12 +53,12 @@ public final class LeasedLocks implements ReplicatedLocks {
 
 	/**
 	 * Create the locks for a process. No work is done until the first lock is requested.
-	 * @param claims the lock requests of this process
+	 * @param requests the lock requests of this process
 	 * @param operations the client for the group
 	 * @param time the clocks
 	 */
-	public LeasedLocks(LocalLockRequests claims, VrOperations operations, Time time) {
-		this.claims = claims;
+	public LeasedLocks(LocalLockRequests requests, VrOperations operations, Time time) {
+		this.requests = requests;
 		this.operations = operations;
 		this.time = time;
 	}
@@ -66,7 +66,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 	@Override
 	public HeldLock lock(String name) throws InterruptedException {
 		while (true) {
-			HeldLock lock = take(name, FOREVER, null);
+			HeldLock lock = acquire(name, FOREVER, null);
 			if (lock != null) {
 				return lock;
 			}
@@ -75,13 +75,13 @@ public final class LeasedLocks implements ReplicatedLocks {
 
 	@Override
 	public @Nullable HeldLock tryLock(String name, Duration wait) throws InterruptedException {
-		return take(name, nanos(wait), null);
+		return acquire(name, nanos(wait), null);
 	}
 
 	@Override
 	public @Nullable HeldLock tryLock(String name, Duration wait, Duration lease) throws InterruptedException {
 		checkLength("lease", lease);
-		return take(name, nanos(wait), lease);
+		return acquire(name, nanos(wait), lease);
 	}
 
 	static void checkLength(String name, Duration lease) {
@@ -95,25 +95,26 @@ public final class LeasedLocks implements ReplicatedLocks {
 		return (wait.compareTo(Duration.ofNanos(FOREVER)) < 0) ? Math.max(0, wait.toNanos()) : FOREVER;
 	}
 
-	private @Nullable HeldLock take(String name, long waitNanos, @Nullable Duration own) throws InterruptedException {
+	private @Nullable HeldLock acquire(String name, long waitNanos, @Nullable Duration explicitLease)
+			throws InterruptedException {
 		if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
 			throw new IllegalArgumentException("'name' must have 1 to %s characters, but '%s' has %s"
 				.formatted(MAX_NAME_LENGTH, name, name.length()));
 		}
 		checkInterrupt(name);
-		GrantedLock kept = this.claims.takeKept(name, own == null);
-		if (kept != null) {
-			return kept;
+		GrantedLock cached = this.requests.takeCached(name, explicitLease == null);
+		if (cached != null) {
+			return cached;
 		}
-		long end = this.time.monotonicNanos() + waitNanos;
+		long endNanos = this.time.monotonicNanos() + waitNanos;
 		Deadline deadline = (waitNanos > 0 && waitNanos < FOREVER) ? Deadline.after(waitNanos + GRACE_NANOS, this.time)
 				: Deadline.none(this.time);
 		while (true) {
 			try {
-				LocalLockRequest claim = this.claims.open(name, own, deadline);
-				Outcome outcome = claim(claim, own, end, deadline);
+				LocalLockRequest request = this.requests.open(name, explicitLease, deadline);
+				Outcome outcome = request(request, explicitLease, endNanos, deadline);
 				if (outcome == Outcome.GRANTED) {
-					return this.claims.use(claim);
+					return this.requests.use(request);
 				}
 				if (outcome == Outcome.WAITING) {
 					return null;
@@ -121,10 +122,10 @@ public final class LeasedLocks implements ReplicatedLocks {
 			}
 			catch (VrException ex) {
 				checkInterrupt(name);
-				if (!mayPass(ex)) {
+				if (!isTransient(ex)) {
 					throw ex;
 				}
-				if (!this.claims.isRunning() || left(end) <= 0 || deadline.hasExpired()) {
+				if (!this.requests.isRunning() || remainingNanos(endNanos) <= 0 || deadline.hasExpired()) {
 					throw unavailable(name, ex);
 				}
 				logger.debug("The group did not respond to the request for lock '" + name + "'; retrying", ex);
@@ -144,8 +145,8 @@ public final class LeasedLocks implements ReplicatedLocks {
 		return unavailable;
 	}
 
-	private long left(long end) {
-		return end - this.time.monotonicNanos();
+	private long remainingNanos(long endNanos) {
+		return endNanos - this.time.monotonicNanos();
 	}
 
 	private static void checkInterrupt(String lock) throws InterruptedException {
@@ -154,7 +155,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 		}
 	}
 
-	private static boolean mayPass(VrException failure) {
+	private static boolean isTransient(VrException failure) {
 		return !(failure instanceof CommandFailedException)
 				&& !(failure instanceof CommandRejectedException rejection && !rejection.isRetryable());
 	}
@@ -164,36 +165,37 @@ public final class LeasedLocks implements ReplicatedLocks {
 	 * @return {@code GRANTED}, {@code WAITING} if another holder still has the lock, or
 	 * {@code NONE} if the request must be repeated
 	 */
-	private Outcome claim(LocalLockRequest claim, @Nullable Duration own, long end, Deadline deadline)
-			throws InterruptedException {
+	private Outcome request(LocalLockRequest request, @Nullable Duration explicitLease, long endNanos,
+			Deadline deadline) throws InterruptedException {
 		boolean granted = false;
 		try {
-			boolean keeps = own == null && this.claims.mayKeep();
-			CommandResult<LockResponse> claimed = deadline.execute(this.operations,
-					new ClaimLock(claim.id(), claim.lock(), Thread.currentThread().getName(), left(end) > 0, keeps,
-							(own != null) ? own.toMillis() : 0));
-			LockResponse answer = claimed.value();
-			if (answer.isWaiting()) {
-				answer = await(claim, answer, claimed.viewstamp().opNumber(), end, deadline);
+			boolean cacheable = explicitLease == null && this.requests.mayCache();
+			CommandResult<LockResponse> result = deadline.execute(this.operations,
+					new ClaimLock(request.id(), request.lock(), Thread.currentThread().getName(),
+							remainingNanos(endNanos) > 0, cacheable,
+							(explicitLease != null) ? explicitLease.toMillis() : 0));
+			LockResponse response = result.value();
+			if (response.isWaiting()) {
+				response = await(request, response, result.viewstamp().opNumber(), endNanos, deadline);
 				// An explicit lease starts now, not when it was requested
-				granted = answer.isGranted() && this.claims.granted(claim, answer, false)
-						&& (own == null || this.claims.renew(claim, own, deadline));
+				granted = response.isGranted() && this.requests.granted(request, response, false)
+						&& (explicitLease == null || this.requests.renew(request, explicitLease, deadline));
 			}
-			else if (answer.isGranted()) {
-				granted = this.claims.granted(claim, answer, keeps);
+			else if (response.isGranted()) {
+				granted = this.requests.granted(request, response, cacheable);
 			}
 			else {
-				this.claims.forget(claim, answer);
+				this.requests.forget(request, response);
 			}
 			if (!granted) {
-				awaitRelease(claim, deadline);
+				awaitRelease(request, deadline);
 			}
 			return granted ? Outcome.GRANTED
-					: (answer.isWaiting() || answer.outcome() == Outcome.REFUSED) ? Outcome.WAITING : Outcome.NONE;
+					: (response.isWaiting() || response.outcome() == Outcome.REFUSED) ? Outcome.WAITING : Outcome.NONE;
 		}
 		finally {
 			if (!granted) {
-				this.claims.giveUpLater(claim);
+				this.requests.abandonLater(request);
 			}
 		}
 	}
@@ -202,50 +204,55 @@ public final class LeasedLocks implements ReplicatedLocks {
 	 * Withdraw a request and wait for confirmation. Otherwise it could still be granted
 	 * and block this thread's next request.
 	 */
-	private void awaitRelease(LocalLockRequest claim, Deadline deadline) throws InterruptedException {
+	private void awaitRelease(LocalLockRequest request, Deadline deadline) throws InterruptedException {
 		try {
-			this.claims.giveUp(claim).get(Math.min(ANSWER_NANOS, deadline.remainingNanos()), TimeUnit.NANOSECONDS);
+			this.requests.abandon(request)
+				.get(Math.min(RESPONSE_NANOS, deadline.remainingNanos()), TimeUnit.NANOSECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			logger.debug(
-					"The group has not yet confirmed the cancellation of the request for lock '" + claim.lock() + "'",
+					"The group has not yet confirmed the cancellation of the request for lock '" + request.lock() + "'",
 					ex);
 		}
 	}
 
-	private LockResponse await(LocalLockRequest claim, LockResponse first, long opNumber, long end, Deadline deadline)
-			throws InterruptedException {
+	private LockResponse await(LocalLockRequest request, LockResponse first, long opNumber, long endNanos,
+			Deadline deadline) throws InterruptedException {
 		LockResponse latest = first;
-		long sureNanos = this.time.monotonicNanos();
-		while (latest.isWaiting() && claim.session().isOpen() && this.claims.isRunning()) {
-			long left = left(end);
-			if (deadline.hasExpired() || (left <= 0 && (latest.outcome() == Outcome.WAITING || left < -ANSWER_NANOS))) {
+		long confirmedNanos = this.time.monotonicNanos();
+		while (latest.isWaiting() && request.session().isOpen() && this.requests.isRunning()) {
+			long remainingNanos = remainingNanos(endNanos);
+			if (deadline.hasExpired() || (remainingNanos <= 0
+					&& (latest.outcome() == Outcome.WAITING || remainingNanos < -RESPONSE_NANOS))) {
 				return latest;
 			}
-			long waitNanos = (left > 0) ? Math.min(left, ANSWER_NANOS) : SHORT_NANOS;
-			boolean listens = this.claims.news().isListening();
-			LockResponse heard = listens ? claim.awaitChange(waitNanos) : null;
-			if (heard != null) {
-				latest = heard.isWaiting() ? latest : heard;
+			long waitNanos = (remainingNanos > 0) ? Math.min(remainingNanos, RESPONSE_NANOS) : POLL_NANOS;
+			boolean listening = this.requests.watcher().isListening();
+			LockResponse notified = listening ? request.awaitChange(waitNanos) : null;
+			if (notified != null) {
+				latest = notified.isWaiting() ? latest : notified;
 				continue;
 			}
 			// The queried replica may be cut off from the group, so read linearizably
 			// from time to time
-			boolean sure = left(sureNanos + ANSWER_NANOS) <= 0;
-			long waitMillis = listens ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNanos));
+			boolean linearizable = remainingNanos(confirmedNanos + RESPONSE_NANOS) <= 0;
+			long waitMillis = listening ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNanos));
 			try {
-				QueryResult<LockResponse> found = deadline.query(this.operations, new FindClaim(claim.id(), waitMillis),
-						sure ? ReadOptions.linearizable() : ReadOptions.stale());
-				boolean old = found.opNumber() < opNumber;
-				latest = old ? latest : found.value();
-				sureNanos = sure ? this.time.monotonicNanos() : old ? sureNanos - ANSWER_NANOS : sureNanos;
+				QueryResult<LockResponse> found = deadline.query(this.operations,
+						new FindClaim(request.id(), waitMillis),
+						linearizable ? ReadOptions.linearizable() : ReadOptions.stale());
+				boolean stale = found.opNumber() < opNumber;
+				latest = stale ? latest : found.value();
+				confirmedNanos = linearizable ? this.time.monotonicNanos()
+						: stale ? confirmedNanos - RESPONSE_NANOS : confirmedNanos;
 			}
 			catch (VrException ex) {
-				checkInterrupt(claim.lock());
-				if (!mayPass(ex)) {
+				checkInterrupt(request.lock());
+				if (!isTransient(ex)) {
 					throw ex;
 				}
-				logger.debug("Failed to check whether lock '" + claim.lock() + "' is free; the request remains queued",
+				logger.debug(
+						"Failed to check whether lock '" + request.lock() + "' is free; the request remains queued",
 						ex);
 				TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			}

@@ -28,7 +28,7 @@ final class LocalLockRequest {
 
 	private final Time time;
 
-	private final Semaphore news = new Semaphore(0);
+	private final Semaphore changeSignal = new Semaphore(0);
 
 	/** The latest notification from the change feed that has not been consumed yet. */
 	private final AtomicReference<@Nullable Change<LockRequestId, LockRequest>> latest = new AtomicReference<>();
@@ -44,10 +44,10 @@ final class LocalLockRequest {
 	 * The deadline of an explicit lease, or {@code null} if the lock lasts as long as the
 	 * session.
 	 */
-	private volatile @Nullable LeaseDeadline term;
+	private volatile @Nullable LeaseDeadline leaseDeadline;
 
 	/** Whether the process may cache the lock until another process requests it. */
-	private volatile boolean keepable;
+	private volatile boolean cacheable;
 
 	/** The sequence number of the latest renewal of the explicit lease. */
 	private long renewals;
@@ -55,19 +55,19 @@ final class LocalLockRequest {
 	/** Whether the lock is cached and not in use. */
 	private final AtomicBoolean free = new AtomicBoolean();
 
-	private volatile boolean wanted;
+	private volatile boolean contended;
 
 	private volatile boolean lost;
 
-	private volatile boolean givenUp;
+	private volatile boolean abandoned;
 
-	private volatile boolean telling;
+	private volatile boolean releaseInFlight;
 
 	/**
 	 * When a delayed release is due, by the monotonic clock, or {@code null} if there is
 	 * none.
 	 */
-	private volatile @Nullable Long freeNanos;
+	private volatile @Nullable Long releaseAtNanos;
 
 	private volatile @Nullable GrantedLock user;
 
@@ -79,14 +79,14 @@ final class LocalLockRequest {
 
 	/**
 	 * Create a new lock request.
-	 * @param own the length of an explicit lease, or {@code null} if the lock lasts as
-	 * long as the session
+	 * @param explicitLease the length of an explicit lease, or {@code null} if the lock
+	 * lasts as long as the session
 	 */
-	LocalLockRequest(LockSession session, String lock, @Nullable Duration own, Time time) {
+	LocalLockRequest(LockSession session, String lock, @Nullable Duration explicitLease, Time time) {
 		this.session = session;
-		this.id = session.nextClaim();
+		this.id = session.nextRequestId();
 		this.lock = lock;
-		this.term = (own != null) ? LeaseDeadline.begin(own, time) : null;
+		this.leaseDeadline = (explicitLease != null) ? LeaseDeadline.startingNow(explicitLease, time) : null;
 		this.time = time;
 		this.usedNanos = time.monotonicNanos();
 	}
@@ -120,14 +120,14 @@ final class LocalLockRequest {
 		this.latest.set(change);
 		this.changed = change.opNumber();
 		wake();
-		return !this.givenUp && isChangedSinceGrant();
+		return !this.abandoned && isChangedSinceGrant();
 	}
 
 	/**
 	 * Discard the latest notification, which may be outdated because the replica's state
 	 * was restored.
 	 */
-	void restored() {
+	void onRestored() {
 		this.latest.set(null);
 		wake();
 	}
@@ -136,7 +136,7 @@ final class LocalLockRequest {
 	 * Wake the thread that is waiting for the lock, so that it rechecks the request.
 	 */
 	void wake() {
-		this.news.release();
+		this.changeSignal.release();
 	}
 
 	/**
@@ -145,10 +145,10 @@ final class LocalLockRequest {
 	 * group
 	 */
 	@Nullable LockResponse awaitChange(long nanos) throws InterruptedException {
-		if (this.news.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
-			this.news.drainPermits();
+		if (this.changeSignal.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+			this.changeSignal.drainPermits();
 		}
-		return heard();
+		return pollChange();
 	}
 
 	/**
@@ -156,7 +156,7 @@ final class LocalLockRequest {
 	 * @return the new state of the request, or {@code null} if there has been no
 	 * notification since the last call
 	 */
-	@Nullable LockResponse heard() {
+	@Nullable LockResponse pollChange() {
 		Change<LockRequestId, LockRequest> change = this.latest.getAndSet(null);
 		return (change != null) ? LockResponse.of(change.after()) : null;
 	}
@@ -164,11 +164,11 @@ final class LocalLockRequest {
 	/**
 	 * Record that the lock was granted.
 	 * @param grant the response that granted the lock
-	 * @param keep whether the process may cache the lock until another process requests
-	 * it
+	 * @param mayCache whether the process may cache the lock until another process
+	 * requests it
 	 */
-	void granted(LockResponse grant, boolean keep) {
-		this.keepable = keep;
+	void granted(LockResponse grant, boolean mayCache) {
+		this.cacheable = mayCache;
 		this.grantOpNumber = grant.grantOpNumber();
 		this.fencingToken = grant.fencingNumber();
 	}
@@ -181,8 +181,8 @@ final class LocalLockRequest {
 		return granted != 0 && this.changed > granted;
 	}
 
-	boolean hasOwnLease() {
-		return this.term != null;
+	boolean hasExplicitLease() {
+		return this.leaseDeadline != null;
 	}
 
 	synchronized long nextRenewal() {
@@ -193,9 +193,9 @@ final class LocalLockRequest {
 	 * Record that the group renewed the explicit lease. The group rejects earlier
 	 * renewals from then on.
 	 */
-	synchronized void renewed(long number, LeaseDeadline own) {
+	synchronized void onRenewed(long number, LeaseDeadline explicitLease) {
 		if (number == this.renewals) {
-			this.term = own;
+			this.leaseDeadline = explicitLease;
 		}
 	}
 
@@ -205,7 +205,7 @@ final class LocalLockRequest {
 	 */
 	synchronized void shorten(LeaseDeadline other) {
 		if (other.remainingNanos(this.time) < remainingNanos()) {
-			this.term = other;
+			this.leaseDeadline = other;
 		}
 	}
 
@@ -213,7 +213,7 @@ final class LocalLockRequest {
 	 * Return whether the lock was granted with an explicit lease.
 	 */
 	boolean outlastsSession() {
-		return this.term != null && this.fencingToken != 0;
+		return this.leaseDeadline != null && this.fencingToken != 0;
 	}
 
 	/**
@@ -222,8 +222,9 @@ final class LocalLockRequest {
 	 * @return the time in nanoseconds, or 0 if the lock is not held
 	 */
 	long remainingNanos() {
-		LeaseDeadline own = this.term;
-		return this.lost ? 0 : (own != null) ? own.remainingNanos(this.time) : this.session.remainingNanos();
+		LeaseDeadline explicitLease = this.leaseDeadline;
+		return this.lost ? 0
+				: (explicitLease != null) ? explicitLease.remainingNanos(this.time) : this.session.remainingNanos();
 	}
 
 	boolean isHeld() {
@@ -233,16 +234,16 @@ final class LocalLockRequest {
 	/**
 	 * Record that another request is waiting for the lock.
 	 */
-	void wanted() {
-		this.wanted = true;
+	void contended() {
+		this.contended = true;
 	}
 
-	boolean isKeepable() {
-		return this.keepable && !this.wanted && isHeld();
+	boolean isCacheable() {
+		return this.cacheable && !this.contended && isHeld();
 	}
 
-	boolean isWanted() {
-		return this.wanted;
+	boolean isContended() {
+		return this.contended;
 	}
 
 	GrantedLock use(GrantedLock next) {
@@ -256,7 +257,7 @@ final class LocalLockRequest {
 	/**
 	 * Record that the lock is no longer in use.
 	 */
-	void unused() {
+	void markUnused() {
 		this.user = null;
 	}
 
@@ -271,7 +272,7 @@ final class LocalLockRequest {
 	 * Take the cached lock if it is available.
 	 * @return whether the lock was taken
 	 */
-	boolean takeFree() {
+	boolean tryTake() {
 		return this.free.get() && this.free.compareAndSet(true, false);
 	}
 
@@ -291,28 +292,27 @@ final class LocalLockRequest {
 	/**
 	 * Mark this request as abandoned, just before the release is sent to the group.
 	 */
-	void giveUp() {
-		this.telling = true;
-		this.givenUp = true;
-		unused();
+	void abandon() {
+		this.releaseInFlight = true;
+		this.abandoned = true;
+		markUnused();
 	}
 
 	/**
 	 * Schedule the release for after the given delay.
 	 */
-	void freeAfter(Duration rest) {
-		this.freeNanos = this.time.monotonicNanos() + rest.toNanos();
+	void scheduleRelease(Duration delay) {
+		this.releaseAtNanos = this.time.monotonicNanos() + delay.toNanos();
 	}
 
 	/**
 	 * Return the command that releases this request in the group.
 	 */
 	Command<Boolean> releaseCommand() {
-		Long end = this.freeNanos;
-		long restNanos = (end != null) ? end - this.time.monotonicNanos() : 0;
-		return (restNanos > 0)
-				? new RenewLock(this.id, nextRenewal(), LeaseDeadline.restMillis(Duration.ofNanos(restNanos)), true)
-				: new ReleaseLock(this.id);
+		Long end = this.releaseAtNanos;
+		long delayNanos = (end != null) ? end - this.time.monotonicNanos() : 0;
+		return (delayNanos > 0) ? new RenewLock(this.id, nextRenewal(),
+				LeaseDeadline.leaseMillisForDelay(Duration.ofNanos(delayNanos)), true) : new ReleaseLock(this.id);
 	}
 
 	/**
@@ -320,22 +320,23 @@ final class LocalLockRequest {
 	 * session would not perform.
 	 */
 	boolean isBusy() {
-		return (this.user != null && isHeld()) || (this.givenUp && (hasOwnLease() || this.freeNanos != null));
+		return (this.user != null && isHeld())
+				|| (this.abandoned && (hasExplicitLease() || this.releaseAtNanos != null));
 	}
 
-	boolean isGivenUp() {
-		return this.givenUp;
+	boolean isAbandoned() {
+		return this.abandoned;
 	}
 
 	/**
 	 * Record that the release may not have reached the group, so that it is retried.
 	 */
-	void notReleased() {
-		this.telling = false;
+	void onReleaseFailed() {
+		this.releaseInFlight = false;
 	}
 
-	boolean isToBeReleased() {
-		return this.givenUp && !this.telling;
+	boolean needsRelease() {
+		return this.abandoned && !this.releaseInFlight;
 	}
 
 	/**
@@ -344,24 +345,24 @@ final class LocalLockRequest {
 	void lost() {
 		this.lost = true;
 		wake();
-		tellLoss();
+		notifyLoss();
 	}
 
 	/**
 	 * Return whether this request has been lost or abandoned.
 	 */
-	boolean isOver() {
-		return this.lost || this.givenUp;
+	boolean isFinished() {
+		return this.lost || this.abandoned;
 	}
 
 	/**
 	 * Return whether the explicit lease expired while the lock was in use.
 	 */
-	boolean hasRunOut() {
-		return this.term != null && this.user != null && !isHeld();
+	boolean hasExpiredInUse() {
+		return this.leaseDeadline != null && this.user != null && !isHeld();
 	}
 
-	void tellLoss() {
+	void notifyLoss() {
 		GrantedLock holder = this.user;
 		if (holder != null) {
 			holder.lost();

@@ -44,7 +44,7 @@ public final class LocalLockRequests {
 	private static final long RELEASE_MILLIS = 1000;
 
 	/** The interval at which shutdown checks whether locks are still in use. */
-	private static final long LOOK_MILLIS = 10;
+	private static final long POLL_MILLIS = 10;
 
 	private final VrOperations operations;
 
@@ -58,13 +58,13 @@ public final class LocalLockRequests {
 
 	private final Executor lossCallbacks;
 
-	private final Map<LockRequestId, LocalLockRequest> claims = new ConcurrentHashMap<>();
+	private final Map<LockRequestId, LocalLockRequest> requests = new ConcurrentHashMap<>();
 
-	private final LockCache kept = new LockCache();
+	private final LockCache cache = new LockCache();
 
-	private final LockWatcher news;
+	private final LockWatcher watcher;
 
-	private boolean maintained;
+	private boolean maintenanceScheduled;
 
 	private long rounds;
 
@@ -75,20 +75,20 @@ public final class LocalLockRequests {
 	 * of
 	 * @param process names the process, for operators
 	 * @param time the clocks
-	 * @param identities gives identities that nobody else has
+	 * @param idGenerator gives identities that nobody else has
 	 * @param background a single thread, for what must not wait
 	 * @param lossCallbacks runs the application's callbacks for lost locks, which may
 	 * block
 	 */
 	public LocalLockRequests(VrOperations operations, Duration lease, Supplier<String> process, Time time,
-			Supplier<UUID> identities, ScheduledExecutorService background, Executor lossCallbacks) {
+			Supplier<UUID> idGenerator, ScheduledExecutorService background, Executor lossCallbacks) {
 		this.operations = operations;
 		this.lease = lease;
 		this.time = time;
-		this.session = new CurrentSession(operations, lease, process, time, identities);
+		this.session = new CurrentSession(operations, lease, process, time, idGenerator);
 		this.background = background;
 		this.lossCallbacks = lossCallbacks;
-		this.news = new LockWatcher(operations, background, this.claims, this::wanted, this::lose);
+		this.watcher = new LockWatcher(operations, background, this.requests, this::onContended, this::lose);
 	}
 
 	/**
@@ -98,11 +98,11 @@ public final class LocalLockRequests {
 	 * @param table the local lock table
 	 */
 	public void listen(ChangeFeed changes, LockTable table) {
-		this.news.listen(changes, table);
+		this.watcher.listen(changes, table);
 	}
 
-	LockWatcher news() {
-		return this.news;
+	LockWatcher watcher() {
+		return this.watcher;
 	}
 
 	/**
@@ -110,109 +110,111 @@ public final class LocalLockRequests {
 	 * @param usable whether the caller can use a cached lock; if not, the cached lock is
 	 * released
 	 */
-	@Nullable GrantedLock takeKept(String lock, boolean usable) {
-		LocalLockRequest claim = this.kept.take(lock);
-		if (claim != null) {
-			if (usable && claim.isHeld() && isRunning()) {
-				return use(claim);
+	@Nullable GrantedLock takeCached(String lock, boolean usable) {
+		LocalLockRequest request = this.cache.take(lock);
+		if (request != null) {
+			if (usable && request.isHeld() && isRunning()) {
+				return use(request);
 			}
-			giveUp(claim);
+			abandon(request);
 		}
 		return null;
 	}
 
-	GrantedLock use(LocalLockRequest claim) {
-		return claim.use(new GrantedLock(claim, this, this.lossCallbacks));
+	GrantedLock use(LocalLockRequest request) {
+		return request.use(new GrantedLock(request, this, this.lossCallbacks));
 	}
 
-	boolean mayKeep() {
-		return this.news.isHeard();
+	boolean mayCache() {
+		return this.watcher.canDetectContention();
 	}
 
 	/**
 	 * Create a lock request, opening a session first if there is none.
 	 */
-	LocalLockRequest open(String lock, @Nullable Duration own, Deadline deadline) throws InterruptedException {
+	LocalLockRequest open(String lock, @Nullable Duration explicitLease, Deadline deadline)
+			throws InterruptedException {
 		while (true) {
 			LockSession open = this.session.open(deadline);
 			synchronized (this) {
 				if (open.isOpen()) {
-					return register(new LocalLockRequest(open, lock, own, this.time));
+					return register(new LocalLockRequest(open, lock, explicitLease, this.time));
 				}
 			}
 		}
 	}
 
-	private synchronized LocalLockRequest register(LocalLockRequest claim) {
-		this.claims.put(claim.id(), claim);
-		this.news.askFor(claim.session());
-		if (!this.maintained) {
-			this.maintained = true;
-			maintainLater();
+	private synchronized LocalLockRequest register(LocalLockRequest request) {
+		this.requests.put(request.id(), request);
+		this.watcher.watch(request.session());
+		if (!this.maintenanceScheduled) {
+			this.maintenanceScheduled = true;
+			scheduleMaintenance();
 		}
-		return claim;
+		return request;
 	}
 
 	/**
 	 * Record that a request was granted.
-	 * @param keep whether the process may cache the lock until another process requests
+	 * @param retain whether the process may cache the lock until another process requests
 	 * it
 	 * @return whether the lock is still held
 	 */
-	boolean granted(LocalLockRequest claim, LockResponse answer, boolean keep) {
-		claim.granted(answer, keep);
-		if (claim.isChangedSinceGrant()) {
-			this.background.execute(() -> this.news.look(claim));
+	boolean granted(LocalLockRequest request, LockResponse response, boolean retain) {
+		request.granted(response, retain);
+		if (request.isChangedSinceGrant()) {
+			this.background.execute(() -> this.watcher.check(request));
 		}
-		return claim.isHeld() || claim.hasOwnLease();
+		return request.isHeld() || request.hasExplicitLease();
 	}
 
 	/**
 	 * Drop a request that the group has no record of.
 	 */
-	void forget(LocalLockRequest claim, LockResponse answer) {
-		if (answer.outcome() == Outcome.NO_SESSION) {
-			claim.session().end();
+	void forget(LocalLockRequest request, LockResponse response) {
+		if (response.outcome() == Outcome.NO_SESSION) {
+			request.session().end();
 		}
-		this.claims.remove(claim.id());
+		this.requests.remove(request.id());
 	}
 
-	private void wanted(LocalLockRequest claim) {
-		claim.wanted();
-		if (claim.takeFree()) {
-			giveUp(claim);
+	private void onContended(LocalLockRequest request) {
+		request.contended();
+		if (request.tryTake()) {
+			abandon(request);
 		}
-		else if (!claim.isGivenUp()) {
-			this.operations.submit(new UseLock(claim.id())).whenComplete((used, failure) -> {
+		else if (!request.isAbandoned()) {
+			this.operations.submit(new UseLock(request.id())).whenComplete((used, failure) -> {
 				if (failure != null) {
-					logger.debug("Failed to notify the group that lock '" + claim.lock() + "' is in use", failure);
+					logger.debug("Failed to notify the group that lock '" + request.lock() + "' is in use", failure);
 				}
-				else if (!used.value() && !claim.isGivenUp()) {
-					lose(claim);
+				else if (!used.value() && !request.isAbandoned()) {
+					lose(request);
 				}
 			});
 		}
 	}
 
-	private void lose(LocalLockRequest claim) {
-		this.claims.remove(claim.id());
-		claim.lost();
+	private void lose(LocalLockRequest request) {
+		this.requests.remove(request.id());
+		request.lost();
 	}
 
 	/**
 	 * Abandon a request on the background thread, regardless of the calling thread's
 	 * state.
 	 */
-	void giveUpLater(LocalLockRequest claim) {
-		this.background.execute(() -> giveUp(claim));
+	void abandonLater(LocalLockRequest request) {
+		this.background.execute(() -> abandon(request));
 	}
 
 	/**
 	 * Abandon a request, unless the group has no record of it.
 	 * @return a future that completes when the group responds or the call fails
 	 */
-	CompletableFuture<?> giveUp(LocalLockRequest claim) {
-		return this.claims.containsKey(claim.id()) ? tellRelease(claim, true) : CompletableFuture.completedFuture(null);
+	CompletableFuture<?> abandon(LocalLockRequest request) {
+		return this.requests.containsKey(request.id()) ? sendRelease(request, true)
+				: CompletableFuture.completedFuture(null);
 	}
 
 	/**
@@ -221,34 +223,34 @@ public final class LocalLockRequests {
 	 * @return whether the process held the lock, according to the group or, without a
 	 * response, to the local state
 	 */
-	private CompletableFuture<Boolean> tellRelease(LocalLockRequest claim, boolean held) {
-		claim.giveUp();
-		return this.operations.submit(claim.releaseCommand()).handle((released, failure) -> {
-			told(claim, failure);
+	private CompletableFuture<Boolean> sendRelease(LocalLockRequest request, boolean held) {
+		request.abandon();
+		return this.operations.submit(request.releaseCommand()).handle((released, failure) -> {
+			onReleaseCompleted(request, failure);
 			return (released != null) ? released.value() : held;
 		});
 	}
 
 	/** Release unused locks in batches. */
-	private void giveUp(List<LocalLockRequest> unused) {
-		for (int first = 0; first < unused.size(); first += LockCache.BATCH) {
-			List<LocalLockRequest> some = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH));
-			some.forEach(LocalLockRequest::giveUp);
+	private void abandon(List<LocalLockRequest> unused) {
+		for (int first = 0; first < unused.size(); first += LockCache.BATCH_SIZE) {
+			List<LocalLockRequest> batch = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH_SIZE));
+			batch.forEach(LocalLockRequest::abandon);
 			// A call that throws, for example inside a handler, is retried like any other
 			// failure
-			CompletableFuture.completedFuture(new ReleaseLocks(some.stream().map(LocalLockRequest::id).toList()))
+			CompletableFuture.completedFuture(new ReleaseLocks(batch.stream().map(LocalLockRequest::id).toList()))
 				.thenCompose(this.operations::submit)
-				.whenComplete((released, failure) -> some.forEach((claim) -> told(claim, failure)));
+				.whenComplete((released, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
 		}
 	}
 
-	private void told(LocalLockRequest claim, @Nullable Throwable failure) {
+	private void onReleaseCompleted(LocalLockRequest request, @Nullable Throwable failure) {
 		if (failure == null || this.session.isStopped()) {
-			this.claims.remove(claim.id());
+			this.requests.remove(request.id());
 		}
 		else {
-			logger.debug("The group has not yet confirmed the release of lock '" + claim.lock() + "'", failure);
-			claim.notReleased();
+			logger.debug("The group has not yet confirmed the release of lock '" + request.lock() + "'", failure);
+			request.onReleaseFailed();
 		}
 	}
 
@@ -256,40 +258,40 @@ public final class LocalLockRequests {
 	 * Release a lock on behalf of its user.
 	 * @return {@code true} if no other holder can have had the lock
 	 */
-	boolean release(LocalLockRequest claim) {
-		if (claim.isKeepable() && mayKeep() && (this.kept.contains(claim) || keep(claim))) {
-			claim.unused();
-			claim.free();
-			if ((claim.isWanted() || claim.isOver()) && claim.takeFree()) {
-				giveUp(claim);
+	boolean release(LocalLockRequest request) {
+		if (request.isCacheable() && mayCache() && (this.cache.contains(request) || retain(request))) {
+			request.markUnused();
+			request.free();
+			if ((request.isContended() || request.isFinished()) && request.tryTake()) {
+				abandon(request);
 			}
 			return true;
 		}
-		boolean held = claim.isHeld();
-		if (!held && !claim.hasOwnLease()) {
-			claim.unused();
+		boolean held = request.isHeld();
+		if (!held && !request.hasExplicitLease()) {
+			request.markUnused();
 			return false;
 		}
 		// Time out a copy: completing the stage itself would skip its handler, which
 		// retries or drops the request
-		return tellRelease(claim, held).copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
+		return sendRelease(request, held).copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
-	private boolean keep(LocalLockRequest claim) {
-		giveUp(this.kept.evict());
-		return this.kept.add(claim);
+	private boolean retain(LocalLockRequest request) {
+		abandon(this.cache.evict());
+		return this.cache.add(request);
 	}
 
-	boolean releaseAfter(LocalLockRequest claim, Duration rest) {
-		claim.freeAfter(rest);
-		claim.giveUp();
+	boolean releaseAfter(LocalLockRequest request, Duration delay) {
+		request.scheduleRelease(delay);
+		request.abandon();
 		try {
-			boolean held = this.operations.execute(claim.releaseCommand());
-			told(claim, null);
+			boolean held = this.operations.execute(request.releaseCommand());
+			onReleaseCompleted(request, null);
 			return held;
 		}
 		catch (VrException ex) {
-			told(claim, ex);
+			onReleaseCompleted(request, ex);
 			throw ex;
 		}
 	}
@@ -298,54 +300,55 @@ public final class LocalLockRequests {
 	 * Renew a request's explicit lease, if it has one.
 	 * @return whether the lock is held
 	 */
-	boolean renew(LocalLockRequest claim, Duration own) {
-		return renew(claim, own, this.operations::execute);
+	boolean renew(LocalLockRequest request, Duration explicitLease) {
+		return renew(request, explicitLease, this.operations::execute);
 	}
 
 	/**
 	 * Start the explicit lease of a request that was granted after waiting.
 	 * @return whether the lock is held
 	 */
-	boolean renew(LocalLockRequest claim, Duration own, Deadline deadline) throws InterruptedException {
-		return renew(claim, own, (command) -> deadline.execute(this.operations, command).value());
+	boolean renew(LocalLockRequest request, Duration explicitLease, Deadline deadline) throws InterruptedException {
+		return renew(request, explicitLease, (command) -> deadline.execute(this.operations, command).value());
 	}
 
-	private <E extends Exception> boolean renew(LocalLockRequest claim, Duration own, Renewal<E> renewal) throws E {
-		if (!claim.hasOwnLease()) {
-			return claim.isHeld();
+	private <E extends Exception> boolean renew(LocalLockRequest request, Duration explicitLease, Renewal<E> renewal)
+			throws E {
+		if (!request.hasExplicitLease()) {
+			return request.isHeld();
 		}
-		LeaseDeadline next = LeaseDeadline.begin(own, this.time);
-		long number = claim.nextRenewal();
-		claim.shorten(next);
-		if (!renewal.execute(new RenewLock(claim.id(), number, own.toMillis(), false))) {
-			lose(claim);
+		LeaseDeadline next = LeaseDeadline.startingNow(explicitLease, this.time);
+		long number = request.nextRenewal();
+		request.shorten(next);
+		if (!renewal.execute(new RenewLock(request.id(), number, explicitLease.toMillis(), false))) {
+			lose(request);
 			return false;
 		}
-		claim.renewed(number, next);
-		register(claim);
+		request.onRenewed(number, next);
+		register(request);
 		return true;
 	}
 
-	private void maintainLater() {
+	private void scheduleMaintenance() {
 		this.background.schedule(this::maintainAll, this.lease.toNanos() / ROUNDS, TimeUnit.NANOSECONDS);
 	}
 
 	private void maintainAll() {
 		try {
-			this.claims.values().forEach(this::maintain);
-			giveUp(this.kept.expire(this.lease.toNanos()));
+			this.requests.values().forEach(this::maintain);
+			abandon(this.cache.expire(this.lease.toNanos()));
 			maintainSession();
 			if (++this.rounds % ROUNDS_PER_RECHECK == 0) {
-				this.news.recheck();
+				this.watcher.recheck();
 			}
 		}
 		catch (RuntimeException ex) {
 			logger.error("Maintenance of lock requests failed; it will run again at the next interval", ex);
 		}
 		synchronized (this) {
-			this.maintained = this.session.exists() || !this.claims.isEmpty();
-			if (this.maintained) {
-				maintainLater();
+			this.maintenanceScheduled = this.session.exists() || !this.requests.isEmpty();
+			if (this.maintenanceScheduled) {
+				scheduleMaintenance();
 			}
 		}
 	}
@@ -355,57 +358,56 @@ public final class LocalLockRequests {
 	 * ending.
 	 */
 	private synchronized void maintainSession() {
-		this.session.maintain(!this.claims.isEmpty());
+		this.session.maintain(!this.requests.isEmpty());
 	}
 
-	private void maintain(LocalLockRequest claim) {
-		if (claim.isToBeReleased()) {
-			giveUp(claim);
+	private void maintain(LocalLockRequest request) {
+		if (request.needsRelease()) {
+			abandon(request);
 		}
-		else if (!claim.hasOwnLease() && !claim.session().isOpen()) {
+		else if (!request.hasExplicitLease() && !request.session().isOpen()) {
 			// A request with an explicit lease may have been granted even though no
 			// response arrived. It would outlive the session, so it is retained until the
 			// group confirms its release.
-			lose(claim);
+			lose(request);
 		}
-		else if (claim.hasRunOut()) {
+		else if (request.hasExpiredInUse()) {
 			// The user may still renew or release it
-			this.claims.remove(claim.id());
-			claim.tellLoss();
+			this.requests.remove(request.id());
+			request.notifyLoss();
 		}
 	}
 
 	/**
 	 * Reject new lock requests, wait for the locks in use to be released, and then
 	 * release all locks except those with an explicit lease.
-	 * @param patience the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 */
-	public void stop(Duration patience) {
-		this.session.refuseMore();
-		this.claims.values().forEach(LocalLockRequest::wake);
-		awaitUsers(patience);
+	public void stop(Duration timeout) {
+		this.session.rejectNewRequests();
+		this.requests.values().forEach(LocalLockRequest::wake);
+		awaitUsers(timeout);
 		CompletableFuture<LockSession> ended = this.session.stop();
 		if (ended != null) {
-			this.claims.values().forEach(this::maintain);
+			this.requests.values().forEach(this::maintain);
 			this.session.awaitEnd(ended);
 		}
 	}
 
-	private void awaitUsers(Duration patience) {
-		for (long left = patience.toMillis(); left > 0
-				&& !Thread.currentThread().isInterrupted(); left -= LOOK_MILLIS) {
-			if (this.claims.values().stream().noneMatch(LocalLockRequest::isBusy)) {
+	private void awaitUsers(Duration timeout) {
+		for (long left = timeout.toMillis(); left > 0 && !Thread.currentThread().isInterrupted(); left -= POLL_MILLIS) {
+			if (this.requests.values().stream().noneMatch(LocalLockRequest::isBusy)) {
 				return;
 			}
-			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
 		}
-		List<String> unconfirmed = busyLocks(LocalLockRequest::isGivenUp);
+		List<String> unconfirmed = busyLocks(LocalLockRequest::isAbandoned);
 		if (!unconfirmed.isEmpty()) {
 			logger.warn("The group has not confirmed the release of the locks " + unconfirmed
 					+ ", so they may remain held until their leases expire. Once there is a quorum, check "
 					+ "/actuator/vr/locks");
 		}
-		List<String> busy = busyLocks((claim) -> !claim.isGivenUp());
+		List<String> busy = busyLocks((request) -> !request.isAbandoned());
 		if (!busy.isEmpty()) {
 			logger.warn("This application is stopping while it still uses the locks " + busy
 					+ ". Other instances can acquire them now or, for locks with their own lease, when that lease "
@@ -415,7 +417,7 @@ public final class LocalLockRequests {
 	}
 
 	private List<String> busyLocks(Predicate<LocalLockRequest> filter) {
-		return this.claims.values()
+		return this.requests.values()
 			.stream()
 			.filter(LocalLockRequest::isBusy)
 			.filter(filter)
@@ -429,7 +431,7 @@ public final class LocalLockRequests {
 	 * called.
 	 */
 	public boolean isRunning() {
-		return !this.session.isRefusing();
+		return !this.session.isRejecting();
 	}
 
 	/**

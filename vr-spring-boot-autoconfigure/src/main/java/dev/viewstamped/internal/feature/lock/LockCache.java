@@ -22,7 +22,7 @@ final class LockCache {
 	/**
 	 * Small enough that releasing a batch in one command does not hold up other commands.
 	 */
-	static final int BATCH = 32;
+	static final int BATCH_SIZE = 32;
 
 	private final Map<String, LocalLockRequest> byName = new ConcurrentHashMap<>();
 
@@ -34,12 +34,12 @@ final class LockCache {
 	 * is none
 	 */
 	@Nullable LocalLockRequest take(String lock) {
-		LocalLockRequest claim = this.byName.get(lock);
-		return (claim != null && claim.takeFree()) ? claim : null;
+		LocalLockRequest request = this.byName.get(lock);
+		return (request != null && request.tryTake()) ? request : null;
 	}
 
-	boolean contains(LocalLockRequest claim) {
-		return this.byName.get(claim.lock()) == claim;
+	boolean contains(LocalLockRequest request) {
+		return this.byName.get(request.lock()) == request;
 	}
 
 	/**
@@ -47,9 +47,9 @@ final class LockCache {
 	 * @return {@code false} if another request is cached for the same lock, which means
 	 * that one of the two was revoked and this process does not know yet
 	 */
-	boolean add(LocalLockRequest claim) {
-		return this.byName.merge(claim.lock(), claim, (other, own) -> other.isOver() ? own : other) == claim
-				&& this.oldestFirst.add(claim);
+	boolean add(LocalLockRequest request) {
+		return this.byName.merge(request.lock(), request, (other, own) -> other.isFinished() ? own : other) == request
+				&& this.oldestFirst.add(request);
 	}
 
 	/**
@@ -61,15 +61,15 @@ final class LockCache {
 			return List.of();
 		}
 		List<LocalLockRequest> evicted = new ArrayList<>();
-		for (int i = 0; i < BATCH; i++) {
+		for (int i = 0; i < BATCH_SIZE; i++) {
 			LocalLockRequest oldest = this.oldestFirst.poll();
 			if (oldest == null) {
 				break;
 			}
-			if (oldest.isOver()) {
+			if (oldest.isFinished()) {
 				this.byName.remove(oldest.lock(), oldest);
 			}
-			else if (oldest.takeFree()) {
+			else if (oldest.tryTake()) {
 				this.byName.remove(oldest.lock(), oldest);
 				evicted.add(oldest);
 			}
@@ -86,12 +86,12 @@ final class LockCache {
 	 * @return the expired requests, which the caller must release
 	 */
 	List<LocalLockRequest> expire(long unusedNanos) {
-		this.byName.values().removeIf(LocalLockRequest::isOver);
-		this.oldestFirst.removeIf(LocalLockRequest::isOver);
+		this.byName.values().removeIf(LocalLockRequest::isFinished);
+		this.oldestFirst.removeIf(LocalLockRequest::isFinished);
 		List<LocalLockRequest> expired = new ArrayList<>();
-		for (LocalLockRequest claim : this.oldestFirst) {
-			if (claim.isUnusedFor(unusedNanos) && claim.takeFree()) {
-				expired.add(claim);
+		for (LocalLockRequest request : this.oldestFirst) {
+			if (request.isUnusedFor(unusedNanos) && request.tryTake()) {
+				expired.add(request);
 			}
 		}
 		return expired;

@@ -113,7 +113,7 @@ final class LockCommands {
 
 		@Override
 		public List<String> maps() {
-			return List.of(LockTable.CLAIMS);
+			return List.of(LockTable.REQUESTS);
 		}
 
 		@Override
@@ -122,8 +122,8 @@ final class LockCommands {
 		}
 
 		@Override
-		public boolean isNews(LockResponse answer) {
-			return !answer.isWaiting();
+		public boolean isReady(LockResponse result) {
+			return !result.isWaiting();
 		}
 
 	}
@@ -149,8 +149,8 @@ final class LockCommands {
 		}
 
 		@Override
-		public boolean isNews(List<Long> answer) {
-			return !this.known.containsAll(answer);
+		public boolean isReady(List<Long> result) {
+			return !this.known.containsAll(result);
 		}
 
 	}

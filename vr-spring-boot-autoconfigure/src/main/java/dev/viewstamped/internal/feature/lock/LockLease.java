@@ -13,8 +13,9 @@ package dev.viewstamped.internal.feature.lock;
  */
 record LockLease(String holder, long millis, long renewed, long lateUpTo, boolean ended) {
 
-	LockLease late(long claim) {
-		return new LockLease(this.holder, this.millis, this.renewed, Math.max(this.lateUpTo, claim), this.ended);
+	LockLease withLateUpTo(long requestNumber) {
+		return new LockLease(this.holder, this.millis, this.renewed, Math.max(this.lateUpTo, requestNumber),
+				this.ended);
 	}
 
 	LockLease end() {

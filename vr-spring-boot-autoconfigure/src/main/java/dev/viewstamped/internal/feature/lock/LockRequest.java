@@ -22,17 +22,17 @@ package dev.viewstamped.internal.feature.lock;
 record LockRequest(String lock, String owner, long place, long leaseMillis, RequestState standing, long fencingNumber,
 		long sinceMillis, long renewals, long grantedAt) {
 
-	LockRequest granted(RequestState as, long token, long opNumber, long millis) {
-		return new LockRequest(this.lock, this.owner, this.place, this.leaseMillis, as, token, millis, this.renewals,
+	LockRequest granted(RequestState state, long token, long opNumber, long millis) {
+		return new LockRequest(this.lock, this.owner, this.place, this.leaseMillis, state, token, millis, this.renewals,
 				opNumber);
 	}
 
-	LockRequest with(RequestState other) {
-		return renewed(this.renewals, this.leaseMillis, other);
+	LockRequest with(RequestState newState) {
+		return renewed(this.renewals, this.leaseMillis, newState);
 	}
 
-	LockRequest renewed(long number, long otherLeaseMillis, RequestState other) {
-		return new LockRequest(this.lock, this.owner, this.place, otherLeaseMillis, other, this.fencingNumber,
+	LockRequest renewed(long number, long newLeaseMillis, RequestState newState) {
+		return new LockRequest(this.lock, this.owner, this.place, newLeaseMillis, newState, this.fencingNumber,
 				this.sinceMillis, number, this.grantedAt);
 	}
 

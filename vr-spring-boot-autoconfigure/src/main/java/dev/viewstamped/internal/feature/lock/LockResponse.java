@@ -20,16 +20,16 @@ record LockResponse(Outcome outcome, long fencingNumber, long grantedAt) {
 
 	/**
 	 * Create the response that describes a request's current state.
-	 * @param claim the request, or {@code null} if there is none
+	 * @param request the request, or {@code null} if there is none
 	 */
-	static LockResponse of(@Nullable LockRequest claim) {
-		if (claim == null) {
+	static LockResponse of(@Nullable LockRequest request) {
+		if (request == null) {
 			return of(Outcome.NONE);
 		}
-		return switch (claim.standing()) {
+		return switch (request.standing()) {
 			case WAITING -> of(Outcome.WAITING);
-			case ASKED -> new LockResponse(Outcome.WANTED, claim.fencingNumber(), claim.grantedAt());
-			default -> new LockResponse(Outcome.GRANTED, claim.fencingNumber(), claim.grantedAt());
+			case ASKED -> new LockResponse(Outcome.WANTED, request.fencingNumber(), request.grantedAt());
+			default -> new LockResponse(Outcome.GRANTED, request.fencingNumber(), request.grantedAt());
 		};
 	}
 

@@ -22,7 +22,7 @@ final class LockSession {
 	private static final Log logger = LogFactory.getLog(LockSession.class);
 
 	/** The number of renewals per lease period. */
-	private static final int RENEWALS = 3;
+	private static final int RENEWALS_PER_LEASE = 3;
 
 	private final UUID id;
 
@@ -34,9 +34,9 @@ final class LockSession {
 
 	private final Time time;
 
-	private final AtomicLong claims = new AtomicLong();
+	private final AtomicLong requestCounter = new AtomicLong();
 
-	private volatile LeaseDeadline term;
+	private volatile LeaseDeadline leaseDeadline;
 
 	private volatile boolean ended;
 
@@ -49,15 +49,15 @@ final class LockSession {
 	private long sentNanos;
 
 	private LockSession(UUID id, String process, Duration lease, VrOperations operations, Time time,
-			LeaseDeadline term) {
+			LeaseDeadline leaseDeadline) {
 		this.id = id;
 		this.process = process;
 		this.lease = lease;
 		this.operations = operations;
 		this.time = time;
-		this.term = term;
-		this.sentNanos = term.sinceNanos();
-		this.usedNanos = term.sinceNanos();
+		this.leaseDeadline = leaseDeadline;
+		this.sentNanos = leaseDeadline.sinceNanos();
+		this.usedNanos = leaseDeadline.sinceNanos();
 	}
 
 	/**
@@ -67,24 +67,24 @@ final class LockSession {
 	 */
 	static CompletableFuture<LockSession> open(UUID id, String process, Duration lease, VrOperations operations,
 			Time time) {
-		LeaseDeadline term = LeaseDeadline.begin(lease, time);
+		LeaseDeadline leaseDeadline = LeaseDeadline.startingNow(lease, time);
 		return operations.submit(new RenewSession(id, process, lease.toMillis(), true))
-			.thenApply((opened) -> new LockSession(id, process, lease, operations, time, term));
+			.thenApply((opened) -> new LockSession(id, process, lease, operations, time, leaseDeadline));
 	}
 
 	UUID id() {
 		return this.id;
 	}
 
-	LockRequestId nextClaim() {
+	LockRequestId nextRequestId() {
 		this.usedNanos = this.time.monotonicNanos();
-		return new LockRequestId(this.id, this.claims.incrementAndGet());
+		return new LockRequestId(this.id, this.requestCounter.incrementAndGet());
 	}
 
 	/**
 	 * Return whether no lock has been requested for a full lease period.
 	 */
-	boolean isUnused() {
+	boolean isIdle() {
 		return this.time.monotonicNanos() - this.usedNanos > this.lease.toNanos();
 	}
 
@@ -94,7 +94,7 @@ final class LockSession {
 	 * @return the time in nanoseconds, or 0 if the session has ended
 	 */
 	long remainingNanos() {
-		long left = this.ended ? 0 : this.term.remainingNanos(this.time);
+		long left = this.ended ? 0 : this.leaseDeadline.remainingNanos(this.time);
 		if (left == 0) {
 			// The caller acts on the expiry, so a late renewal response must not revive
 			// the session
@@ -111,15 +111,15 @@ final class LockSession {
 	 * Renew the lease if a renewal is due.
 	 */
 	void renew() {
-		LeaseDeadline next = LeaseDeadline.begin(this.lease, this.time);
-		if (!this.failed && next.sinceNanos() - this.sentNanos < this.lease.toNanos() / RENEWALS) {
+		LeaseDeadline next = LeaseDeadline.startingNow(this.lease, this.time);
+		if (!this.failed && next.sinceNanos() - this.sentNanos < this.lease.toNanos() / RENEWALS_PER_LEASE) {
 			return;
 		}
 		this.failed = false;
 		this.sentNanos = next.sinceNanos();
 		this.operations
 			.submit(new RenewSession(this.id, this.process, this.lease.toMillis(), false),
-					this.lease.dividedBy(RENEWALS))
+					this.lease.dividedBy(RENEWALS_PER_LEASE))
 			.whenComplete((renewed, failure) -> {
 				if (failure != null) {
 					logger.debug("Failed to renew the lease of this instance's lock session; retrying", failure);
@@ -135,8 +135,8 @@ final class LockSession {
 	}
 
 	private synchronized void extend(LeaseDeadline next) {
-		if (next.sinceNanos() - this.term.sinceNanos() > 0) {
-			this.term = next;
+		if (next.sinceNanos() - this.leaseDeadline.sinceNanos() > 0) {
+			this.leaseDeadline = next;
 		}
 	}
 
@@ -150,7 +150,7 @@ final class LockSession {
 	/**
 	 * Return the command that ends this session in the group and releases its locks.
 	 */
-	EndLease ending() {
+	EndLease endCommand() {
 		return new EndLease(LockRequestId.ofSession(this.id), 0);
 	}
 

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockTable {
 
-	static final String CLAIMS = "vr.lock.claims";
+	static final String REQUESTS = "vr.lock.claims";
 
 	static final String ASKED = "vr.lock.asked";
 
@@ -52,11 +52,11 @@ public final class LockTable {
 	 * The maximum number of requests that one command removes, so that it does not hold
 	 * up other commands.
 	 */
-	private static final int MOST_REMOVED = 500;
+	private static final int MAX_REMOVED = 500;
 
 	private final ReplicatedMap<QueueKey, LockRequestId> queues;
 
-	private final ReplicatedMap<LockRequestId, LockRequest> claims;
+	private final ReplicatedMap<LockRequestId, LockRequest> requests;
 
 	/** The leases of sessions, and of requests with an explicit lease. */
 	private final ReplicatedMap<LockRequestId, LockLease> leases;
@@ -75,15 +75,15 @@ public final class LockTable {
 	 */
 	public LockTable(ReplicatedState state) {
 		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
-		this.claims = state.map(CLAIMS, LockRequestId.class, LockRequest.class);
+		this.requests = state.map(REQUESTS, LockRequestId.class, LockRequest.class);
 		this.tokens = new FencingTokens(state);
 		this.leases = state.map("vr.lock.leases", LockRequestId.class, LockLease.class);
 		this.asked = state.map(ASKED, UUID.class, new ValueType<List<Long>>() {
 		});
 	}
 
-	ReplicatedMap<LockRequestId, LockRequest> claims() {
-		return this.claims;
+	ReplicatedMap<LockRequestId, LockRequest> requests() {
+		return this.requests;
 	}
 
 	ReplicatedMap<LockRequestId, LockLease> leases() {
@@ -94,20 +94,20 @@ public final class LockTable {
 	boolean renew(RenewSession command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		LockRequestId id = LockRequestId.ofSession(command.session());
-		LockLease present = this.leases.get(id);
-		if ((present != null) ? present.ended() : !command.opens()) {
+		LockLease current = this.leases.get(id);
+		if ((current != null) ? current.ended() : !command.opens()) {
 			return false;
 		}
-		long lateUpTo = (present != null) ? present.lateUpTo() : 0;
+		long lateUpTo = (current != null) ? current.lateUpTo() : 0;
 		this.leases.put(id,
 				new LockLease(command.process(), command.leaseMillis(), context.opNumber(), lateUpTo, false));
 		return true;
 	}
 
 	@ReplicatedCommand("vr.lock.claim")
-	LockResponse claim(ClaimLock command, CommandContext context) {
+	LockResponse request(ClaimLock command, CommandContext context) {
 		LockRequestId id = command.id();
-		if (this.claims.containsKey(id)) {
+		if (this.requests.containsKey(id)) {
 			return find(id);
 		}
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
@@ -118,25 +118,26 @@ public final class LockTable {
 			return LockResponse.of(Outcome.LATE);
 		}
 		LockRequestId holder = holder(command.lock());
-		if (holder != null && claim(holder).standing() == RequestState.LAPSED) {
+		if (holder != null && request(holder).standing() == RequestState.LAPSED) {
 			remove(holder, context);
 			holder = null;
 		}
-		if (holder != null && !command.waits() && !claim(holder).maybeUnused()) {
+		if (holder != null && !command.waits() && !request(holder).maybeUnused()) {
 			return LockResponse.of(Outcome.REFUSED);
 		}
 		this.queues.put(new QueueKey(command.lock(), context.opNumber()), id);
 		// A request that has to wait starts its explicit lease only after its process
 		// learns of the grant
 		long leaseMillis = (holder == null) ? command.leaseMillis() : 0;
-		LockRequest claim = new LockRequest(command.lock(), command.owner(), context.opNumber(), leaseMillis,
+		LockRequest request = new LockRequest(command.lock(), command.owner(), context.opNumber(), leaseMillis,
 				RequestState.WAITING, 0, context.time().toEpochMilli(), 0, 0);
 		if (holder == null) {
-			return LockResponse.of(grant(id, claim, command.keeps() ? RequestState.KEPT : RequestState.USED, context));
+			return LockResponse
+				.of(grant(id, request, command.keeps() ? RequestState.KEPT : RequestState.USED, context));
 		}
-		this.claims.put(id, claim);
-		if (claim(holder).standing() == RequestState.KEPT) {
-			this.claims.put(holder, claim(holder).with(RequestState.ASKED));
+		this.requests.put(id, request);
+		if (request(holder).standing() == RequestState.KEPT) {
+			this.requests.put(holder, request(holder).with(RequestState.ASKED));
 			ask(holder);
 		}
 		return find(id);
@@ -154,7 +155,7 @@ public final class LockTable {
 		}
 	}
 
-	private void answered(LockRequestId id) {
+	private void clearAsked(LockRequestId id) {
 		List<Long> numbers = new ArrayList<>(asked(id.session()));
 		if (numbers.remove(Long.valueOf(id.number()))) {
 			if (numbers.isEmpty()) {
@@ -179,33 +180,33 @@ public final class LockTable {
 	@ReplicatedCommand("vr.lock.use")
 	boolean use(UseLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
-		answered(command.id());
-		LockRequest claim = this.claims.get(command.id());
-		if (claim != null && claim.maybeUnused()) {
-			this.claims.put(command.id(), claim.with(RequestState.USED));
+		clearAsked(command.id());
+		LockRequest request = this.requests.get(command.id());
+		if (request != null && request.maybeUnused()) {
+			this.requests.put(command.id(), request.with(RequestState.USED));
 		}
-		return claim != null && claim.standing() != RequestState.WAITING;
+		return request != null && request.standing() != RequestState.WAITING;
 	}
 
 	@ReplicatedCommand("vr.lock.renew")
 	boolean renew(RenewLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
-		answered(command.id());
-		LockRequest claim = this.claims.get(command.id());
-		if (claim == null || claim.standing() == RequestState.WAITING) {
+		clearAsked(command.id());
+		LockRequest request = this.requests.get(command.id());
+		if (request == null || request.standing() == RequestState.WAITING) {
 			return false;
 		}
-		if (command.number() <= claim.renewals()) {
-			return claim.standing() == RequestState.USED;
+		if (command.number() <= request.renewals()) {
+			return request.standing() == RequestState.USED;
 		}
-		LockRequest renewed = claim.renewed(command.number(), command.leaseMillis(),
+		LockRequest renewed = request.renewed(command.number(), command.leaseMillis(),
 				command.last() ? RequestState.LEAVING : RequestState.USED);
-		this.claims.put(command.id(), renewed);
+		this.requests.put(command.id(), renewed);
 		lease(command.id(), renewed, context);
 		if (command.last()) {
 			// A replica that restarts would time the lease from the beginning. A timer is
 			// safe here, because no holder relies on this lease
-			context.schedule(context.time().plusNanos(LeaseDeadline.watchedNanos(command.leaseMillis())),
+			context.schedule(context.time().plusNanos(LeaseDeadline.expiryNanos(command.leaseMillis())),
 					new EndLease(command.id(), context.opNumber()));
 		}
 		return true;
@@ -215,14 +216,14 @@ public final class LockTable {
 	boolean release(ReleaseLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		LockRequestId id = command.id();
-		answered(id);
-		if (this.claims.containsKey(id)) {
+		clearAsked(id);
+		if (this.requests.containsKey(id)) {
 			return remove(id, context);
 		}
 		LockRequestId sessionId = LockRequestId.ofSession(id.session());
 		LockLease session = this.leases.get(sessionId);
 		if (session != null) {
-			this.leases.put(sessionId, session.late(id.number()));
+			this.leases.put(sessionId, session.withLateUpTo(id.number()));
 		}
 		return false;
 	}
@@ -245,7 +246,7 @@ public final class LockTable {
 			return false;
 		}
 		if (command.id().number() != 0) {
-			endClaim(command.id(), context);
+			expireRequest(command.id(), context);
 			return false;
 		}
 		boolean more = endSession(command.id().session(), context);
@@ -259,17 +260,17 @@ public final class LockTable {
 		return more;
 	}
 
-	private void endClaim(LockRequestId id, CommandContext context) {
-		LockRequest claim = claim(id);
-		boolean wanted = queue(claim.lock()).skip(1).findFirst().isPresent();
+	private void expireRequest(LockRequestId id, CommandContext context) {
+		LockRequest request = request(id);
+		boolean contended = queue(request.lock()).skip(1).findFirst().isPresent();
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
-		if (claim.standing() == RequestState.LEAVING || claim.standing() == RequestState.LAPSED || wanted
+		if (request.standing() == RequestState.LEAVING || request.standing() == RequestState.LAPSED || contended
 				|| session == null) {
 			remove(id, context);
 		}
 		else {
 			this.leases.put(id, new LockLease(session.holder(), session.millis(), context.opNumber(), 0, false));
-			this.claims.put(id, claim.with(RequestState.LAPSED));
+			this.requests.put(id, request.with(RequestState.LAPSED));
 		}
 	}
 
@@ -278,21 +279,21 @@ public final class LockTable {
 	 * @return whether more requests may remain
 	 */
 	private boolean endSession(UUID session, CommandContext context) {
-		List<LockRequestId> some = this.claims
+		List<LockRequestId> batch = this.requests
 			.entries(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
 			.filter((entry) -> !entry.getValue().outlastsSession())
-			.limit(MOST_REMOVED)
+			.limit(MAX_REMOVED)
 			.map(Map.Entry::getKey)
 			.toList();
-		some.forEach((id) -> remove(id, context));
-		return some.size() == MOST_REMOVED;
+		batch.forEach((id) -> remove(id, context));
+		return batch.size() == MAX_REMOVED;
 	}
 
 	@ReplicatedCommand("vr.lock.break")
-	boolean take(BreakLock command, CommandContext context) {
+	boolean forceRelease(BreakLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		LockRequestId holder = holder(command.lock());
-		if (holder == null || claim(holder).fencingNumber() != command.fencingNumber()) {
+		if (holder == null || request(holder).fencingNumber() != command.fencingNumber()) {
 			return false;
 		}
 		if (this.leases.containsKey(LockRequestId.ofSession(holder.session()))) {
@@ -307,12 +308,12 @@ public final class LockTable {
 	}
 
 	private LockResponse find(LockRequestId id) {
-		LockRequest claim = this.claims.get(id);
-		if (claim != null && claim.standing() == RequestState.WAITING) {
-			LockRequestId holder = Objects.requireNonNull(holder(claim.lock()));
-			return LockResponse.of(claim(holder).maybeUnused() ? Outcome.ASKING : Outcome.WAITING);
+		LockRequest request = this.requests.get(id);
+		if (request != null && request.standing() == RequestState.WAITING) {
+			LockRequestId holder = Objects.requireNonNull(holder(request.lock()));
+			return LockResponse.of(request(holder).maybeUnused() ? Outcome.ASKING : Outcome.WAITING);
 		}
-		return LockResponse.of(claim);
+		return LockResponse.of(request);
 	}
 
 	@ReplicatedQuery("vr.lock.leases")
@@ -342,12 +343,12 @@ public final class LockTable {
 	}
 
 	private ListedLock describe(LockRequestId id, int waiting) {
-		LockRequest claim = claim(id);
+		LockRequest request = request(id);
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
-		LockLease lease = (claim.leaseMillis() > 0) ? this.leases.get(id) : session;
+		LockLease lease = (request.leaseMillis() > 0) ? this.leases.get(id) : session;
 		String process = (lease != null) ? lease.holder() : (session != null) ? session.holder() : "";
-		return new ListedLock(claim.lock(), process, claim.owner(), claim.fencingNumber(),
-				Instant.ofEpochMilli(claim.sinceMillis()), claim.standing() == RequestState.USED,
+		return new ListedLock(request.lock(), process, request.owner(), request.fencingNumber(),
+				Instant.ofEpochMilli(request.sinceMillis()), request.standing() == RequestState.USED,
 				(lease != null) ? lease.millis() : 0, waiting);
 	}
 
@@ -359,24 +360,25 @@ public final class LockTable {
 		return queue(lock).findFirst().orElse(null);
 	}
 
-	private LockRequest claim(LockRequestId id) {
-		return Objects.requireNonNull(this.claims.get(id));
+	private LockRequest request(LockRequestId id) {
+		return Objects.requireNonNull(this.requests.get(id));
 	}
 
-	private LockRequest grant(LockRequestId id, LockRequest claim, RequestState as, CommandContext context) {
-		LockRequest granted = claim.granted(as, this.tokens.next(context), context.opNumber(),
+	private LockRequest grant(LockRequestId id, LockRequest request, RequestState initialState,
+			CommandContext context) {
+		LockRequest granted = request.granted(initialState, this.tokens.next(context), context.opNumber(),
 				context.time().toEpochMilli());
-		this.claims.put(id, granted);
+		this.requests.put(id, granted);
 		if (granted.leaseMillis() > 0) {
 			lease(id, granted, context);
 		}
 		return granted;
 	}
 
-	private void lease(LockRequestId id, LockRequest claim, CommandContext context) {
+	private void lease(LockRequestId id, LockRequest request, CommandContext context) {
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
-		String holder = (session != null) ? session.holder() : claim.owner();
-		this.leases.put(id, new LockLease(holder, claim.leaseMillis(), context.opNumber(), 0, false));
+		String holder = (session != null) ? session.holder() : request.owner();
+		this.leases.put(id, new LockLease(holder, request.leaseMillis(), context.opNumber(), 0, false));
 	}
 
 	/**
@@ -385,18 +387,18 @@ public final class LockTable {
 	 * @return whether the request held the lock
 	 */
 	private boolean remove(LockRequestId id, CommandContext context) {
-		LockRequest claim = claim(id);
-		this.claims.remove(id);
-		this.queues.remove(new QueueKey(claim.lock(), claim.place()));
-		if (claim.leaseMillis() > 0) {
+		LockRequest request = request(id);
+		this.requests.remove(id);
+		this.queues.remove(new QueueKey(request.lock(), request.place()));
+		if (request.leaseMillis() > 0) {
 			this.leases.remove(id);
 		}
-		if (claim.standing() == RequestState.WAITING) {
+		if (request.standing() == RequestState.WAITING) {
 			return false;
 		}
-		LockRequestId next = holder(claim.lock());
+		LockRequestId next = holder(request.lock());
 		if (next != null) {
-			grant(next, claim(next), RequestState.USED, context);
+			grant(next, request(next), RequestState.USED, context);
 		}
 		return true;
 	}

@@ -38,11 +38,11 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 
 	private final ScheduledExecutorService background;
 
-	private final Map<LockRequestId, LocalLockRequest> claims;
+	private final Map<LockRequestId, LocalLockRequest> requests;
 
-	private final Consumer<LocalLockRequest> wanted;
+	private final Consumer<LocalLockRequest> onContended;
 
-	private final Consumer<LocalLockRequest> lost;
+	private final Consumer<LocalLockRequest> onLost;
 
 	private boolean listening;
 
@@ -61,23 +61,24 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	/**
 	 * Create a watcher, which is initially inactive.
 	 * @param background a single-threaded executor
-	 * @param claims the lock requests of this process
-	 * @param wanted called for each request whose lock is contended or was force-released
-	 * @param lost called for each request that no longer holds its lock
+	 * @param requests the lock requests of this process
+	 * @param onContended called for each request whose lock is contended or was
+	 * force-released
+	 * @param onLost called for each request that no longer holds its lock
 	 */
 	LockWatcher(VrOperations operations, ScheduledExecutorService background,
-			Map<LockRequestId, LocalLockRequest> claims, Consumer<LocalLockRequest> wanted,
-			Consumer<LocalLockRequest> lost) {
+			Map<LockRequestId, LocalLockRequest> requests, Consumer<LocalLockRequest> onContended,
+			Consumer<LocalLockRequest> onLost) {
 		this.operations = operations;
 		this.background = background;
-		this.claims = claims;
-		this.wanted = wanted;
-		this.lost = lost;
+		this.requests = requests;
+		this.onContended = onContended;
+		this.onLost = onLost;
 	}
 
 	void listen(ChangeFeed changes, LockTable table) {
 		this.listening = true;
-		changes.listen(table.claims(), this);
+		changes.listen(table.requests(), this);
 	}
 
 	/**
@@ -91,59 +92,59 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	 * Return whether contention is currently being detected, which is required for
 	 * caching locks.
 	 */
-	boolean isHeard() {
+	boolean canDetectContention() {
 		return !this.failing;
 	}
 
 	@Override
-	public void changed(Change<LockRequestId, LockRequest> change) {
-		LocalLockRequest claim = this.claims.isEmpty() ? null : this.claims.get(change.key());
-		if (claim != null && claim.changed(change)) {
-			this.background.execute(() -> look(claim));
+	public void onChange(Change<LockRequestId, LockRequest> change) {
+		LocalLockRequest request = this.requests.isEmpty() ? null : this.requests.get(change.key());
+		if (request != null && request.changed(change)) {
+			this.background.execute(() -> check(request));
 		}
 	}
 
 	@Override
-	public void restored() {
-		this.claims.values().forEach(LocalLockRequest::restored);
-		this.background.execute(() -> this.claims.values().forEach(this::look));
+	public void onRestore() {
+		this.requests.values().forEach(LocalLockRequest::onRestored);
+		this.background.execute(() -> this.requests.values().forEach(this::check));
 	}
 
 	/**
 	 * Check the state of a granted request. A request that is still waiting is checked by
 	 * its own thread.
 	 */
-	void look(LocalLockRequest claim) {
-		LockResponse heard = (claim.fencingToken() != 0) ? claim.heard() : null;
-		if (heard != null) {
-			goOn(claim, heard);
+	void check(LocalLockRequest request) {
+		LockResponse notified = (request.fencingToken() != 0) ? request.pollChange() : null;
+		if (notified != null) {
+			handle(request, notified);
 		}
-		else if (claim.fencingToken() != 0) {
-			ask(claim, ReadOptions.stale());
-		}
-	}
-
-	private void goOn(LocalLockRequest claim, LockResponse answer) {
-		if (answer.outcome() == Outcome.WANTED) {
-			this.wanted.accept(claim);
-		}
-		else if (answer.outcome() == Outcome.NONE && !claim.isGivenUp()) {
-			this.lost.accept(claim);
+		else if (request.fencingToken() != 0) {
+			query(request, ReadOptions.stale());
 		}
 	}
 
-	private void ask(LocalLockRequest claim, ReadOptions options) {
-		if (claim.isGivenUp() || !this.claims.containsKey(claim.id())) {
+	private void handle(LocalLockRequest request, LockResponse response) {
+		if (response.outcome() == Outcome.WANTED) {
+			this.onContended.accept(request);
+		}
+		else if (response.outcome() == Outcome.NONE && !request.isAbandoned()) {
+			this.onLost.accept(request);
+		}
+	}
+
+	private void query(LocalLockRequest request, ReadOptions options) {
+		if (request.isAbandoned() || !this.requests.containsKey(request.id())) {
 			return;
 		}
-		this.operations.submitQuery(new FindClaim(claim.id(), 0), options).whenComplete((found, failure) -> {
-			if (failure != null || found.opNumber() < claim.grantOpNumber()) {
+		this.operations.submitQuery(new FindClaim(request.id(), 0), options).whenComplete((found, failure) -> {
+			if (failure != null || found.opNumber() < request.grantOpNumber()) {
 				// The local replica may be cut off from the group
-				this.background.schedule(() -> ask(claim, ReadOptions.linearizable()), RETRY_MILLIS,
+				this.background.schedule(() -> query(request, ReadOptions.linearizable()), RETRY_MILLIS,
 						TimeUnit.MILLISECONDS);
 			}
 			else {
-				goOn(claim, found.value());
+				handle(request, found.value());
 			}
 		});
 	}
@@ -152,11 +153,11 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	 * Watch a session's requests. Without a local replica, this long-polls the group
 	 * until the session ends.
 	 */
-	synchronized void askFor(LockSession open) {
-		if (open.isOpen() && this.session != open) {
-			this.session = open;
+	synchronized void watch(LockSession openSession) {
+		if (openSession.isOpen() && this.session != openSession) {
+			this.session = openSession;
 			if (!this.listening) {
-				askFor(open, List.of());
+				watch(openSession, List.of());
 			}
 		}
 	}
@@ -168,62 +169,62 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	 * periodically, from the background thread.
 	 */
 	void recheck() {
-		LockSession open = this.session;
-		if (this.listening && open != null && open.isOpen() && !this.claims.isEmpty()) {
-			this.operations.submitQuery(new FindAsked(open.id(), List.of(), 0), ReadOptions.linearizable())
+		LockSession openSession = this.session;
+		if (this.listening && openSession != null && openSession.isOpen() && !this.requests.isEmpty()) {
+			this.operations.submitQuery(new FindAsked(openSession.id(), List.of(), 0), ReadOptions.linearizable())
 				.whenCompleteAsync((found, failure) -> {
 					if (failure != null) {
 						logger.debug("Failed to query which locks other instances are waiting for", failure);
 					}
 					else {
-						found.value().forEach((number) -> wanted(open, number));
+						found.value().forEach((number) -> onContended(openSession, number));
 					}
 				}, this.background);
 		}
 		this.rechecking = true;
-		for (LocalLockRequest claim : this.claims.values()) {
-			if (claim.outlastsSession() && !claim.session().isOpen()) {
-				this.operations.submitQuery(new FindClaim(claim.id(), 0), ReadOptions.linearizable())
+		for (LocalLockRequest request : this.requests.values()) {
+			if (request.outlastsSession() && !request.session().isOpen()) {
+				this.operations.submitQuery(new FindClaim(request.id(), 0), ReadOptions.linearizable())
 					.whenComplete((found, failure) -> {
 						if (failure != null) {
-							logger.debug("Failed to query the holder of lock '" + claim.lock() + "'", failure);
+							logger.debug("Failed to query the holder of lock '" + request.lock() + "'", failure);
 						}
 						else {
-							goOn(claim, found.value());
+							handle(request, found.value());
 						}
 					});
 			}
 		}
 	}
 
-	private void askFor(LockSession open, List<Long> known) {
-		if (!open.isOpen()) {
+	private void watch(LockSession openSession, List<Long> known) {
+		if (!openSession.isOpen()) {
 			return;
 		}
-		FindAsked question = new FindAsked(open.id(), known, this.failing ? 0 : WAIT_MILLIS);
-		this.operations.submitQuery(question, ReadOptions.linearizable()).whenComplete((found, failure) -> {
+		FindAsked poll = new FindAsked(openSession.id(), known, this.failing ? 0 : WAIT_MILLIS);
+		this.operations.submitQuery(poll, ReadOptions.linearizable()).whenComplete((found, failure) -> {
 			this.failing = failure != null;
 			if (failure != null) {
 				logger.debug("Failed to query which locks other instances are waiting for; retrying", failure);
-				this.background.schedule(() -> askFor(open, known), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+				this.background.schedule(() -> watch(openSession, known), RETRY_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			else {
 				this.background.execute(() -> {
 					found.value()
 						.stream()
 						.filter((number) -> this.rechecking || !known.contains(number))
-						.forEach((number) -> wanted(open, number));
+						.forEach((number) -> onContended(openSession, number));
 					this.rechecking = false;
-					askFor(open, found.value());
+					watch(openSession, found.value());
 				});
 			}
 		});
 	}
 
-	private void wanted(LockSession open, long number) {
-		LocalLockRequest claim = this.claims.get(new LockRequestId(open.id(), number));
-		if (claim != null) {
-			this.wanted.accept(claim);
+	private void onContended(LockSession openSession, long number) {
+		LocalLockRequest request = this.requests.get(new LockRequestId(openSession.id(), number));
+		if (request != null) {
+			this.onContended.accept(request);
 		}
 	}
 

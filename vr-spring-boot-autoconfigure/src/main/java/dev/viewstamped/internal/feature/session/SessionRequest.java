@@ -59,7 +59,7 @@ public final class SessionRequest {
 		return (previous != null) ? () -> CURRENT.set(previous) : CURRENT::remove;
 	}
 
-	void dispatched(HttpServletRequest request, HttpServletResponse response) {
+	void onDispatch(HttpServletRequest request, HttpServletResponse response) {
 		this.request = request;
 		this.response = response;
 	}
@@ -160,7 +160,7 @@ public final class SessionRequest {
 	 * Return the failure of a call to the group that caused the given exception, or
 	 * {@code null} if the exception has another cause.
 	 */
-	@Nullable VrException failureBehind(Throwable thrown) {
+	@Nullable VrException findGroupFailure(Throwable thrown) {
 		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
 			if (cause == this.failure) {
 				return this.failure;

@@ -69,7 +69,7 @@ public final class SessionRequestFilter implements Filter {
 			FilterChain chain) throws IOException, ServletException {
 		boolean errorPage = request.getDispatcherType() == DispatcherType.ERROR;
 		HttpStatus status = HttpStatus.resolve(response.getStatus());
-		state.dispatched(request, response);
+		state.onDispatch(request, response);
 		Runnable unbind = state.bind();
 		try {
 			if (errorPage) {
@@ -84,7 +84,7 @@ public final class SessionRequestFilter implements Filter {
 			}
 		}
 		catch (IOException | ServletException | RuntimeException ex) {
-			VrException failure = state.failureBehind(ex);
+			VrException failure = state.findGroupFailure(ex);
 			if (failure == null || response.isCommitted()) {
 				throw ex;
 			}

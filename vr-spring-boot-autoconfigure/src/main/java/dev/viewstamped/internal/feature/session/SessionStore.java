@@ -34,7 +34,7 @@ public final class SessionStore implements GroupExtension {
 	/**
 	 * Keeps a session small enough for one log entry to carry its content when it ends.
 	 */
-	private static final int MOST_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
+	private static final int MAX_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
 
 	/** Bounds the cost of a lookup for a user who has many sessions. */
 	private static final int MAX_COMPARED_SESSIONS = 16;
@@ -43,7 +43,7 @@ public final class SessionStore implements GroupExtension {
 	private static final int MIN_SESSION_BYTES = 256;
 
 	/** The smallest UUID in key order. */
-	private static final UUID LEAST = new UUID(0, 0);
+	private static final UUID MIN_UUID = new UUID(0, 0);
 
 	private final ReplicatedMap<UUID, StoredSession> sessions;
 
@@ -87,7 +87,7 @@ public final class SessionStore implements GroupExtension {
 	void save(SaveSession command, CommandContext context) {
 		UUID key = command.session();
 		StoredSession before = this.sessions.get(key);
-		if (before != null && before.hasEnded(context.time())) {
+		if (before != null && before.hasExpired(context.time())) {
 			// The expiry timer is overdue
 			end(Kind.EXPIRED, key, before, context);
 			return;
@@ -103,14 +103,14 @@ public final class SessionStore implements GroupExtension {
 			return;
 		}
 		long attributeCount = this.attributes.size();
-		int moreBytes = 0;
+		int addedBytes = 0;
 		for (Map.Entry<String, byte @Nullable []> attribute : command.attributes().entrySet()) {
-			moreBytes += change(new AttributeKey(key, attribute.getKey()), attribute.getValue());
+			addedBytes += change(new AttributeKey(key, attribute.getKey()), attribute.getValue());
 		}
-		StoredSession after = before.changedBy(command, context.time(), moreBytes);
-		Assert.state(after.attributeBytes() <= MOST_ATTRIBUTE_BYTES,
+		StoredSession after = before.changedBy(command, context.time(), addedBytes);
+		Assert.state(after.attributeBytes() <= MAX_ATTRIBUTE_BYTES,
 				() -> "The attributes of the session have %s bytes, but the limit is %s. Store large objects elsewhere"
-					.formatted(after.attributeBytes(), MOST_ATTRIBUTE_BYTES));
+					.formatted(after.attributeBytes(), MAX_ATTRIBUTE_BYTES));
 		this.ids.put(after.id(), key);
 		if (!after.user().isEmpty()) {
 			this.users.put(new UserKey(after.user(), key), true);
@@ -121,11 +121,11 @@ public final class SessionStore implements GroupExtension {
 		if (command.createdAt() != null) {
 			publish(Kind.CREATED, key, after, context);
 		}
-		keep(key, after, context);
+		storeOrExpire(key, after, context);
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		boolean sameEntries = command.createdAt() == null && after.user().equals(before.user())
 				&& this.attributes.size() <= attributeCount;
-		if (sameEntries && moreBytes <= 0) {
+		if (sameEntries && addedBytes <= 0) {
 			// An exhausted quota must not cause an active session to expire
 			internal.exemptFromQuota();
 			return;
@@ -177,7 +177,7 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext.of(context).exemptFromQuota();
 		StoredSession session = this.sessions.get(command.session());
 		if (session != null) {
-			keep(command.session(), session, context);
+			storeOrExpire(command.session(), session, context);
 		}
 	}
 
@@ -191,7 +191,7 @@ public final class SessionStore implements GroupExtension {
 	@ReplicatedQuery("vr.session.find-by-user")
 	List<String> find(FindSessionsOfUser query) {
 		String user = query.user();
-		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, LEAST))) {
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, MIN_UUID))) {
 			return found.takeWhile((entry) -> entry.getKey().user().equals(user))
 				.map((entry) -> Objects.requireNonNull(this.sessions.get(entry.getKey().session())).id())
 				.toList();
@@ -207,7 +207,7 @@ public final class SessionStore implements GroupExtension {
 		if (user.isEmpty()) {
 			return false;
 		}
-		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, LEAST))) {
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, MIN_UUID))) {
 			List<UUID> others = found.takeWhile((entry) -> entry.getKey().user().equals(user))
 				.map((entry) -> entry.getKey().session())
 				.filter((other) -> !other.equals(key))
@@ -247,9 +247,9 @@ public final class SessionStore implements GroupExtension {
 	 * Store a session and make sure that it has an expiry timer, or end it if it has
 	 * already expired. An access only postpones the expiry, so it needs no new timer.
 	 */
-	private void keep(UUID key, StoredSession session, CommandContext context) {
-		Instant end = session.end();
-		if (session.hasEnded(context.time())) {
+	private void storeOrExpire(UUID key, StoredSession session, CommandContext context) {
+		Instant end = session.expiry();
+		if (session.hasExpired(context.time())) {
 			end(Kind.EXPIRED, key, session, context);
 		}
 		else if (end != null && !hasTimer(session, end, context.time())) {

@@ -42,31 +42,31 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 	 * for unreported accesses after the last reported one.
 	 * @return the expiry time, or {@code null} if the session never expires
 	 */
-	public static @Nullable Instant end(Instant usedAt, Duration timeout) {
+	public static @Nullable Instant expiry(Instant usedAt, Duration timeout) {
 		return (timeout.isNegative() || timeout.isZero()) ? null : usedAt.plus(timeout).plus(useInterval(timeout));
 	}
 
-	@Nullable Instant end() {
-		return end(this.usedAt, Duration.ofMillis(this.timeoutMillis));
+	@Nullable Instant expiry() {
+		return expiry(this.usedAt, Duration.ofMillis(this.timeoutMillis));
 	}
 
-	boolean hasEnded(Instant now) {
-		Instant end = end();
-		return end != null && !end.isAfter(now);
+	boolean hasExpired(Instant now) {
+		Instant expiry = expiry();
+		return expiry != null && !expiry.isAfter(now);
 	}
 
 	/**
 	 * Return this session with a request's changes applied.
 	 * @param command the request's changes
 	 * @param now the time of the command
-	 * @param moreBytes the change in the size of the attributes
+	 * @param addedBytes the change in the size of the attributes
 	 */
-	StoredSession changedBy(SaveSession command, Instant now, int moreBytes) {
+	StoredSession changedBy(SaveSession command, Instant now, int addedBytes) {
 		Instant used = now.minusMillis(command.idleMillis());
 		return new StoredSession((command.id() != null) ? command.id() : this.id, this.createdAt,
 				used.isAfter(this.usedAt) ? used : this.usedAt,
 				(command.timeoutMillis() != null) ? command.timeoutMillis() : this.timeoutMillis,
-				(command.user() != null) ? command.user() : this.user, this.attributeBytes + moreBytes, this.timer,
+				(command.user() != null) ? command.user() : this.user, this.attributeBytes + addedBytes, this.timer,
 				this.timerAt);
 	}
 

@@ -26,7 +26,7 @@ public final class TimerDispatcher implements LongConsumer {
 	 * Bounds each wait, because the wall clock may be adjusted, or the group's time may
 	 * come from other members' clocks.
 	 */
-	private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/**
 	 * The polling interval on a backup, which determines how quickly a new primary takes
@@ -34,10 +34,10 @@ public final class TimerDispatcher implements LongConsumer {
 	 */
 	private static final long TAKEOVER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-	private static final int MOST_AT_ONCE = 64;
+	private static final int MAX_BATCH_SIZE = 64;
 
 	/** The typical maximum time for which overdue timers delay application commands. */
-	private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+	private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private static final Log logger = LogFactory.getLog(TimerDispatcher.class);
 
@@ -120,17 +120,17 @@ public final class TimerDispatcher implements LongConsumer {
 	 */
 	public long send() {
 		if (!this.batch.isDone()) {
-			return LONGEST_WAIT_NANOS;
+			return MAX_WAIT_NANOS;
 		}
 		long now = this.wallClockNanos.getAsLong();
-		long early = this.dueNanos - now;
-		if (early > 0) {
+		long untilDueNanos = this.dueNanos - now;
+		if (untilDueNanos > 0) {
 			this.size = 0;
-			return Math.min(early, LONGEST_WAIT_NANOS);
+			return Math.min(untilDueNanos, MAX_WAIT_NANOS);
 		}
-		if (this.size > 0 && !this.changed && now - this.sentNanos >= 0 && now - this.sentNanos < LONGEST_WAIT_NANOS) {
+		if (this.size > 0 && !this.changed && now - this.sentNanos >= 0 && now - this.sentNanos < MAX_WAIT_NANOS) {
 			// The last batch had no effect, so back off
-			return LONGEST_WAIT_NANOS - (now - this.sentNanos);
+			return MAX_WAIT_NANOS - (now - this.sentNanos);
 		}
 		if (!this.primary.getAsBoolean()) {
 			this.size = 0;
@@ -147,20 +147,20 @@ public final class TimerDispatcher implements LongConsumer {
 			}
 			wake();
 		});
-		return LONGEST_WAIT_NANOS;
+		return MAX_WAIT_NANOS;
 	}
 
 	/**
 	 * Return the size of the next batch, such that it takes only slightly longer than two
 	 * commits. Two are allowed because the first timer may start a disk flush that the
 	 * others must wait for, which does not delay other commands.
-	 * @param tookNanos the duration of the last batch
+	 * @param elapsedNanos the duration of the last batch
 	 */
-	private int nextSize(long tookNanos) {
-		this.commitNanos = (this.size == 1) ? tookNanos : Math.min(this.commitNanos, tookNanos);
-		long allowedNanos = 2 * this.commitNanos + QUICK_NANOS;
-		return (tookNanos < allowedNanos) ? Math.min(2 * this.size, MOST_AT_ONCE)
-				: (int) Math.max(1, this.size * allowedNanos / tookNanos);
+	private int nextSize(long elapsedNanos) {
+		this.commitNanos = (this.size == 1) ? elapsedNanos : Math.min(this.commitNanos, elapsedNanos);
+		long allowedNanos = 2 * this.commitNanos + MAX_DELAY_NANOS;
+		return (elapsedNanos < allowedNanos) ? Math.min(2 * this.size, MAX_BATCH_SIZE)
+				: (int) Math.max(1, this.size * allowedNanos / elapsedNanos);
 	}
 
 	private CompletableFuture<?> submit() {

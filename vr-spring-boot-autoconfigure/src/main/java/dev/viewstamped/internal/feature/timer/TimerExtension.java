@@ -26,7 +26,7 @@ public final class TimerExtension implements GroupExtension {
 		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
 				() -> group.monitor().status().isPrimary(),
 				() -> group.time().wallClockNanos() + replica.report().clockCorrectionNanos());
-		group.service().whenTimersChange(dispatcher);
+		group.service().onTimersChanged(dispatcher);
 		return group.threads().newThread("timers", () -> dispatch(dispatcher));
 	}
 

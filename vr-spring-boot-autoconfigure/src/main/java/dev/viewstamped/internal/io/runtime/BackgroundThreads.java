@@ -88,17 +88,17 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 		}
 		try {
 			T result = work.get();
-			hand(() -> done.accept(result));
+			deliver(() -> done.accept(result));
 		}
 		catch (Throwable ex) {
-			hand(() -> failed.accept(ex));
+			deliver(() -> failed.accept(ex));
 		}
 	}
 
-	private void hand(Runnable end) {
+	private void deliver(Runnable callback) {
 		this.mailbox.put((LoopEvent.ForReplica) (replica) -> {
 			if (!this.closed) {
-				end.run();
+				callback.run();
 			}
 		});
 	}

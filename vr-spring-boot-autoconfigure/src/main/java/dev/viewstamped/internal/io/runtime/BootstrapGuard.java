@@ -16,7 +16,7 @@ public interface BootstrapGuard {
 	 * seconds.
 	 * @return {@code false} if a group already existed
 	 */
-	boolean mayForm();
+	boolean mayBootstrap();
 
 	/**
 	 * Return whether this guard is authoritative, meaning that no member can know of a
@@ -24,7 +24,7 @@ public interface BootstrapGuard {
 	 * that might know of one.
 	 * @return {@code false} by default
 	 */
-	default boolean knowsAll() {
+	default boolean isAuthoritative() {
 		return false;
 	}
 

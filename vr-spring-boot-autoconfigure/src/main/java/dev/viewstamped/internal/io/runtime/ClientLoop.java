@@ -61,7 +61,7 @@ final class ClientLoop implements EventLoop.Handler {
 			this.session.onMessage(member.target(), member.message());
 		}
 		else if (event instanceof LoopEvent.Call call) {
-			call.begin(this.session);
+			call.dispatch(this.session);
 		}
 	}
 
@@ -83,13 +83,13 @@ final class ClientLoop implements EventLoop.Handler {
 	}
 
 	@Override
-	public void gap(Mailbox mailbox, long nanos) {
+	public void onGap(Mailbox mailbox, long nanos) {
 		this.transport.reset();
 		mailbox.dropOutdated();
 	}
 
 	@Override
-	public void end(Mailbox mailbox, @Nullable Throwable failure) {
+	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
 				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",
@@ -99,7 +99,7 @@ final class ClientLoop implements EventLoop.Handler {
 			this.session.close();
 		}
 		finally {
-			mailbox.drain((event) -> event.refuse("This instance has stopped"));
+			mailbox.drain((event) -> event.reject("This instance has stopped"));
 			this.threads.close();
 			this.transport.close();
 		}
@@ -107,12 +107,12 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private void publish(@Nullable Condition failure) {
 		int primary = (failure == null) ? this.session.primary() : -1;
-		List<ConnectionReport> links = this.transport.links();
+		List<ConnectionReport> connections = this.transport.connections();
 		Diagnosis diagnosis = (failure != null) ? new Diagnosis(failure) : null;
 		if (failure == null && primary < 0) {
-			diagnosis = Diagnosis.ofClient(new Condition.NoPrimary(-1), links, this.transport.condition());
+			diagnosis = Diagnosis.ofClient(new Condition.NoPrimary(-1), connections, this.transport.condition());
 		}
-		NodeReport report = new NodeReport(this.group, null, primary, diagnosis, links, this.transport.counters(),
+		NodeReport report = new NodeReport(this.group, null, primary, diagnosis, connections, this.transport.counters(),
 				null);
 		this.publisher.accept(report);
 		this.watch.accept(report, this.nanoTime.getAsLong());

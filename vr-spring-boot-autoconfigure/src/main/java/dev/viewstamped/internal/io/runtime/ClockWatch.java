@@ -14,7 +14,7 @@ final class ClockWatch {
 
 	private final Log log;
 
-	private final Set<Integer> wrong = new HashSet<>();
+	private final Set<Integer> skewed = new HashSet<>();
 
 	ClockWatch(Log log) {
 		this.log = log;
@@ -23,11 +23,11 @@ final class ClockWatch {
 	void accept(String node, PeerReport peer) {
 		long aheadNanos = peer.clockAheadNanos();
 		if (aheadNanos == 0) {
-			if (this.wrong.remove(peer.memberId())) {
+			if (this.skewed.remove(peer.memberId())) {
 				this.log.info(node + ": The clock of member " + peer.memberId() + " is back in sync");
 			}
 		}
-		else if (this.wrong.add(peer.memberId())) {
+		else if (this.skewed.add(peer.memberId())) {
 			this.log.warn(node + ": The clock of member " + peer.memberId() + " is "
 					+ Duration.ofNanos(Math.abs(aheadNanos)).toSeconds() + " s "
 					+ ((aheadNanos > 0) ? "ahead of" : "behind") + " the quorum's time, which commands use. "

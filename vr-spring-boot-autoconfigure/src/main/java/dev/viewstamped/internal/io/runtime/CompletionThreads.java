@@ -17,7 +17,7 @@ import dev.viewstamped.internal.thread.GroupThreads;
  */
 final class CompletionThreads {
 
-	static final int MOST_THREADS = 64;
+	static final int MAX_THREADS = 64;
 
 	private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
 
@@ -55,7 +55,7 @@ final class CompletionThreads {
 	 */
 	void tick() {
 		long now = this.completed.get();
-		if (!this.pending.isEmpty() && now == this.completedAtLastTick && this.runners.get() < MOST_THREADS) {
+		if (!this.pending.isEmpty() && now == this.completedAtLastTick && this.runners.get() < MAX_THREADS) {
 			addRunner();
 		}
 		this.completedAtLastTick = now;

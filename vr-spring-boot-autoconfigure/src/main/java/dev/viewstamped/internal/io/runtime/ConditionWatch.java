@@ -31,7 +31,7 @@ final class ConditionWatch {
 
 	private @Nullable Code announced;
 
-	private Weight announcedWeight = Weight.NONE;
+	private Severity announcedSeverity = Severity.NONE;
 
 	private List<?> progress = List.of();
 
@@ -60,7 +60,7 @@ final class ConditionWatch {
 		Diagnosis condition = report.diagnosis();
 		if (condition == null) {
 			this.code = null;
-			end(node);
+			logResolved(node);
 			return;
 		}
 		if (!condition.code().equals(this.code)) {
@@ -68,50 +68,50 @@ final class ConditionWatch {
 			this.sinceNanos = now;
 		}
 		boolean changed = !condition.code().equals(this.announced);
-		Weight weight = weight(condition.code(), stopped, now - this.sinceNanos);
-		if (weight.compareTo(changed ? Weight.NONE : this.announcedWeight) > 0) {
+		Severity severity = severity(condition.code(), stopped, now - this.sinceNanos);
+		if (severity.compareTo(changed ? Severity.NONE : this.announcedSeverity) > 0) {
 			if (changed) {
-				end(node);
+				logResolved(node);
 			}
 			this.announced = condition.code();
-			this.announcedWeight = weight;
-			write(weight, node, report, progress, now);
+			this.announcedSeverity = severity;
+			write(severity, node, report, progress, now);
 		}
 		else if (!changed && !progress.equals(this.progress) && now - this.writtenNanos >= PROGRESS_NANOS) {
-			write(Weight.INFO, node, report, progress, now);
+			write(Severity.INFO, node, report, progress, now);
 		}
 	}
 
-	private Weight weight(Code code, boolean stopped, long nanos) {
+	private Severity severity(Code code, boolean stopped, long nanos) {
 		if (stopped) {
-			return Weight.ERROR;
+			return Severity.ERROR;
 		}
 		if (nanos < this.graceNanos) {
-			return Weight.NONE;
+			return Severity.NONE;
 		}
-		return (code == Code.RECOVERING && nanos < LONG_RECOVERY_NANOS) ? Weight.INFO : Weight.WARN;
+		return (code == Code.RECOVERING && nanos < LONG_RECOVERY_NANOS) ? Severity.INFO : Severity.WARN;
 	}
 
-	private void write(Weight weight, String node, NodeReport report, List<?> progress, long now) {
+	private void write(Severity severity, String node, NodeReport report, List<?> progress, long now) {
 		this.progress = progress;
 		this.writtenNanos = now;
 		GroupCondition condition = Objects.requireNonNull(report.condition());
 		String line = node + ": " + condition.code().label() + ": " + condition.message();
-		switch (weight) {
+		switch (severity) {
 			case ERROR -> this.log.error(line, Objects.requireNonNull(report.diagnosis()).condition().cause());
 			case WARN -> this.log.warn(line);
 			default -> this.log.info(line);
 		}
 	}
 
-	private void end(String node) {
+	private void logResolved(String node) {
 		if (this.announced != null) {
 			this.log.info(node + ": '" + this.announced.label() + "' is resolved");
 			this.announced = null;
 		}
 	}
 
-	private enum Weight {
+	private enum Severity {
 
 		NONE, INFO, WARN, ERROR
 

@@ -19,13 +19,13 @@ final class Drain {
 
 	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
 
-	private static final Duration POLL = Duration.ofMillis(10);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-	private static final Duration HAND_OVER_AGAIN = Duration.ofSeconds(1);
+	private static final Duration TRANSFER_RETRY_INTERVAL = Duration.ofSeconds(1);
 
 	private final Supplier<NodeReport> reports;
 
-	private final Runnable handOver;
+	private final Runnable leadershipTransfer;
 
 	private final DrainRule rule;
 
@@ -36,15 +36,15 @@ final class Drain {
 	/**
 	 * Create a drain.
 	 * @param reports the supplier of the node's current report
-	 * @param handOver the callback that transfers leadership to another member
+	 * @param leadershipTransfer the callback that transfers leadership to another member
 	 * @param rule the policy that decides the next step
 	 * @param running whether the replica is still running
 	 * @param nanoTime a monotonic clock in nanoseconds
 	 */
-	Drain(Supplier<NodeReport> reports, Runnable handOver, DrainRule rule, BooleanSupplier running,
+	Drain(Supplier<NodeReport> reports, Runnable leadershipTransfer, DrainRule rule, BooleanSupplier running,
 			LongSupplier nanoTime) {
 		this.reports = reports;
-		this.handOver = handOver;
+		this.leadershipTransfer = leadershipTransfer;
 		this.rule = rule;
 		this.running = running;
 		this.nanoTime = nanoTime;
@@ -56,31 +56,32 @@ final class Drain {
 	 * @return whether the other members can continue without this replica
 	 */
 	boolean await(Duration timeout) {
-		long begin = this.nanoTime.getAsLong();
-		long handedOver = begin - HAND_OVER_AGAIN.toNanos();
+		long startNanos = this.nanoTime.getAsLong();
+		long lastTransferNanos = startNanos - TRANSFER_RETRY_INTERVAL.toNanos();
 		String announced = "";
 		for (;;) {
 			long now = this.nanoTime.getAsLong();
 			Step step = this.rule.next(this.reports.get());
 			if (step.kind() == Kind.DONE) {
-				logger.info(name() + " is stopping after draining for " + TimeUnit.NANOSECONDS.toMillis(now - begin)
-						+ " ms: " + step.reason());
+				logger.info(name() + " is stopping after draining for "
+						+ TimeUnit.NANOSECONDS.toMillis(now - startNanos) + " ms: " + step.reason());
 				return true;
 			}
-			if (now - begin >= timeout.toNanos()) {
+			if (now - startNanos >= timeout.toNanos()) {
 				logger.warn(name() + " is stopping because 'vr.drain.timeout' (" + timeout.toMillis()
 						+ " ms) elapsed while it was still waiting " + step.reason());
 				return false;
 			}
-			if (step.kind() == Kind.HAND_OVER && now - handedOver >= HAND_OVER_AGAIN.toNanos()) {
-				handedOver = now;
-				this.handOver.run();
+			if (step.kind() == Kind.TRANSFER_LEADERSHIP
+					&& now - lastTransferNanos >= TRANSFER_RETRY_INTERVAL.toNanos()) {
+				lastTransferNanos = now;
+				this.leadershipTransfer.run();
 			}
 			if (!step.reason().equals(announced)) {
 				announced = step.reason();
 				logger.info(name() + " is draining and waits " + announced);
 			}
-			if (!this.running.getAsBoolean() || isInterruptedWithin(POLL)) {
+			if (!this.running.getAsBoolean() || isInterruptedWithin(POLL_INTERVAL)) {
 				return false;
 			}
 		}

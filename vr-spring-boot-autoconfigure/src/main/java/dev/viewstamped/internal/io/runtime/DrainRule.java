@@ -43,7 +43,7 @@ final class DrainRule {
 		if (replica == null || replica.configuration().size() == 1) {
 			return Step.done("no other member depends on it");
 		}
-		if (!isOfUse(replica)) {
+		if (!isNeeded(replica)) {
 			return Step.done("its status is " + replica.status().label());
 		}
 		if (replica.status() == Status.TRANSITIONING || this.departure.isExpected()) {
@@ -58,14 +58,14 @@ final class DrainRule {
 		// Members that are in contact but have no state do not count
 		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
 		int needed = Math.min(replica.quorum().needed(), replica.configuration().size() - 1);
-		boolean allStop = areAllStopping(replica);
+		boolean allStopping = areAllStopping(replica);
 		// Latch the result, so that members that stop together do not wait for each other
-		this.othersSuffice |= normal >= needed || allStop;
+		this.othersSuffice |= normal >= needed || allStopping;
 		if (!this.othersSuffice && !canBeReplaced(replica, others.size(), needed)) {
 			return Step.done("the members needed for a quorum without it are not expected to return");
 		}
-		if (replica.role() == Role.PRIMARY && !others.isEmpty() && !allStop) {
-			return new Step(Kind.HAND_OVER, "until another member is the primary");
+		if (replica.role() == Role.PRIMARY && !others.isEmpty() && !allStopping) {
+			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
 		}
 		if (this.othersSuffice) {
 			return Step.done("the other members no longer need it");
@@ -79,11 +79,11 @@ final class DrainRule {
 	 * already sent their last message.
 	 */
 	private boolean areAllStopping(ReplicaReport replica) {
-		List<PeerReport> heard = replica.peers()
+		List<PeerReport> inContact = replica.peers()
 			.stream()
-			.filter((peer) -> replica.configuration().contains(peer.memberId()) && isHeard(peer))
+			.filter((peer) -> replica.configuration().contains(peer.memberId()) && isInContact(peer))
 			.toList();
-		return !heard.isEmpty() && heard.stream().allMatch(PeerReport::stopping);
+		return !inContact.isEmpty() && inContact.stream().allMatch(PeerReport::stopping);
 	}
 
 	/**
@@ -107,7 +107,7 @@ final class DrainRule {
 	/**
 	 * Return whether the other members depend on this replica in any way.
 	 */
-	private static boolean isOfUse(ReplicaReport replica) {
+	private static boolean isNeeded(ReplicaReport replica) {
 		boolean member = replica.configuration().contains(replica.memberId())
 				|| replica.status() == Status.TRANSITIONING;
 		return member && replica.status() != Status.RETIRED && replica.status() != Status.STOPPED
@@ -116,7 +116,7 @@ final class DrainRule {
 
 	private static Step replacement(ReplicaReport replica) {
 		if (replica.role() == Role.PRIMARY) {
-			return new Step(Kind.HAND_OVER, "until another member is the primary");
+			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
 		}
 		return new Step(Kind.WAIT, "until the group has removed it");
 	}
@@ -127,10 +127,10 @@ final class DrainRule {
 			if (member.memberId() == replica.memberId()) {
 				continue;
 			}
-			boolean heard = replica.peers()
+			boolean inContact = replica.peers()
 				.stream()
-				.anyMatch((peer) -> peer.memberId() == member.memberId() && isHeard(peer));
-			if (heard && isConnected(report, member.memberId())) {
+				.anyMatch((peer) -> peer.memberId() == member.memberId() && isInContact(peer));
+			if (inContact && isConnected(report, member.memberId())) {
 				others.add(member.memberId());
 			}
 			else {
@@ -140,12 +140,14 @@ final class DrainRule {
 		return others;
 	}
 
-	private boolean isHeard(PeerReport peer) {
+	private boolean isInContact(PeerReport peer) {
 		return peer.silentNanos() >= 0 && peer.silentNanos() <= this.viewChangeTimeoutNanos;
 	}
 
 	private static boolean isConnected(NodeReport report, int memberId) {
-		return report.links().stream().anyMatch((link) -> link.memberId() == memberId && link.connected());
+		return report.connections()
+			.stream()
+			.anyMatch((connection) -> connection.memberId() == memberId && connection.connected());
 	}
 
 	/**
@@ -154,7 +156,7 @@ final class DrainRule {
 	enum Kind {
 
 		/** Transfer leadership to another member. */
-		HAND_OVER,
+		TRANSFER_LEADERSHIP,
 
 		/** Keep running as a member. */
 		WAIT,

@@ -18,15 +18,15 @@ final class EventLoop {
 	static final long TICK_NANOS = 5_000_000;
 
 	/**
-	 * The default for {@link Handler#batch()}.
+	 * The default for {@link Handler#batchSize()}.
 	 */
-	static final int BATCH = 128;
+	static final int DEFAULT_BATCH_SIZE = 128;
 
 	/**
 	 * The batch size when the loop has a backlog. It is bounded so that messages from
 	 * other members do not wait for the entire backlog.
 	 */
-	static final int LARGEST_BATCH = 1024;
+	static final int MAX_BATCH_SIZE = 1024;
 
 	private final Mailbox mailbox;
 
@@ -111,12 +111,12 @@ final class EventLoop {
 	private void run() {
 		Throwable failure = null;
 		try {
-			this.time.look();
+			this.time.readClock();
 			this.handler.start();
 			// Count the first flush as part of startup, not as a gap. It performs the
 			// work of a round for the first time, on whatever state was loaded from disk
 			boolean more = this.handler.flush();
-			this.lastTickNanos = this.time.look();
+			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
 				if (!more) {
 					this.mailbox.await(TICK_NANOS);
@@ -130,7 +130,7 @@ final class EventLoop {
 			this.running = false;
 			failure = ex;
 		}
-		this.handler.end(this.mailbox, failure);
+		this.handler.onStop(this.mailbox, failure);
 	}
 
 	/**
@@ -138,16 +138,16 @@ final class EventLoop {
 	 * @return whether more work is ready
 	 */
 	boolean round() {
-		boolean behind = this.unfinished || this.mailbox.size() > LARGEST_BATCH;
-		int most = behind ? LARGEST_BATCH : this.handler.batch();
+		boolean behind = this.unfinished || this.mailbox.size() > MAX_BATCH_SIZE;
+		int limit = behind ? MAX_BATCH_SIZE : this.handler.batchSize();
 		int events = 0;
-		while (events < most && !this.mailbox.isEmpty()) {
-			if (look()) {
+		while (events < limit && !this.mailbox.isEmpty()) {
+			if (readClock()) {
 				this.handler.handle(Objects.requireNonNull(this.mailbox.poll()));
 				events++;
 			}
 		}
-		look();
+		readClock();
 		if (this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS) {
 			this.lastTickNanos = this.time.inputNanos();
 
@@ -161,14 +161,14 @@ final class EventLoop {
 	 * Read the clock for the next event, and report a gap if there was one.
 	 * @return {@code false} after a gap, since the next event may then have been dropped
 	 */
-	private boolean look() {
+	private boolean readClock() {
 		long lastNanos = this.time.inputNanos();
-		long sinceNanos = this.time.look() - lastNanos;
+		long sinceNanos = this.time.readClock() - lastNanos;
 		if (sinceNanos <= this.gapNanos) {
 			return true;
 		}
-		this.handler.gap(this.mailbox, sinceNanos);
-		this.time.look();
+		this.handler.onGap(this.mailbox, sinceNanos);
+		this.time.readClock();
 		return false;
 	}
 
@@ -195,8 +195,8 @@ final class EventLoop {
 		 * each other.
 		 * @return the number of events per batch
 		 */
-		default int batch() {
-			return BATCH;
+		default int batchSize() {
+			return DEFAULT_BATCH_SIZE;
 		}
 
 		/**
@@ -215,7 +215,7 @@ final class EventLoop {
 		 * @param mailbox the events that were queued in the meantime
 		 * @param nanos the length of the gap
 		 */
-		void gap(Mailbox mailbox, long nanos);
+		void onGap(Mailbox mailbox, long nanos);
 
 		/**
 		 * Called once, when the loop stops.
@@ -223,7 +223,7 @@ final class EventLoop {
 		 * @param failure the failure that stopped the loop, or {@code null} if the stop
 		 * was requested
 		 */
-		void end(Mailbox mailbox, @Nullable Throwable failure);
+		void onStop(Mailbox mailbox, @Nullable Throwable failure);
 
 	}
 
@@ -248,7 +248,7 @@ final class EventLoop {
 		 * Read the clock for the next event. The event must already be queued, so that a
 		 * lease that this replica grants never starts before the request for it arrived.
 		 */
-		private long look() {
+		private long readClock() {
 			this.inputNanos = this.clocks.monotonicNanos();
 			return this.inputNanos;
 		}

@@ -29,7 +29,7 @@ final class JoiningMember implements EventLoop.Handler {
 
 	private final String address;
 
-	private final Consumer<Joined> whenJoined;
+	private final Consumer<Joined> onJoined;
 
 	private final GroupThreads threads;
 
@@ -39,16 +39,16 @@ final class JoiningMember implements EventLoop.Handler {
 	 * @param transport links to members, not started yet
 	 * @param joiner finds the group and asks it for a place
 	 * @param address where this process is reached
-	 * @param whenJoined has the incarnation begin that follows
+	 * @param onJoined has the incarnation begin that follows
 	 * @param threads creates the thread that closes the connections
 	 */
 	JoiningMember(NodePublisher publisher, ClientTransport transport, Joiner joiner, String address,
-			Consumer<Joined> whenJoined, GroupThreads threads) {
+			Consumer<Joined> onJoined, GroupThreads threads) {
 		this.publisher = publisher;
 		this.transport = transport;
 		this.joiner = joiner;
 		this.address = address;
-		this.whenJoined = whenJoined;
+		this.onJoined = onJoined;
 		this.threads = threads;
 	}
 
@@ -62,10 +62,10 @@ final class JoiningMember implements EventLoop.Handler {
 	public void handle(LoopEvent event) {
 		if (event instanceof LoopEvent.FromMember member) {
 			this.joiner.onMessage(member.target(), member.message());
-			lookForPlace();
+			checkJoined();
 		}
 		else {
-			event.refuse("This replica has not joined group '" + this.publisher.group() + "' yet. "
+			event.reject("This replica has not joined group '" + this.publisher.group() + "' yet. "
 					+ this.joiner.waitingFor());
 		}
 	}
@@ -73,7 +73,7 @@ final class JoiningMember implements EventLoop.Handler {
 	@Override
 	public void tick() {
 		this.joiner.tick();
-		lookForPlace();
+		checkJoined();
 		if (this.publisher.isDue()) {
 			publish();
 		}
@@ -86,36 +86,36 @@ final class JoiningMember implements EventLoop.Handler {
 	}
 
 	@Override
-	public void gap(Mailbox mailbox, long nanos) {
+	public void onGap(Mailbox mailbox, long nanos) {
 		logger.warn("The new replica at " + this.address + " was paused for about "
 				+ TimeUnit.NANOSECONDS.toMillis(nanos) + " ms and is reopening its connections");
 		this.transport.reset();
 		mailbox.dropOutdated();
 	}
 
-	private void lookForPlace() {
+	private void checkJoined() {
 		Joined joined = this.joiner.joined();
 		if (joined != null) {
-			closeLinks();
-			this.whenJoined.accept(joined);
+			closeConnections();
+			this.onJoined.accept(joined);
 		}
 	}
 
 	@Override
-	public void end(Mailbox mailbox, @Nullable Throwable failure) {
-		closeLinks();
+	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
+		closeConnections();
 	}
 
 	/**
 	 * Close the connections on another thread, because closing may wait for the peers.
 	 */
-	private void closeLinks() {
+	private void closeConnections() {
 		this.threads.newThread("join-closer", this.transport::close).start();
 	}
 
 	private void publish() {
 		Condition condition = this.joiner.waitingFor();
-		this.publisher.publish(ReplicaReports.withoutPlace(this.address, condition), this.transport);
+		this.publisher.publish(ReplicaReports.notJoined(this.address, condition), this.transport);
 	}
 
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoopClient implements VrClient {
 
-	private static final Duration LONGEST = Duration.ofDays(1);
+	private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
 	/**
 	 * The maximum time by which a call times out early, so that the caller receives the
@@ -34,7 +34,7 @@ final class LoopClient implements VrClient {
 	 */
 	private static final long MAX_LEAD_NANOS = Duration.ofMillis(250).toNanos();
 
-	private static final int LEADS_PER_TIMEOUT = 20;
+	private static final int LEAD_DIVISOR = 20;
 
 	private final EventLoop loop;
 
@@ -116,9 +116,9 @@ final class LoopClient implements VrClient {
 	}
 
 	private long deadline(Duration timeout) {
-		Duration bounded = (timeout.compareTo(LONGEST) < 0) ? timeout : LONGEST;
+		Duration bounded = (timeout.compareTo(MAX_TIMEOUT) < 0) ? timeout : MAX_TIMEOUT;
 		long nanos = bounded.toNanos();
-		return this.time.monotonicNanos() + nanos - Math.min(nanos / LEADS_PER_TIMEOUT, MAX_LEAD_NANOS);
+		return this.time.monotonicNanos() + nanos - Math.min(nanos / LEAD_DIVISOR, MAX_LEAD_NANOS);
 	}
 
 	private <T> CompletableFuture<T> put(int bytes, Duration timeout, Start<T> start) {
@@ -188,13 +188,13 @@ final class LoopClient implements VrClient {
 		}
 
 		@Override
-		public void begin(ClientSession session) {
+		public void dispatch(ClientSession session) {
 			if (!claim()) {
 				return;
 			}
-			long left = this.deadlineNanos - LoopClient.this.time.inputNanos();
-			if (left > 0) {
-				this.start.start(session, left, this);
+			long remainingNanos = this.deadlineNanos - LoopClient.this.time.inputNanos();
+			if (remainingNanos > 0) {
+				this.start.start(session, remainingNanos, this);
 			}
 			else {
 				failed(new ReplicaUnavailableException("The call timed out in the local queue and was not executed"));
@@ -202,9 +202,9 @@ final class LoopClient implements VrClient {
 		}
 
 		@Override
-		public void refuse(String why) {
+		public void reject(String reason) {
 			if (claim()) {
-				failed(new ReplicaUnavailableException(why + "; the call was not executed"));
+				failed(new ReplicaUnavailableException(reason + "; the call was not executed"));
 			}
 		}
 

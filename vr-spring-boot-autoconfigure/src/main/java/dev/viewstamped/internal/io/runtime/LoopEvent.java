@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.io.runtime;
 
-import java.util.List;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.NewPages;
@@ -12,6 +11,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.HeapSize;
+import java.util.List;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.client.ClientSession;
@@ -43,15 +43,15 @@ sealed interface LoopEvent {
 	 * processes.
 	 * @return {@code true} if the event is still valid
 	 */
-	default boolean outlivesGap() {
+	default boolean survivesGap() {
 		return true;
 	}
 
 	/**
 	 * Reject this event, which will never be handled.
-	 * @param why the reason to report to the caller
+	 * @param reason the reason to report to the caller
 	 */
-	default void refuse(String why) {
+	default void reject(String reason) {
 	}
 
 	/**
@@ -123,7 +123,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean outlivesGap() {
+		public boolean survivesGap() {
 			return false;
 		}
 
@@ -132,14 +132,14 @@ sealed interface LoopEvent {
 	/**
 	 * A message from a client.
 	 *
-	 * @param link the ID of the client's connection
+	 * @param connection the ID of the client's connection
 	 * @param message the message
 	 */
-	record FromClient(long link, ClientMessage message) implements ForReplica {
+	record FromClient(long connection, ClientMessage message) implements ForReplica {
 
 		@Override
 		public void handle(Replica replica) {
-			replica.onClientMessage(this.link, this.message);
+			replica.onClientMessage(this.connection, this.message);
 		}
 
 		@Override
@@ -148,7 +148,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean outlivesGap() {
+		public boolean survivesGap() {
 			return false;
 		}
 
@@ -157,17 +157,17 @@ sealed interface LoopEvent {
 	/**
 	 * A notification from the transport about another member.
 	 *
-	 * @param finding the callback that notifies the replica
+	 * @param notification the callback that notifies the replica
 	 */
-	record AboutPeer(Consumer<Replica> finding) implements ForReplica {
+	record AboutPeer(Consumer<Replica> notification) implements ForReplica {
 
 		@Override
 		public void handle(Replica replica) {
-			this.finding.accept(replica);
+			this.notification.accept(replica);
 		}
 
 		@Override
-		public boolean outlivesGap() {
+		public boolean survivesGap() {
 			return false;
 		}
 
@@ -199,9 +199,9 @@ sealed interface LoopEvent {
 	/**
 	 * Notification that a newer process has taken over this member ID.
 	 *
-	 * @param why a description of what was detected
+	 * @param reason a description of what was detected
 	 */
-	record Superseded(String why) implements LoopEvent {
+	record Superseded(String reason) implements LoopEvent {
 
 	}
 
@@ -226,7 +226,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean outlivesGap() {
+		public boolean survivesGap() {
 			return false;
 		}
 
@@ -241,13 +241,13 @@ sealed interface LoopEvent {
 		 * Pass the call to the session.
 		 * @param session the session
 		 */
-		void begin(ClientSession session);
+		void dispatch(ClientSession session);
 
 		/**
 		 * Fail this call, which never reached the client session.
 		 */
 		@Override
-		void refuse(String why);
+		void reject(String reason);
 
 	}
 

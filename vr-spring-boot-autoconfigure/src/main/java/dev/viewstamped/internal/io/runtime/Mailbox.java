@@ -78,13 +78,13 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	@Override
-	public boolean onClientMessage(long link, ClientMessage message) {
-		return add(new LoopEvent.FromClient(link, message), MAX_EVENTS / 2, this.maxBytes / 2);
+	public boolean onClientMessage(long connection, ClientMessage message) {
+		return add(new LoopEvent.FromClient(connection, message), MAX_EVENTS / 2, this.maxBytes / 2);
 	}
 
 	@Override
-	public void onClientClosed(long link) {
-		put((LoopEvent.ForReplica) (replica) -> replica.onClientClosed(link));
+	public void onClientClosed(long connection) {
+		put((LoopEvent.ForReplica) (replica) -> replica.onClientClosed(connection));
 	}
 
 	@Override
@@ -93,8 +93,8 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	@Override
-	public void onStranger(Member stranger) {
-		put(new LoopEvent.AboutPeer((replica) -> replica.onStranger(stranger)));
+	public void onUnknownPeer(Member unknownPeer) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onUnknownPeer(unknownPeer)));
 	}
 
 	@Override
@@ -160,12 +160,12 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	@Nullable LoopEvent poll() {
 		LoopEvent event = this.events.poll();
 		if (event != null) {
-			taken(event);
+			onRemoved(event);
 		}
 		return event;
 	}
 
-	private void taken(LoopEvent event) {
+	private void onRemoved(LoopEvent event) {
 		this.size.decrementAndGet();
 		long weight = event.bytes();
 		if (weight > 0) {
@@ -178,7 +178,7 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	 * The others keep their order.
 	 */
 	void dropOutdated() {
-		removeIf((event) -> !event.outlivesGap());
+		removeIf((event) -> !event.survivesGap());
 	}
 
 	/**
@@ -189,7 +189,7 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 		this.events.removeIf((event) -> {
 			boolean dropped = filter.test(event);
 			if (dropped) {
-				taken(event);
+				onRemoved(event);
 			}
 			return dropped;
 		});

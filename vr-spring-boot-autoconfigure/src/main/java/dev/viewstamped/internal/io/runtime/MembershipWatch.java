@@ -21,7 +21,7 @@ final class MembershipWatch {
 
 	private boolean wasMember;
 
-	private @Nullable Membership without;
+	private @Nullable Membership removedFrom;
 
 	/**
 	 * Create a watch.
@@ -42,9 +42,9 @@ final class MembershipWatch {
 	 * @return the member ID of this process in that epoch, or {@link MemberLookup#NONE}
 	 * if it is not a member
 	 */
-	int moved(GroupLocation location) {
+	int onRelocation(GroupLocation location) {
 		int found = MemberLookup.member(location.membership(), this.memberId, this.ownAddress);
-		this.without = (found == MemberLookup.NONE) ? location.membership() : null;
+		this.removedFrom = (found == MemberLookup.NONE) ? location.membership() : null;
 		return found;
 	}
 
@@ -55,7 +55,7 @@ final class MembershipWatch {
 	 * @return the report to publish
 	 */
 	ReplicaReport report(ReplicaReport report) {
-		Membership membership = this.without;
+		Membership membership = this.removedFrom;
 		if (membership == null || this.mayJoin || report.status() == Status.STOPPED) {
 			return report;
 		}
@@ -70,7 +70,7 @@ final class MembershipWatch {
 	 * @param report the replica's report
 	 * @return {@code true} if the process should rejoin under a new ID
 	 */
-	boolean isLost(ReplicaReport report) {
+	boolean shouldRejoin(ReplicaReport report) {
 		this.wasMember |= report.status() == Status.NORMAL && report.configuration().contains(this.memberId);
 		return this.mayJoin && !this.wasMember && report.status() == Status.RETIRED;
 	}

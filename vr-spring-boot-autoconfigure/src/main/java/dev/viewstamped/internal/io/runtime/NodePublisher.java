@@ -53,18 +53,18 @@ final class NodePublisher {
 	 * @param time the clock
 	 * @param viewChangeTimeoutNanos the time without a message after which a member
 	 * counts as out of contact
-	 * @param first the replica's report before it has started
+	 * @param initial the replica's report before it has started
 	 * @param publisher the consumer of the reports
 	 */
 	NodePublisher(String group, ReplicaTransport transport, NodeStorage storage, Time time, long viewChangeTimeoutNanos,
-			ReplicaReport first, Consumer<NodeReport> publisher) {
+			ReplicaReport initial, Consumer<NodeReport> publisher) {
 		this.group = group;
 		this.transport = transport;
 		this.storage = storage;
 		this.time = time;
 		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
 		this.watch = new NodeWatch(logger, viewChangeTimeoutNanos);
-		this.last = first;
+		this.last = initial;
 		this.publisher = publisher;
 	}
 
@@ -107,36 +107,38 @@ final class NodePublisher {
 	 * @param report the replica's report
 	 */
 	void publish(ReplicaReport report) {
-		List<ConnectionReport> links = this.transport.links();
-		publish(report, Diagnosis.ofReplica(report, links, this.transport.condition(), this.viewChangeTimeoutNanos),
-				links, this.transport.counters());
+		List<ConnectionReport> connections = this.transport.connections();
+		publish(report,
+				Diagnosis.ofReplica(report, connections, this.transport.condition(), this.viewChangeTimeoutNanos),
+				connections, this.transport.counters());
 	}
 
 	/**
 	 * Publish that the replica has stopped for a reason that it cannot report itself.
 	 * @param condition the reason
 	 */
-	void stopped(Condition condition) {
+	void publishStopped(Condition condition) {
 		publish(this.last.outOfGroup(Status.STOPPED, 1, condition));
 	}
 
 	/**
 	 * Publish the status of a node that is still locating its group.
 	 * @param report a placeholder report for the future replica
-	 * @param links the connections that are used to locate the group
+	 * @param connections the connections that are used to locate the group
 	 */
-	void publish(ReplicaReport report, ClientTransport links) {
-		List<ConnectionReport> reports = links.links();
-		publish(report, Diagnosis.ofClient(Objects.requireNonNull(report.condition()), reports, links.condition()),
-				reports, links.counters());
+	void publish(ReplicaReport report, ClientTransport connections) {
+		List<ConnectionReport> reports = connections.connections();
+		publish(report,
+				Diagnosis.ofClient(Objects.requireNonNull(report.condition()), reports, connections.condition()),
+				reports, connections.counters());
 	}
 
-	private void publish(ReplicaReport report, @Nullable Diagnosis diagnosis, List<ConnectionReport> links,
+	private void publish(ReplicaReport report, @Nullable Diagnosis diagnosis, List<ConnectionReport> connections,
 			TransportCounters counters) {
 		long now = this.time.monotonicNanos();
 		this.publishedNanos = now;
 		this.last = report;
-		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, links, counters,
+		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, connections, counters,
 				this.storage.report());
 		this.publisher.accept(node);
 		this.watch.accept(node, now);

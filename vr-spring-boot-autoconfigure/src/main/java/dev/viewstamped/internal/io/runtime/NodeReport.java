@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param replica the replica; {@code null} in an application that is only a client
  * @param primary member id of the primary, -1 while unknown
  * @param diagnosis the reason why the node cannot serve, if any
- * @param links the links to other members, in the order of the configuration
+ * @param connections the links to other members, in the order of the configuration
  * @param counters what the transport has counted
  * @param storage what the replica keeps on disk; {@code null} in memory mode and in an
  * application that is only a client
  */
 public record NodeReport(String group, @Nullable ReplicaReport replica, int primary, @Nullable Diagnosis diagnosis,
-		List<ConnectionReport> links, TransportCounters counters, @Nullable StorageReport storage) {
+		List<ConnectionReport> connections, TransportCounters counters, @Nullable StorageReport storage) {
 
 	/**
 	 * Return whether this node can serve requests. A replica must be available and able
@@ -34,7 +34,7 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * @return {@code true} if the node can serve requests
 	 */
 	public boolean isAvailable() {
-		return (this.replica != null) ? this.replica.available() && !isCutOff(this.replica, this.links)
+		return (this.replica != null) ? this.replica.available() && !isCutOff(this.replica, this.connections)
 				: this.primary >= 0;
 	}
 
@@ -74,7 +74,7 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * local clock
 	 */
 	public long clockCorrectionNanos() {
-		return (this.replica != null) ? this.replica.figures().clockCorrectionNanos() : 0;
+		return (this.replica != null) ? this.replica.statistics().clockCorrectionNanos() : 0;
 	}
 
 	/**
@@ -82,8 +82,9 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * primary's messages. Each pair of members connects in both directions, and the
 	 * primary may not yet know this replica's address.
 	 */
-	static boolean isCutOff(ReplicaReport replica, List<ConnectionReport> links) {
-		return links.stream().anyMatch((link) -> link.memberId() == replica.primary() && !link.connected());
+	static boolean isCutOff(ReplicaReport replica, List<ConnectionReport> connections) {
+		return connections.stream()
+			.anyMatch((connection) -> connection.memberId() == replica.primary() && !connection.connected());
 	}
 
 }

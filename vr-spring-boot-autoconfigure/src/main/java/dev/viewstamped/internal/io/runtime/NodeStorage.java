@@ -112,13 +112,13 @@ final class NodeStorage implements AutoCloseable {
 		if (storedMember() == memberId) {
 			open(memberId);
 			StoredState state = readAhead();
-			if (state != null && state.promises().isOfIncarnationIn(location, memberId)) {
+			if (state != null && state.persistentState().isOfIncarnationIn(location, memberId)) {
 				return;
 			}
-			leave();
+			closeCurrent();
 		}
 		if (this.settings != null && this.directory != null) {
-			identity(this.settings, memberId).makeRoom(this.directory);
+			identity(this.settings, memberId).clearPreviousState(this.directory);
 		}
 		open(memberId);
 	}
@@ -136,7 +136,7 @@ final class NodeStorage implements AutoCloseable {
 	 * Close the open storage after its current write completes. The directory remains
 	 * locked and unchanged.
 	 */
-	void leave() {
+	void closeCurrent() {
 		DurableStorage before = this.durable;
 		if (before != null) {
 			before.close();
@@ -152,10 +152,10 @@ final class NodeStorage implements AutoCloseable {
 	 * starts without state.
 	 * @throws StorageException if the disk fails
 	 */
-	void giveUp() {
-		leave();
+	void discard() {
+		closeCurrent();
 		if (this.directory != null) {
-			StorageIdentity.distrust(this.directory);
+			StorageIdentity.markLost(this.directory);
 		}
 	}
 
@@ -209,12 +209,12 @@ final class NodeStorage implements AutoCloseable {
 		}
 
 		@Override
-		public void failed(String message) {
+		public void onFailure(String message) {
 			NodeStorage.this.mailbox.put(new LoopEvent.StorageFailed(message));
 		}
 
 		@Override
-		public void noticed(String message) {
+		public void onNotice(String message) {
 			logger.warn(message);
 		}
 

@@ -31,7 +31,7 @@ final class NodeWatch {
 	private @Nullable NodeReport last;
 
 	/** The member whose storage mode has been logged. */
-	private int stored = -1;
+	private int loggedMemberId = -1;
 
 	private UUID group = Header.NO_GROUP;
 
@@ -62,13 +62,13 @@ final class NodeWatch {
 	void accept(NodeReport report, long now) {
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
-			if (replica.memberId() != this.stored) {
-				this.stored = replica.memberId();
+			if (replica.memberId() != this.loggedMemberId) {
+				this.loggedMemberId = replica.memberId();
 				logStorage(report, replica);
 			}
 			logGroup(report, replica);
-			logPlace(report, replica);
-			this.quota.accept(name(report), replica.figures().quota());
+			logStatus(report, replica);
+			this.quota.accept(name(report), replica.statistics().quota());
 			replica.peers().forEach((peer) -> this.clocks.accept(name(report), peer));
 		}
 		boolean stopped = replica != null && replica.status() == Status.STOPPED;
@@ -131,7 +131,7 @@ final class NodeWatch {
 		}
 	}
 
-	private void logPlace(NodeReport report, ReplicaReport replica) {
+	private void logStatus(NodeReport report, ReplicaReport replica) {
 		ReplicaReport before = (this.last != null) ? this.last.replica() : null;
 		if (before != null && before.status() == replica.status() && before.view() == replica.view()
 				&& before.primary() == replica.primary() && before.role() == replica.role()

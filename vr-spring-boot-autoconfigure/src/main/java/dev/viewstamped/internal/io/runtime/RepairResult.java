@@ -4,9 +4,9 @@ package dev.viewstamped.internal.io.runtime;
  * Result of an operator's request that a diverged replica discard its state and recover
  * from the other members.
  *
- * @param begun whether the repair has started
+ * @param started whether the repair has started
  * @param message a description of the repair, or the reason why it did not start
  */
-public record RepairResult(boolean begun, String message) {
+public record RepairResult(boolean started, String message) {
 
 }

@@ -1,12 +1,12 @@
 package dev.viewstamped.internal.io.runtime;
 
-import java.util.random.RandomGenerator;
 import dev.viewstamped.internal.io.transport.ReplicaTransport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.thread.GroupThreads;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaLoop implements EventLoop.Handler {
 
-	private static final int BATCH = 256;
+	private static final int BATCH_SIZE = 256;
 
 	private final Context context;
 
@@ -39,7 +39,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private final Supplier<String> address;
 
-	private final @Nullable Supplier<ClientTransport> joinLinks;
+	private final @Nullable Supplier<ClientTransport> joinTransport;
 
 	private ReplicaOptions options;
 
@@ -49,7 +49,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private EventLoop.@Nullable Handler current;
 
-	private @Nullable Supplier<EventLoop.Handler> next = this::first;
+	private @Nullable Supplier<EventLoop.Handler> next = this::firstIncarnation;
 
 	/**
 	 * Create a handler for a loop that has not been started.
@@ -61,12 +61,12 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * @param stateMachine the service
 	 * @param threads complete the calls of this application
 	 * @param address where this process is reached
-	 * @param joinLinks makes links to find the group; {@code null} if this process never
-	 * asks for a place by itself
+	 * @param joinTransport makes links to find the group; {@code null} if this process
+	 * never asks for a place by itself
 	 */
 	ReplicaLoop(Context context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
 			StateMachine stateMachine, CompletionThreads threads, Supplier<String> address,
-			@Nullable Supplier<ClientTransport> joinLinks) {
+			@Nullable Supplier<ClientTransport> joinTransport) {
 		this.context = context;
 		this.memberId = memberId;
 		this.options = options;
@@ -75,12 +75,12 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 		this.threads = threads;
 		this.address = address;
-		this.joinLinks = joinLinks;
+		this.joinTransport = joinTransport;
 	}
 
 	@Override
 	public void start() {
-		beginNext();
+		startNext();
 	}
 
 	private EventLoop.Handler current() {
@@ -93,22 +93,22 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * from the mailbox.
 	 * @return whether a new incarnation was started
 	 */
-	private boolean beginNext() {
-		boolean begun = false;
+	private boolean startNext() {
+		boolean started = false;
 		while (this.next != null) {
 			Supplier<EventLoop.Handler> create = this.next;
 			this.next = null;
 			this.current = create.get();
 			this.current.start();
-			begun = true;
+			started = true;
 		}
-		return begun;
+		return started;
 	}
 
 	@Override
 	public void handle(LoopEvent event) {
 		current().handle(event);
-		beginNext();
+		startNext();
 	}
 
 	/**
@@ -116,14 +116,14 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * members.
 	 */
 	@Override
-	public int batch() {
-		return BATCH;
+	public int batchSize() {
+		return BATCH_SIZE;
 	}
 
 	@Override
 	public void tick() {
 		current().tick();
-		beginNext();
+		startNext();
 		this.threads.tick();
 	}
 
@@ -131,20 +131,20 @@ final class ReplicaLoop implements EventLoop.Handler {
 	public boolean flush() {
 		boolean more = current().flush();
 		this.threads.flush();
-		return beginNext() || more;
+		return startNext() || more;
 	}
 
 	@Override
-	public void gap(Mailbox mailbox, long nanos) {
-		current().gap(mailbox, nanos);
-		beginNext();
+	public void onGap(Mailbox mailbox, long nanos) {
+		current().onGap(mailbox, nanos);
+		startNext();
 	}
 
 	@Override
-	public void end(Mailbox mailbox, @Nullable Throwable failure) {
+	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
-				this.context.publisher().stopped(ReplicaReports.failure(failure));
+				this.context.publisher().publishStopped(ReplicaReports.failure(failure));
 			}
 		}
 		finally {
@@ -157,17 +157,17 @@ final class ReplicaLoop implements EventLoop.Handler {
 	private void close(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (this.current != null) {
-				this.current.end(mailbox, failure);
+				this.current.onStop(mailbox, failure);
 			}
 		}
 		finally {
-			mailbox.drain((event) -> event.refuse("This instance has stopped"));
+			mailbox.drain((event) -> event.reject("This instance has stopped"));
 			this.threads.close();
 			this.context.transport().close();
 		}
 	}
 
-	private EventLoop.Handler first() {
+	private EventLoop.Handler firstIncarnation() {
 		if (this.memberId != MemberLookup.NONE) {
 			return replica(this.options);
 		}
@@ -176,19 +176,20 @@ final class ReplicaLoop implements EventLoop.Handler {
 		if (stored != MemberLookup.NONE) {
 			storage.open(stored);
 			StoredState state = storage.readAhead();
-			if (state != null && state.promises().configuration().contains(stored)) {
-				Configuration members = state.promises().configuration();
-				link(stored, this.options.boot());
+			if (state != null && state.persistentState().configuration().contains(stored)) {
+				Configuration members = state.persistentState().configuration();
+				assumeMemberId(stored, this.options.processId());
 				this.context.transport()
-					.exchangeWith(members.members().stream().filter((member) -> member.memberId() != stored).toList());
-				return replica(new ReplicaOptions(stored, this.options.boot(), members, false, this.options.timing(),
-						this.options.limits(), this.options.checkpoints())
-					.withUpgrades(this.options.upgrades())
-					.withAdvice(this.options.advice()));
+					.setPeers(members.members().stream().filter((member) -> member.memberId() != stored).toList());
+				return replica(
+						new ReplicaOptions(stored, this.options.processId(), members, false, this.options.timing(),
+								this.options.limits(), this.options.checkpoints())
+							.withUpgrades(this.options.upgrades())
+							.withAdvice(this.options.advice()));
 			}
-			storage.leave();
+			storage.closeCurrent();
 		}
-		return joining(this.options.boot());
+		return joining(this.options.processId());
 	}
 
 	/**
@@ -196,14 +197,14 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * @return {@code true} if the process can join by itself
 	 */
 	boolean mayJoin() {
-		return this.joinLinks != null;
+		return this.joinTransport != null;
 	}
 
 	/**
 	 * Replace the current incarnation with one that requests to join the group.
 	 */
 	void rejoin() {
-		replaceWith(() -> joining(newBoot()));
+		replaceWith(() -> joining(newProcessId()));
 	}
 
 	/**
@@ -212,7 +213,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * @param newMemberId the replica's ID there, as a member or standby
 	 */
 	void moveTo(GroupLocation location, int newMemberId) {
-		replaceWith(() -> inGroup(location, newMemberId, newBoot()));
+		replaceWith(() -> inGroup(location, newMemberId, newProcessId()));
 	}
 
 	/**
@@ -224,43 +225,43 @@ final class ReplicaLoop implements EventLoop.Handler {
 		replaceWith(() -> {
 			this.context.storage().open(this.memberId);
 			this.context.publisher().newIncarnation();
-			return replica(this.options.ofNextIncarnation(newBoot()));
+			return replica(this.options.forNextIncarnation(newProcessId()));
 		});
 	}
 
 	private void replaceWith(Supplier<EventLoop.Handler> create) {
 		this.next = () -> {
 			// Durably discard the old incarnation's state, and the messages sent to it
-			this.context.storage().giveUp();
+			this.context.storage().discard();
 			this.context.transport().reset();
 			this.context.mailbox().dropOutdated();
 			return create.get();
 		};
 	}
 
-	private EventLoop.Handler joining(UUID boot) {
+	private EventLoop.Handler joining(UUID processId) {
 		ClientTransport transport = Objects
-			.requireNonNull(this.joinLinks, "This instance is not configured to join a group")
+			.requireNonNull(this.joinTransport, "This instance is not configured to join a group")
 			.get();
 		String own = this.address.get();
-		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, boot);
+		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, processId);
 		return new JoiningMember(this.context.publisher(), transport, joiner, own,
-				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), boot),
+				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), processId),
 				this.context.threads());
 	}
 
-	private EventLoop.Handler inGroup(GroupLocation location, int newMemberId, UUID boot) {
+	private EventLoop.Handler inGroup(GroupLocation location, int newMemberId, UUID processId) {
 		this.context.storage().openIn(location, newMemberId);
-		link(newMemberId, boot);
-		this.context.transport().exchangeWith(MemberLookup.others(location.membership(), newMemberId));
+		assumeMemberId(newMemberId, processId);
+		this.context.transport().setPeers(MemberLookup.others(location.membership(), newMemberId));
 		this.context.publisher().newIncarnation();
-		return replica(this.options.inGroup(location, newMemberId, boot));
+		return replica(this.options.inGroup(location, newMemberId, processId));
 	}
 
-	private void link(int newMemberId, UUID boot) {
+	private void assumeMemberId(int newMemberId, UUID processId) {
 		if (this.memberId != newMemberId) {
 			this.memberId = newMemberId;
-			this.context.transport().become(newMemberId, this.address.get(), boot);
+			this.context.transport().assumeIdentity(newMemberId, this.address.get(), processId);
 		}
 	}
 
@@ -274,7 +275,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 				this.address.get());
 	}
 
-	private UUID newBoot() {
+	private UUID newProcessId() {
 		return new UUID(this.context.random().nextLong(), this.context.random().nextLong());
 	}
 

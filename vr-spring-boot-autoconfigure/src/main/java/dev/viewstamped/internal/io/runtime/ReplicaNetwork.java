@@ -71,17 +71,17 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 
 	@Override
 	public void exchangeWith(List<Member> others, Set<Integer> former) {
-		this.transport.exchangeWith(others, former);
+		this.transport.setPeers(others, former);
 	}
 
 	@Override
-	public void listenTo(Member stranger) {
-		this.transport.listenTo(stranger);
+	public void listenTo(Member unknownPeer) {
+		this.transport.listenTo(unknownPeer);
 	}
 
 	@Override
 	public void require(int protocol) {
-		this.transport.require(protocol);
+		this.transport.requireProtocol(protocol);
 	}
 
 	@Override

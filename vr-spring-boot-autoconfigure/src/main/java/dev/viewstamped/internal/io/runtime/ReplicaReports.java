@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.io.runtime;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,7 +54,7 @@ final class ReplicaReports {
 	 * @param report the replica's report
 	 * @return {@code true} if a restart would fix the failure
 	 */
-	static boolean isMendedByRestart(ReplicaReport report) {
+	static boolean needsRestart(ReplicaReport report) {
 		Condition condition = report.condition();
 		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.HANDLER_ERROR;
 	}
@@ -77,7 +77,7 @@ final class ReplicaReports {
 	 * @param condition the condition that describes what it is waiting for
 	 * @return a report without a member ID
 	 */
-	static ReplicaReport withoutPlace(String address, Condition condition) {
+	static ReplicaReport notJoined(String address, Condition condition) {
 		Configuration itself = new Configuration(0, List.of(new Member(UNKNOWN, address)));
 		return new ReplicaReport(Header.NO_GROUP, UNKNOWN, Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0, itself,
 				new QuorumReport(1, 0), condition, List.of(), ReplicaStatistics.NONE, false);
@@ -90,7 +90,7 @@ final class ReplicaReports {
 	 */
 	static Condition failure(Throwable failure) {
 		if (failure instanceof StorageException ex) {
-			return new Condition.DiskFailed(ex.getMessage() + ". " + ex.getCure(), ex);
+			return new Condition.DiskFailed(ex.getMessage() + ". " + ex.getRemedy(), ex);
 		}
 		return new Condition.Failed(Activity.EVENT_LOOP, 0, failure);
 	}
@@ -99,19 +99,19 @@ final class ReplicaReports {
 	 * Return a copy of a report with the addresses that are currently in use.
 	 * @param report the original report
 	 * @param ownAddress the replica's own address
-	 * @param links the replica's connections
+	 * @param connections the replica's connections
 	 * @return the updated report
 	 */
-	static ReplicaReport withAddresses(ReplicaReport report, String ownAddress, List<ConnectionReport> links) {
+	static ReplicaReport withAddresses(ReplicaReport report, String ownAddress, List<ConnectionReport> connections) {
 		List<Member> members = new ArrayList<>();
 		for (Member member : report.configuration().members()) {
 			String address = member.address();
 			if (member.memberId() == report.memberId()) {
 				address = ownAddress;
 			}
-			for (ConnectionReport link : links) {
-				if (link.memberId() == member.memberId() && !link.address().isEmpty()) {
-					address = link.address();
+			for (ConnectionReport connection : connections) {
+				if (connection.memberId() == member.memberId() && !connection.address().isEmpty()) {
+					address = connection.address();
 				}
 			}
 			members.add(new Member(member.memberId(), address));

@@ -100,20 +100,20 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		// The transport schedules a task, so nothing that can fail may follow it
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, random, time::monotonicNanos,
 				threads);
-		ReplicaReport first = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
-				: ReplicaReports.withoutPlace(address(options), ReplicaReports.NOT_STARTED);
-		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), first, first.primary(),
+		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
+				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED);
+		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
 				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
 				this.storage.report()), (task) -> threads.newThread("status", task).start());
 		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
-				options.timing().viewChangeTimeoutNanos(), first, this::publish);
+				options.timing().viewChangeTimeoutNanos(), initial, this::publish);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
 		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, publisher, loopTime,
 				random, this::requestStop, threads);
 		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
 				address, (join != null)
-						? () -> joinLinks(transportSettings, join.seeds(), events, random, time, threads) : null);
+						? () -> joinTransport(transportSettings, join.seeds(), events, random, time, threads) : null);
 		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
 		this.client = new LoopClient(this.loop, completions, loopTime, events::onCall);
@@ -122,12 +122,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	/**
 	 * Create the transport that a process uses to locate the group before it has joined.
 	 */
-	private static ClientTransport joinLinks(TransportSettings settings, MemberAddresses seeds,
+	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds,
 			ClientTransportListener listener, RandomGenerator random, Time time, GroupThreads threads) {
-		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER, settings.boot(),
-				seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
+		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER,
+				settings.processId(), seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
 				settings.maxCommandBytes(), settings.maxQueueBytes(), settings.ioTimeout());
-		return ClientTransport.ofNewcomer(client, seeds, listener, random, time::monotonicNanos, threads);
+		return ClientTransport.ofJoiningReplica(client, seeds, listener, random, time::monotonicNanos, threads);
 	}
 
 	private static String ownAddress(ReplicaOptions options, MemberAddresses addresses) {
@@ -144,7 +144,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	private void publish(NodeReport report) {
 		this.status.publish(report);
 		ReplicaReport replica = report.replica();
-		if (replica != null && ReplicaReports.isMendedByRestart(replica)) {
+		if (replica != null && ReplicaReports.needsRestart(replica)) {
 			this.onFatalError.run();
 		}
 	}
@@ -161,7 +161,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		this.mailbox.put(new LoopEvent.Repair());
 		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
-				+ replica.executedNumber() + " and will recover from the other members");
+				+ replica.appliedNumber() + " and will recover from the other members");
 	}
 
 	private static String refusal(NodeReport report) {
@@ -209,7 +209,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
 		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure);
-		Drain drain = new Drain(this::report, this::handOver, rule, this.loop::isRunning, this.nanoTime);
+		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
 		return drain.await(timeout);
 	}
 
@@ -218,9 +218,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * can take over. Call this when the application is about to stop or needs to. Does
 	 * not wait for the transfer.
 	 */
-	public void handOver() {
+	public void transferLeadership() {
 		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
-		this.mailbox.put((LoopEvent.ForReplica) Replica::handOver);
+		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
 	}
 
 	/**
@@ -231,12 +231,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 */
 	@Override
 	public synchronized void stop(Duration timeout) {
-		boolean ended = this.loop.stop(timeout);
-		if (!ended || !this.started) {
+		boolean stopped = this.loop.stop(timeout);
+		if (!stopped || !this.started) {
 			this.transport.close();
 		}
 		ReplicaReport replica = report().replica();
-		if (ended && replica != null && replica.status() != Status.STOPPED) {
+		if (stopped && replica != null && replica.status() != Status.STOPPED) {
 			this.storage.finish(timeout);
 		}
 		this.storage.close();

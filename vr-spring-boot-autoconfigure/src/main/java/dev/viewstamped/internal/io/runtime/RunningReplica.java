@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.io.runtime;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -33,9 +33,9 @@ final class RunningReplica implements EventLoop.Handler {
 
 	private final String ownAddress;
 
-	private final MembershipWatch place;
+	private final MembershipWatch membershipWatch;
 
-	private final ReplicaNetwork exchange;
+	private final ReplicaNetwork network;
 
 	private final BackgroundThreads background;
 
@@ -43,9 +43,9 @@ final class RunningReplica implements EventLoop.Handler {
 
 	private final ClientSession session;
 
-	private boolean resting;
+	private boolean awaitingRepair;
 
-	private boolean over;
+	private boolean ended;
 
 	/**
 	 * Create a replica that has not been started.
@@ -61,12 +61,12 @@ final class RunningReplica implements EventLoop.Handler {
 		this.context = context;
 		this.loop = loop;
 		this.ownAddress = ownAddress;
-		this.place = new MembershipWatch(options.memberId(), ownAddress, loop.mayJoin());
-		this.exchange = new ReplicaNetwork(context.transport());
+		this.membershipWatch = new MembershipWatch(options.memberId(), ownAddress, loop.mayJoin());
+		this.network = new ReplicaNetwork(context.transport());
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());
-		this.replica = new Replica(options, this.exchange, context.time(), context.random(), stateMachine,
+		this.replica = new Replica(options, this.network, context.time(), context.random(), stateMachine,
 				this.background, context.storage().storage());
-		this.session = new ClientSession(clientOptions, this.exchange, context.time(), context.random(),
+		this.session = new ClientSession(clientOptions, this.network, context.time(), context.random(),
 				new SplittableRandom(context.random().nextLong()));
 	}
 
@@ -78,23 +78,23 @@ final class RunningReplica implements EventLoop.Handler {
 			publisher.publish(publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 		}
 		this.replica.start();
-		this.exchange.deliver(this.replica, this.session);
+		this.network.deliver(this.replica, this.session);
 		publish();
 	}
 
 	@Override
 	public void handle(LoopEvent event) {
-		if (event instanceof LoopEvent.ForReplica told) {
-			told.handle(this.replica);
+		if (event instanceof LoopEvent.ForReplica forReplica) {
+			forReplica.handle(this.replica);
 		}
 		else if (event instanceof LoopEvent.Call call) {
-			begin(call);
+			dispatch(call);
 		}
 		else if (event instanceof LoopEvent.StorageFailed failure) {
 			fail(new Condition.DiskFailed(failure.message(), null));
 		}
 		else if (event instanceof LoopEvent.Superseded superseded) {
-			fail(new Condition.ConnectionRefused(Code.SUPERSEDED, superseded.why()));
+			fail(new Condition.ConnectionRefused(Code.SUPERSEDED, superseded.reason()));
 		}
 		else if (event instanceof LoopEvent.Repair) {
 			repair();
@@ -102,12 +102,12 @@ final class RunningReplica implements EventLoop.Handler {
 		deliver();
 	}
 
-	private void begin(LoopEvent.Call call) {
-		if (this.resting) {
-			call.refuse("This instance has stopped");
+	private void dispatch(LoopEvent.Call call) {
+		if (this.awaitingRepair) {
+			call.reject("This instance has stopped");
 		}
 		else {
-			call.begin(this.session);
+			call.dispatch(this.session);
 		}
 	}
 
@@ -116,8 +116,8 @@ final class RunningReplica implements EventLoop.Handler {
 	 */
 	private void fail(Condition condition) {
 		this.replica.stop(condition);
-		if (this.resting) {
-			this.context.publisher().stopped(condition);
+		if (this.awaitingRepair) {
+			this.context.publisher().publishStopped(condition);
 			this.context.stopRequest().run();
 		}
 	}
@@ -127,10 +127,10 @@ final class RunningReplica implements EventLoop.Handler {
 	 * repair.
 	 */
 	private void repair() {
-		if (this.resting) {
+		if (this.awaitingRepair) {
 			logger.warn(this.context.publisher().name() + " is being repaired: it discards its state up to op "
-					+ this.context.publisher().last().executedNumber() + " and recovers from the other members");
-			this.over = true;
+					+ this.context.publisher().last().appliedNumber() + " and recovers from the other members");
+			this.ended = true;
 			this.loop.startOver();
 		}
 	}
@@ -141,44 +141,47 @@ final class RunningReplica implements EventLoop.Handler {
 	 * take part in.
 	 */
 	private void deliver() {
-		this.exchange.deliver(this.replica, this.session);
+		this.network.deliver(this.replica, this.session);
 		GroupLocation location = this.replica.relocation();
-		if (location == null || this.resting || this.over) {
+		if (location == null || this.awaitingRepair || this.ended) {
 			return;
 		}
-		int memberId = this.place.moved(location);
+		int memberId = this.membershipWatch.onRelocation(location);
 		if (memberId != MemberLookup.NONE) {
-			leave("the group is in epoch " + location.membership().epoch()
-					+ ", which this incarnation cannot take part in", () -> this.loop.moveTo(location, memberId));
+			endIncarnation(
+					"the group is in epoch " + location.membership().epoch()
+							+ ", which this incarnation cannot take part in",
+					() -> this.loop.moveTo(location, memberId));
 		}
 		else if (this.loop.mayJoin()) {
-			leave("it is not part of epoch " + location.membership().epoch() + " of the group", this.loop::rejoin);
+			endIncarnation("it is not part of epoch " + location.membership().epoch() + " of the group",
+					this.loop::rejoin);
 		}
 	}
 
 	/**
 	 * End this incarnation and schedule its successor.
 	 */
-	private void leave(String why, Runnable next) {
+	private void endIncarnation(String reason, Runnable next) {
 		NodePublisher publisher = this.context.publisher();
-		logger.info(publisher.name() + " is starting a new incarnation because " + why);
+		logger.info(publisher.name() + " is starting a new incarnation because " + reason);
 		Condition condition = new Condition.Recovering(Phase.NEW_INCARNATION);
 		this.replica.stop(condition);
 		close();
 		publisher
 			.publish(publisher.last().outOfGroup(Status.RECOVERING, publisher.last().quorum().reachable(), condition));
-		this.over = true;
+		this.ended = true;
 		next.run();
 	}
 
 	@Override
 	public void tick() {
 		this.replica.tick();
-		if (!this.resting) {
+		if (!this.awaitingRepair) {
 			this.session.tick();
 		}
 		deliver();
-		if (!this.over
+		if (!this.ended
 				&& (this.context.publisher().isDue() || this.replica.differsFrom(this.context.publisher().last()))) {
 			publish();
 		}
@@ -189,11 +192,11 @@ final class RunningReplica implements EventLoop.Handler {
 		boolean more = this.replica.flush();
 		deliver();
 		this.context.transport().flush();
-		return more || !this.exchange.isEmpty();
+		return more || !this.network.isEmpty();
 	}
 
 	@Override
-	public void gap(Mailbox mailbox, long nanos) {
+	public void onGap(Mailbox mailbox, long nanos) {
 		logger.warn(this.context.publisher().name() + " was paused for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
 				+ " ms and is reopening its connections. If this happens repeatedly, check for long garbage "
 				+ "collections, slow handlers or a stalling machine");
@@ -201,13 +204,13 @@ final class RunningReplica implements EventLoop.Handler {
 		mailbox.dropOutdated();
 		this.replica.onGap();
 		deliver();
-		if (!this.over) {
+		if (!this.ended) {
 			publish();
 		}
 	}
 
 	@Override
-	public void end(Mailbox mailbox, @Nullable Throwable failure) {
+	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		if (failure != null) {
 			this.replica.stop(ReplicaReports.failure(failure));
 		}
@@ -225,14 +228,14 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	private void publish() {
-		ReplicaReport report = this.place.report(
-				ReplicaReports.withAddresses(this.replica.report(), this.ownAddress, this.context.transport().links()));
+		ReplicaReport report = this.membershipWatch.report(ReplicaReports.withAddresses(this.replica.report(),
+				this.ownAddress, this.context.transport().connections()));
 		this.context.publisher().publish(report);
 		if (report.status() == Status.STOPPED) {
-			rest(report);
+			onStopped(report);
 		}
-		else if (this.place.isLost(report)) {
-			leave("the group has removed it", this.loop::rejoin);
+		else if (this.membershipWatch.shouldRejoin(report)) {
+			endIncarnation("the group has removed it", this.loop::rejoin);
 		}
 	}
 
@@ -240,12 +243,12 @@ final class RunningReplica implements EventLoop.Handler {
 	 * Handle a stopped replica. The loop keeps running only if an operator can repair the
 	 * replica.
 	 */
-	private void rest(ReplicaReport report) {
+	private void onStopped(ReplicaReport report) {
 		if (!ReplicaReports.isRepairable(report)) {
 			this.context.stopRequest().run();
 		}
-		else if (!this.resting) {
-			this.resting = true;
+		else if (!this.awaitingRepair) {
+			this.awaitingRepair = true;
 			close();
 			this.context.transport().reset();
 		}

@@ -17,12 +17,12 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  */
 final class CheckpointFiles {
 
-	private static final String ASIDE = ".tmp";
+	private static final String TEMP_SUFFIX = ".tmp";
 
 	private final StorageDirectory directory;
 
-	static boolean isAside(String fileName) {
-		return fileName.endsWith(ASIDE);
+	static boolean isTemporary(String fileName) {
+		return fileName.endsWith(TEMP_SUFFIX);
 	}
 
 	CheckpointFiles(StorageDirectory directory) {
@@ -41,8 +41,8 @@ final class CheckpointFiles {
 	CheckpointFile write(Checkpoint checkpoint, long generation, long nowMillis, SequentialOutput.Progress progress)
 			throws IOException {
 		String fileName = CheckpointFile.fileName(checkpoint.opNumber(), generation);
-		this.directory.delete(fileName + ASIDE);
-		SequentialOutput out = new SequentialOutput(this.directory, fileName + ASIDE, progress);
+		this.directory.delete(fileName + TEMP_SUFFIX);
+		SequentialOutput out = new SequentialOutput(this.directory, fileName + TEMP_SUFFIX, progress);
 		checkpoint.write(out);
 		out.flush();
 		return new CheckpointFile(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()), generation,
@@ -55,8 +55,8 @@ final class CheckpointFiles {
 	 * @throws IOException if an I/O error occurs
 	 */
 	void publish(CheckpointFile file) throws IOException {
-		this.directory.sync(file.fileName() + ASIDE);
-		this.directory.rename(file.fileName() + ASIDE, file.fileName());
+		this.directory.sync(file.fileName() + TEMP_SUFFIX);
+		this.directory.rename(file.fileName() + TEMP_SUFFIX, file.fileName());
 		this.directory.syncDirectory();
 	}
 

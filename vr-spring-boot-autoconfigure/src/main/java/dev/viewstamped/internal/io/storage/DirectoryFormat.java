@@ -30,7 +30,6 @@ enum DirectoryFormat {
 
 	/**
 	 * Create a format.
-	 *
 	 * @param number the format number stored in the superblock
 	 * @param protocol the first protocol version that requires this format
 	 * @param release the first release of this library that can read this format
@@ -76,7 +75,7 @@ enum DirectoryFormat {
 	 * @param number the format number from a superblock
 	 * @return the format, or {@code null} if this release cannot read it
 	 */
-	static @Nullable DirectoryFormat numbered(int number) {
+	static @Nullable DirectoryFormat forNumber(int number) {
 		for (DirectoryFormat format : values()) {
 			if (format.number == number) {
 				return format;

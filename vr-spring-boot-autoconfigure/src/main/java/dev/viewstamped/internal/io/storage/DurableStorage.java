@@ -26,13 +26,13 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 * A checkpoint is written once the journal has grown by the size of the previous
 	 * checkpoint file divided by this value.
 	 */
-	private static final int LOG_SHARE = 2;
+	private static final int CHECKPOINT_DIVISOR = 2;
 
 	/**
 	 * The divisor at shutdown. Above this threshold, writing a checkpoint is faster than
 	 * replaying the log.
 	 */
-	private static final int LOG_SHARE_AT_END = 8;
+	private static final int SHUTDOWN_CHECKPOINT_DIVISOR = 8;
 
 	private final StorageDirectory directory;
 
@@ -60,7 +60,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	private boolean hasState;
 
-	private long handedBytes;
+	private long submittedBytes;
 
 	private long bytesAtOffer;
 
@@ -122,13 +122,13 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		if (this.worker == null) {
 			try {
 				StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),
-						this.listener::noticed)
+						this.listener::onNotice)
 					.load(this.identity);
 				this.found = loaded.state();
 				this.hasState = this.found != null;
 				this.lost = loaded.lost();
-				this.handedBytes = this.context.meter().bytes();
-				this.worker = new StorageWorker(this.queue, loaded.files(), this.listener, this::isOver, this::fail);
+				this.submittedBytes = this.context.meter().bytes();
+				this.worker = new StorageWorker(this.queue, loaded.files(), this.listener, this::isStopped, this::fail);
 			}
 			catch (IOException ex) {
 				throw StorageException.unwritable(this.directory, ex);
@@ -152,48 +152,48 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	@Override
-	public void promise(PersistentState promises) {
+	public void persist(PersistentState persistentState) {
 		this.hasState = true;
-		add(new StorageQueue.Promise(promises));
+		add(new StorageQueue.Persist(persistentState));
 	}
 
 	@Override
-	public void replace(long keep, List<Entry> suffix, PersistentState promises) {
-		if (!this.hasState && keep != 0) {
-			throw new IllegalStateException("Cannot retain %s entries because there is no log".formatted(keep));
+	public void replace(long keepUpTo, List<Entry> suffix, PersistentState persistentState) {
+		if (!this.hasState && keepUpTo != 0) {
+			throw new IllegalStateException("Cannot retain %s entries because there is no log".formatted(keepUpTo));
 		}
 		this.hasState = true;
-		add(new StorageQueue.Replace(keep, null, suffix, promises));
+		add(new StorageQueue.Replace(keepUpTo, null, suffix, persistentState));
 	}
 
 	@Override
-	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
+	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
 		this.hasState = true;
-		add(new StorageQueue.Replace(checkpoint.opNumber(), checkpoint, suffix, promises));
-		this.bytesAtOffer = this.handedBytes;
+		add(new StorageQueue.Replace(checkpoint.opNumber(), checkpoint, suffix, persistentState));
+		this.bytesAtOffer = this.submittedBytes;
 		this.latest = null;
 	}
 
 	@Override
 	public void checkpoint(Checkpoint checkpoint) {
 		this.latest = checkpoint;
-		this.bytesAtLatest = this.handedBytes;
+		this.bytesAtLatest = this.submittedBytes;
 		StorageWorker current = this.worker;
-		if (current != null && !isOver() && this.hasState && isWorthWriting(current, LOG_SHARE)
+		if (current != null && !isStopped() && this.hasState && isWorthWriting(current, CHECKPOINT_DIVISOR)
 				&& current.beginWriting(0)) {
 			offer(checkpoint);
 		}
 	}
 
-	private boolean isWorthWriting(StorageWorker current, int share) {
+	private boolean isWorthWriting(StorageWorker current, int divisor) {
 		return this.bytesAtLatest - this.bytesAtOffer >= Math.max(this.options.checkpointBytes(),
-				current.latestFileBytes() / share);
+				current.latestFileBytes() / divisor);
 	}
 
 	private void offer(Checkpoint checkpoint) {
 		this.bytesAtOffer = this.bytesAtLatest;
 		this.queue.add(new StorageQueue.Offer(checkpoint));
-		work();
+		scheduleWrite();
 	}
 
 	/**
@@ -206,14 +206,14 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	public void finish(Duration timeout) {
 		StorageWorker current = this.worker;
 		Checkpoint last = this.latest;
-		if (current == null || last == null || !this.hasState || isOver()) {
+		if (current == null || last == null || !this.hasState || isStopped()) {
 			return;
 		}
 		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
-		long mostBytes = current.hurry() * timeout.toMillis() / 1000;
+		long maxBytes = current.hurry() * timeout.toMillis() / 1000;
 		this.directory.hurry();
-		if (current.beginWriting(timeout.toNanos()) && !isOver() && isWorthWriting(current, LOG_SHARE_AT_END)
-				&& current.latestFileBytes() <= mostBytes) {
+		if (current.beginWriting(timeout.toNanos()) && !isStopped()
+				&& isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR) && current.latestFileBytes() <= maxBytes) {
 			offer(last);
 			current.beginWriting(endNanos - this.lanes.nanoTime());
 		}
@@ -228,7 +228,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	public long flush() {
 		long added = this.queue.added();
 		if (added > 0) {
-			work();
+			scheduleWrite();
 		}
 		return added;
 	}
@@ -261,21 +261,21 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private void add(StorageQueue.Task task) {
 		// Queue the task even after a failure, so that the replica does not mistake new
 		// writes for already stored ones before it stops
-		this.handedBytes += task.bytes();
+		this.submittedBytes += task.bytes();
 		this.queue.add(task);
 	}
 
-	private void work() {
+	private void scheduleWrite() {
 		StorageWorker current = this.worker;
 		if (current == null) {
 			throw new IllegalStateException("The state has not been read yet");
 		}
-		if (!isOver() && this.queue.want()) {
+		if (!isStopped() && this.queue.requestWrite()) {
 			this.lanes.execute(Lane.COMMIT, current::write);
 		}
 	}
 
-	private boolean isOver() {
+	private boolean isStopped() {
 		return this.closed || this.failed.get();
 	}
 
@@ -285,7 +285,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 					? "The directory %s cannot be written: %s. Check that the disk works and has free space"
 					: "The state cannot be stored in the directory %s: %s. Fix the error in the "
 							+ "application or the library";
-			this.listener.failed(
+			this.listener.onFailure(
 					(problem + ", then restart the application. Until then, this replica is stopped and writes nothing")
 						.formatted(this.directory.location(), ex));
 		}

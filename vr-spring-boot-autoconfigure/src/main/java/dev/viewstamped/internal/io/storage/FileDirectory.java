@@ -34,7 +34,7 @@ public final class FileDirectory implements StorageDirectory {
 	private static final String PROPERTY = "vr.storage.directory";
 
 	/** A replica stops itself after this long without progress on disk. */
-	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+	private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
 	 * The directories that this process has locked, by real path. Their lock files must
@@ -60,7 +60,7 @@ public final class FileDirectory implements StorageDirectory {
 	private FileDirectory(Path path, FileChannel lock) {
 		this.path = path;
 		this.lock = lock;
-		this.shortage = new ResourceShortage(path.toString(), PATIENCE_NANOS);
+		this.shortage = new ResourceShortage(path.toString(), TIMEOUT_NANOS);
 	}
 
 	/**
@@ -141,7 +141,7 @@ public final class FileDirectory implements StorageDirectory {
 	@Override
 	public List<String> list() throws IOException {
 		List<String> names = new ArrayList<>();
-		try (Stream<Path> files = this.shortage.sitOut(() -> Files.list(this.path))) {
+		try (Stream<Path> files = this.shortage.retry(() -> Files.list(this.path))) {
 			files.forEach((file) -> names.add(String.valueOf(file.getFileName())));
 		}
 		names.remove(LOCK);
@@ -176,7 +176,7 @@ public final class FileDirectory implements StorageDirectory {
 			long at = position;
 			while (from.hasRemaining()) {
 				long next = at;
-				at += this.shortage.sitOut(() -> channel.write(from, next));
+				at += this.shortage.retry(() -> channel.write(from, next));
 			}
 		});
 	}
@@ -195,8 +195,8 @@ public final class FileDirectory implements StorageDirectory {
 	public void rename(String from, String to) throws IOException {
 		use(() -> {
 			// Windows cannot rename open files
-			letGo(from);
-			letGo(to);
+			closeChannel(from);
+			closeChannel(to);
 			Files.move(this.path.resolve(from), this.path.resolve(to), StandardCopyOption.ATOMIC_MOVE,
 					StandardCopyOption.REPLACE_EXISTING);
 		});
@@ -205,7 +205,7 @@ public final class FileDirectory implements StorageDirectory {
 	@Override
 	public void delete(String name) throws IOException {
 		use(() -> {
-			letGo(name);
+			closeChannel(name);
 			Files.deleteIfExists(this.path.resolve(name));
 		});
 	}
@@ -226,7 +226,7 @@ public final class FileDirectory implements StorageDirectory {
 
 	@Override
 	public void hurry() {
-		this.shortage.hurry();
+		this.shortage.disableRetries();
 	}
 
 	/**
@@ -239,7 +239,7 @@ public final class FileDirectory implements StorageDirectory {
 		if (this.use.isWriteLocked()) {
 			return;
 		}
-		if (!isUseOver()) {
+		if (!awaitOperations()) {
 			throw new StorageException("The directory %s is still in use".formatted(this.path), "Check the disk", null);
 		}
 		this.channels.values().forEach(FileDirectory::close);
@@ -247,9 +247,9 @@ public final class FileDirectory implements StorageDirectory {
 		close(this.lock);
 	}
 
-	private boolean isUseOver() {
+	private boolean awaitOperations() {
 		try {
-			return this.use.tryWriteLock() != 0 || this.use.tryWriteLock(PATIENCE_NANOS, TimeUnit.NANOSECONDS) != 0;
+			return this.use.tryWriteLock() != 0 || this.use.tryWriteLock(TIMEOUT_NANOS, TimeUnit.NANOSECONDS) != 0;
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -275,7 +275,7 @@ public final class FileDirectory implements StorageDirectory {
 		if (channel == null) {
 			Path file = this.path.resolve(name);
 			channel = create
-					? this.shortage.sitOut(
+					? this.shortage.retry(
 							() -> FileChannel.open(file,
 									Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ,
 											StandardOpenOption.WRITE),
@@ -289,10 +289,10 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	private FileChannel open(Path file, OpenOption... options) throws IOException {
-		return this.shortage.sitOut(() -> FileChannel.open(file, options));
+		return this.shortage.retry(() -> FileChannel.open(file, options));
 	}
 
-	private void letGo(String name) throws IOException {
+	private void closeChannel(String name) throws IOException {
 		FileChannel channel = this.channels.remove(name);
 		if (channel != null) {
 			channel.close();

@@ -25,16 +25,16 @@ final class Journal {
 
 	private JournalWriter active;
 
-	private PersistentState promises;
+	private PersistentState persistentState;
 
 	private long commitNumber;
 
 	private long fullBytes;
 
-	private Journal(JournalContext context, SegmentHeader first, PersistentState promises) throws IOException {
+	private Journal(JournalContext context, SegmentHeader first, PersistentState persistentState) throws IOException {
 		this.context = context;
-		this.promises = promises;
-		this.active = begin(first, true);
+		this.persistentState = persistentState;
+		this.active = start(first, true);
 	}
 
 	/**
@@ -42,13 +42,13 @@ final class Journal {
 	 * @param context the journal context
 	 * @param generation the generation of the journal
 	 * @param segment the number of the first segment
-	 * @param promises the persistent state
+	 * @param persistentState the persistent state
 	 * @return the journal
 	 * @throws IOException if an I/O error occurs
 	 */
-	static Journal create(JournalContext context, long generation, long segment, PersistentState promises)
+	static Journal create(JournalContext context, long generation, long segment, PersistentState persistentState)
 			throws IOException {
-		return new Journal(context, new SegmentHeader(generation, segment, 0), promises);
+		return new Journal(context, new SegmentHeader(generation, segment, 0), persistentState);
 	}
 
 	/**
@@ -58,16 +58,16 @@ final class Journal {
 	 * @param context the journal context
 	 * @param generation the generation of the journal
 	 * @param scan the result of scanning the journal
-	 * @param promises the persistent state
+	 * @param persistentState the persistent state
 	 * @return the journal
 	 * @throws IOException if an I/O error occurs
 	 */
-	static Journal resume(JournalContext context, long generation, JournalScan scan, PersistentState promises)
+	static Journal resume(JournalContext context, long generation, JournalScan scan, PersistentState persistentState)
 			throws IOException {
 		Segment last = scan.last();
 		rewrite(context.directory(), last, scan.unsyncedFrom());
 		Journal journal = new Journal(context, new SegmentHeader(generation, last.number() + 1, last.bytes()),
-				promises);
+				persistentState);
 		for (Segment segment : scan.segments()) {
 			journal.full.add(segment);
 			journal.fullBytes += segment.bytes();
@@ -83,9 +83,9 @@ final class Journal {
 	private static void rewrite(StorageDirectory directory, Segment segment, long from) throws IOException {
 		String fileName = SegmentHeader.fileName(segment.number());
 		for (long position = from; position < segment.bytes(); position += COPY_BYTES) {
-			ByteBuffer piece = ByteBuffer.allocate((int) Math.min(COPY_BYTES, segment.bytes() - position));
-			directory.read(fileName, position, piece);
-			directory.write(fileName, position, piece.flip());
+			ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(COPY_BYTES, segment.bytes() - position));
+			directory.read(fileName, position, chunk);
+			directory.write(fileName, position, chunk.flip());
 		}
 		directory.sync(fileName);
 	}
@@ -107,7 +107,7 @@ final class Journal {
 		}
 		Segment done = this.active.segment();
 		SegmentHeader header = this.active.header();
-		this.active = begin(new SegmentHeader(header.generation(), done.number() + 1, done.bytes()), false);
+		this.active = start(new SegmentHeader(header.generation(), done.number() + 1, done.bytes()), false);
 		this.full.add(done);
 		this.fullBytes += done.bytes();
 		sync();
@@ -119,14 +119,14 @@ final class Journal {
 		this.active.append(entry);
 	}
 
-	void promise(PersistentState newPromises) throws IOException {
-		this.active.promise(newPromises);
-		this.promises = newPromises;
+	void persist(PersistentState newState) throws IOException {
+		this.active.persist(newState);
+		this.persistentState = newState;
 	}
 
-	void replace(long keep, List<Entry> suffix, PersistentState newPromises) throws IOException {
-		this.active.replace(keep, suffix, newPromises);
-		this.promises = newPromises;
+	void replace(long keepUpTo, List<Entry> suffix, PersistentState newState) throws IOException {
+		this.active.replace(keepUpTo, suffix, newState);
+		this.persistentState = newState;
 	}
 
 	void commit(long newCommitNumber) throws IOException {
@@ -147,10 +147,10 @@ final class Journal {
 	void sync() throws IOException {
 		this.active.write();
 		if (!this.active.isSynced()) {
-			long begin = this.context.lanes().nanoTime();
+			long start = this.context.lanes().nanoTime();
 			this.active.sync();
-			this.context.meter().synced(this.context.lanes().nanoTime() - begin);
-			count();
+			this.context.meter().synced(this.context.lanes().nanoTime() - start);
+			updateMeter();
 		}
 	}
 
@@ -178,16 +178,16 @@ final class Journal {
 			this.full.removeFirst();
 			first = this.full.peekFirst();
 		}
-		count();
+		updateMeter();
 		return dropped;
 	}
 
-	private JournalWriter begin(SegmentHeader header, boolean waitForSpare) throws IOException {
-		this.context.spare().become(header.segment(), waitForSpare);
-		return JournalWriter.begin(this.context.directory(), header, this.promises);
+	private JournalWriter start(SegmentHeader header, boolean waitForSpare) throws IOException {
+		this.context.spare().useAs(header.segment(), waitForSpare);
+		return JournalWriter.start(this.context.directory(), header, this.persistentState);
 	}
 
-	private void count() {
+	private void updateMeter() {
 		this.context.meter().size(this.fullBytes + this.active.position(), this.full.size() + 1);
 	}
 

@@ -48,7 +48,7 @@ final class JournalScan {
 		for (int i = 0; i < headers.size(); i++) {
 			long end = (i + 1 < headers.size()) ? headers.get(i + 1).previousEnd() : -1;
 			readSegment(headers.get(i).segment(), end);
-			if (i == 0 && this.replay.promises() == null) {
+			if (i == 0 && this.replay.persistentState() == null) {
 				throw damaged(first, SegmentHeader.BYTES);
 			}
 		}
@@ -70,8 +70,8 @@ final class JournalScan {
 		return this.replay.entries();
 	}
 
-	@Nullable PersistentState promises() {
-		return this.replay.promises();
+	@Nullable PersistentState persistentState() {
+		return this.replay.persistentState();
 	}
 
 	long commitNumber() {

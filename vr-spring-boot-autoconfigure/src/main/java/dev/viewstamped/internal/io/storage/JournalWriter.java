@@ -47,15 +47,15 @@ final class JournalWriter {
 	 * Start a segment, which is not yet durable.
 	 * @param directory the storage directory
 	 * @param header the header that identifies the segment
-	 * @param promises the current persistent state
+	 * @param persistentState the current persistent state
 	 * @return the writer
 	 * @throws IOException if an I/O error occurs
 	 */
-	static JournalWriter begin(StorageDirectory directory, SegmentHeader header, PersistentState promises)
+	static JournalWriter start(StorageDirectory directory, SegmentHeader header, PersistentState persistentState)
 			throws IOException {
 		JournalWriter writer = new JournalWriter(directory, header);
 		header.write(writer.buffer);
-		writer.promise(promises);
+		writer.persist(persistentState);
 		writer.write();
 		writer.freshEnd = writer.position();
 		return writer;
@@ -90,34 +90,34 @@ final class JournalWriter {
 	}
 
 	void append(Entry entry) throws IOException {
-		begin(RecordType.ENTRY);
+		start(RecordType.ENTRY);
 		ModelCodec.write(this.buffer, entry);
-		end();
+		finish();
 		this.maxOpNumber = Math.max(this.maxOpNumber, entry.opNumber());
 	}
 
-	void promise(PersistentState promises) throws IOException {
-		begin(RecordType.PROMISES);
-		PersistentStateCodec.write(this.buffer, promises);
-		end();
+	void persist(PersistentState persistentState) throws IOException {
+		start(RecordType.PERSISTENT_STATE);
+		PersistentStateCodec.write(this.buffer, persistentState);
+		finish();
 	}
 
 	void commit(long commitNumber) throws IOException {
-		begin(RecordType.COMMIT);
+		start(RecordType.COMMIT);
 		this.buffer.writeNumber(commitNumber);
-		end();
+		finish();
 	}
 
-	void replace(long keep, List<Entry> suffix, PersistentState promises) throws IOException {
-		begin(RecordType.REPLACE_BEGIN);
-		this.buffer.writeNumber(keep);
-		end();
+	void replace(long keepUpTo, List<Entry> suffix, PersistentState persistentState) throws IOException {
+		start(RecordType.REPLACE_BEGIN);
+		this.buffer.writeNumber(keepUpTo);
+		finish();
 		for (Entry entry : suffix) {
 			append(entry);
 		}
-		promise(promises);
-		begin(RecordType.REPLACE_END);
-		end();
+		persist(persistentState);
+		start(RecordType.REPLACE_END);
+		finish();
 	}
 
 	/**
@@ -142,7 +142,7 @@ final class JournalWriter {
 		this.synced = this.written;
 	}
 
-	private void begin(RecordType type) {
+	private void start(RecordType type) {
 		this.recordStart = this.buffer.position();
 		long batchStart = Math.max(this.synced, SegmentHeader.BYTES);
 		this.buffer.writeInt(0);
@@ -151,7 +151,7 @@ final class JournalWriter {
 		this.buffer.writeByte(type.code());
 	}
 
-	private void end() throws IOException {
+	private void finish() throws IOException {
 		int bodyBytes = this.buffer.position() - this.recordStart - RecordFrame.BYTES;
 		if (bodyBytes > RecordFrame.MAX_BODY_BYTES) {
 			throw new IOException("A record of %s bytes is too large for the journal".formatted(bodyBytes));

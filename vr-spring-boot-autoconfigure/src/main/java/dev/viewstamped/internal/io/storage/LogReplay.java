@@ -22,7 +22,7 @@ final class LogReplay {
 
 	private List<Entry> entries = new ArrayList<>();
 
-	private @Nullable PersistentState promises;
+	private @Nullable PersistentState persistentState;
 
 	private long commitNumber;
 
@@ -42,17 +42,17 @@ final class LogReplay {
 	 */
 	private static final class Replacement {
 
-		private final long begin;
+		private final long start;
 
-		private final long keep;
+		private final long keepUpTo;
 
 		private final List<Entry> suffix = new ArrayList<>();
 
-		private @Nullable PersistentState promises;
+		private @Nullable PersistentState persistentState;
 
-		private Replacement(long begin, long keep) {
-			this.begin = begin;
-			this.keep = keep;
+		private Replacement(long start, long keepUpTo) {
+			this.start = start;
+			this.keepUpTo = keepUpTo;
 		}
 
 	}
@@ -61,8 +61,8 @@ final class LogReplay {
 		return this.entries;
 	}
 
-	@Nullable PersistentState promises() {
-		return this.promises;
+	@Nullable PersistentState persistentState() {
+		return this.persistentState;
 	}
 
 	long commitNumber() {
@@ -71,11 +71,11 @@ final class LogReplay {
 
 	/**
 	 * Return the position at which an incomplete replacement starts.
-	 * @param otherwise the value to return if there is none
+	 * @param fallback the value to return if there is none
 	 * @return the position
 	 */
-	long incompleteFrom(long otherwise) {
-		return (this.replacement != null) ? this.replacement.begin : otherwise;
+	long incompleteFrom(long fallback) {
+		return (this.replacement != null) ? this.replacement.start : fallback;
 	}
 
 	void dropIncomplete() {
@@ -103,13 +103,13 @@ final class LogReplay {
 					append(entry);
 				}
 			}
-			case PROMISES -> {
+			case PERSISTENT_STATE -> {
 				PersistentState read = PersistentStateCodec.read(body);
 				if (this.replacement != null) {
-					this.replacement.promises = read;
+					this.replacement.persistentState = read;
 				}
 				else {
-					promise(read);
+					restoreState(read);
 				}
 			}
 			case COMMIT -> this.commitNumber = Math.max(this.commitNumber, body.readNumber());
@@ -135,19 +135,19 @@ final class LogReplay {
 
 	private void replace() throws MalformedDataException {
 		Replacement complete = this.replacement;
-		if (complete == null || complete.promises == null) {
+		if (complete == null || complete.persistentState == null) {
 			throw new MalformedDataException("The journal contains the end of a log replacement that has no start");
 		}
 		this.replacement = null;
-		truncate(complete.keep);
+		truncate(complete.keepUpTo);
 		for (Entry entry : complete.suffix) {
 			append(entry);
 		}
-		promise(complete.promises);
+		restoreState(complete.persistentState);
 	}
 
-	private void promise(PersistentState read) {
-		this.promises = read;
+	private void restoreState(PersistentState read) {
+		this.persistentState = read;
 		this.commitNumber = Math.max(this.commitNumber, read.commitNumber());
 	}
 
@@ -159,8 +159,8 @@ final class LogReplay {
 		this.entries.add(entry);
 	}
 
-	private void truncate(long keep) {
-		while (!this.entries.isEmpty() && lastOpNumber() > keep) {
+	private void truncate(long keepUpTo) {
+		while (!this.entries.isEmpty() && lastOpNumber() > keepUpTo) {
 			this.entries.remove(this.entries.size() - 1);
 		}
 	}

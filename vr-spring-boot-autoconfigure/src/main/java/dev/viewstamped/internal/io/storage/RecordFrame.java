@@ -34,7 +34,7 @@ final class RecordFrame {
 
 	private final CRC32C crc = new CRC32C();
 
-	private final ByteBuffer place = ByteBuffer.allocate(3 * Long.BYTES);
+	private final ByteBuffer location = ByteBuffer.allocate(3 * Long.BYTES);
 
 	/**
 	 * Return the total length of a record, including padding.
@@ -56,10 +56,10 @@ final class RecordFrame {
 	 * @return the checksum
 	 */
 	int checksum(long generation, long segment, long position, byte[] bytes, int offset, int bodyBytes) {
-		this.place.clear();
-		this.place.putLong(generation).putLong(segment).putLong(position);
+		this.location.clear();
+		this.location.putLong(generation).putLong(segment).putLong(position);
 		this.crc.reset();
-		this.crc.update(this.place.array(), 0, this.place.capacity());
+		this.crc.update(this.location.array(), 0, this.location.capacity());
 		this.crc.update(bytes, offset + Integer.BYTES, BYTES - Integer.BYTES + bodyBytes);
 		return (int) this.crc.getValue();
 	}

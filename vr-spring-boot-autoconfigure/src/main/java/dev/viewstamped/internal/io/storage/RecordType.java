@@ -17,7 +17,7 @@ enum RecordType {
 	/**
 	 * The replica's persistent state.
 	 */
-	PROMISES,
+	PERSISTENT_STATE,
 
 	/**
 	 * The op-number up to which entries are committed.

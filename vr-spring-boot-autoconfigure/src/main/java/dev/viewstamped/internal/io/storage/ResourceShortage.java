@@ -19,31 +19,31 @@ final class ResourceShortage {
 	private static final List<String> MESSAGES = List.of("Too many open files", "No space left on device",
 			"Disk quota exceeded");
 
-	private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+	private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private static final Log logger = LogFactory.getLog(ResourceShortage.class);
 
 	private final String location;
 
-	private final long patienceNanos;
+	private final long timeoutNanos;
 
-	private volatile boolean hurried;
+	private volatile boolean retriesDisabled;
 
 	/**
 	 * Create a retry policy.
 	 * @param location the directory, for log messages
-	 * @param patienceNanos how long to keep retrying
+	 * @param timeoutNanos how long to keep retrying
 	 */
-	ResourceShortage(String location, long patienceNanos) {
+	ResourceShortage(String location, long timeoutNanos) {
 		this.location = location;
-		this.patienceNanos = patienceNanos;
+		this.timeoutNanos = timeoutNanos;
 	}
 
 	/**
 	 * Disable all further retries.
 	 */
-	void hurry() {
-		this.hurried = true;
+	void disableRetries() {
+		this.retriesDisabled = true;
 	}
 
 	/**
@@ -53,23 +53,23 @@ final class ResourceShortage {
 	 * @throws IOException if the operation fails for another reason or the shortage
 	 * persists
 	 */
-	<T> T sitOut(FileOperation<T> operation) throws IOException {
-		long beginNanos = System.nanoTime();
+	<T> T retry(FileOperation<T> operation) throws IOException {
+		long startNanos = System.nanoTime();
 		boolean logged = false;
 		while (true) {
 			try {
 				return operation.run();
 			}
 			catch (IOException ex) {
-				if (this.hurried || !isShortage(ex) || System.nanoTime() - beginNanos >= this.patienceNanos) {
+				if (this.retriesDisabled || !isShortage(ex) || System.nanoTime() - startNanos >= this.timeoutNanos) {
 					throw ex;
 				}
 				if (!logged) {
 					logged = true;
 					logger.warn("The directory %s is temporarily unusable; retrying for up to %s s: %s"
-						.formatted(this.location, TimeUnit.NANOSECONDS.toSeconds(this.patienceNanos), ex));
+						.formatted(this.location, TimeUnit.NANOSECONDS.toSeconds(this.timeoutNanos), ex));
 				}
-				LockSupport.parkNanos(PAUSE_NANOS);
+				LockSupport.parkNanos(RETRY_DELAY_NANOS);
 			}
 		}
 	}

@@ -13,7 +13,7 @@ final class SpareSegment {
 
 	private static final String FILE = "journal.spare";
 
-	private static final int PIECE_BYTES = 1 << 18;
+	private static final int CHUNK_BYTES = 1 << 18;
 
 	private final StorageDirectory directory;
 
@@ -39,7 +39,7 @@ final class SpareSegment {
 	 * lane.
 	 * @throws IOException if an I/O error occurs
 	 */
-	void make() throws IOException {
+	void allocate() throws IOException {
 		if (!this.ready.get()) {
 			this.directory.delete(FILE);
 			fill(FILE);
@@ -69,7 +69,7 @@ final class SpareSegment {
 	 * @param wait whether to allocate the segment synchronously if no spare is available
 	 * @throws IOException if an I/O error occurs
 	 */
-	void become(long segment, boolean wait) throws IOException {
+	void useAs(long segment, boolean wait) throws IOException {
 		String fileName = SegmentHeader.fileName(segment);
 		this.directory.delete(fileName);
 		if (this.ready.get()) {
@@ -86,7 +86,7 @@ final class SpareSegment {
 	}
 
 	private void fill(String fileName) throws IOException {
-		ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(this.bytes, PIECE_BYTES));
+		ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(this.bytes, CHUNK_BYTES));
 		for (long position = 0; position < this.bytes; position += zeros.capacity()) {
 			zeros.clear().limit((int) Math.min(zeros.capacity(), this.bytes - position));
 			this.directory.write(fileName, position, zeros);

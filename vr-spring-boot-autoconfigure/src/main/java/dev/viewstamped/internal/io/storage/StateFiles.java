@@ -65,12 +65,12 @@ final class StateFiles {
 	 * @param checkpoint the checkpoint, or {@code null} if the state consists only of the
 	 * log
 	 * @param suffix the log entries after the checkpoint
-	 * @param promises the persistent state
+	 * @param persistentState the persistent state
 	 * @param progress the progress callback for writing the checkpoint
 	 * @return the names of the files that can be deleted
 	 * @throws IOException if an I/O error occurs
 	 */
-	List<String> begin(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState promises,
+	List<String> install(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState,
 			SequentialOutput.Progress progress) throws IOException {
 		StorageDirectory directory = this.context.directory();
 		List<String> garbage = new ArrayList<>();
@@ -84,7 +84,7 @@ final class StateFiles {
 				segment = Math.max(segment, number);
 			}
 			// Temporary files are deleted by their writer
-			if (number > 0 || (CheckpointFile.isName(name) && !CheckpointFiles.isAside(name))) {
+			if (number > 0 || (CheckpointFile.isName(name) && !CheckpointFiles.isTemporary(name))) {
 				garbage.add(name);
 			}
 		}
@@ -97,15 +97,15 @@ final class StateFiles {
 			this.checkpointFiles.publish(file);
 			files.add(file);
 		}
-		Journal next = Journal.create(this.context, generation, segment, promises);
+		Journal next = Journal.create(this.context, generation, segment, persistentState);
 		for (Entry entry : suffix) {
 			next.append(entry);
 		}
 		next.sync();
 		directory.syncDirectory();
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		write(new Superblock(DirectoryFormat.of(promises.protocol()), this.superblock.identity(), Superblock.State.KEPT,
-				generation, segment, base, files));
+		write(new Superblock(DirectoryFormat.of(persistentState.protocol()), this.superblock.identity(),
+				Superblock.State.STORED, generation, segment, base, files));
 		next.mark();
 		this.journal = next;
 		return garbage;
@@ -114,11 +114,11 @@ final class StateFiles {
 	/**
 	 * Upgrade the directory format if necessary, so that releases that cannot read the
 	 * upcoming writes reject the directory.
-	 * @param promises the persistent state that is about to be written
+	 * @param persistentState the persistent state that is about to be written
 	 * @throws IOException if an I/O error occurs
 	 */
-	void prepare(PersistentState promises) throws IOException {
-		Superblock next = this.superblock.before(promises);
+	void prepare(PersistentState persistentState) throws IOException {
+		Superblock next = this.superblock.upgradedFor(persistentState);
 		if (next != this.superblock) {
 			write(next);
 		}
@@ -131,18 +131,18 @@ final class StateFiles {
 	 * @return the names of the files that can be deleted
 	 * @throws IOException if an I/O error occurs
 	 */
-	List<String> keep(CheckpointFile file) throws IOException {
+	List<String> register(CheckpointFile file) throws IOException {
 		Journal current = this.journal;
 		Superblock before = this.superblock;
 		if (current == null || before.generation() != file.generation()) {
 			return List.of(file.fileName());
 		}
-		List<CheckpointFile> kept = new ArrayList<>(List.of(file));
+		List<CheckpointFile> retained = new ArrayList<>(List.of(file));
 		List<String> garbage = new ArrayList<>();
 		long base = before.journalBase();
 		for (CheckpointFile earlier : before.checkpoints()) {
-			if (kept.size() == 1) {
-				kept.add(earlier);
+			if (retained.size() == 1) {
+				retained.add(earlier);
 				base = earlier.opNumber();
 			}
 			else {
@@ -150,7 +150,7 @@ final class StateFiles {
 			}
 		}
 		garbage.addAll(current.dropThrough(base));
-		write(before.withCheckpoints(kept, base, current.firstSegment()));
+		write(before.withCheckpoints(retained, base, current.firstSegment()));
 		return garbage;
 	}
 

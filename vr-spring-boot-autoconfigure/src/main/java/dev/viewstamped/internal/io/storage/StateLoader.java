@@ -57,25 +57,25 @@ final class StateLoader {
 	Loaded load(StorageIdentity identity) throws IOException {
 		this.context.spare().open();
 		if (!this.superblockFile.exists()) {
-			boolean remains = this.directory.list()
+			boolean hasLeftoverFiles = this.directory.list()
 				.stream()
 				.anyMatch((name) -> SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name));
 			Superblock created = Superblock.empty(identity);
-			return remains ? lost(created, "The superblock is missing") : create(created, null);
+			return hasLeftoverFiles ? lost(created, "The superblock is missing") : create(created, null);
 		}
 		Superblock found = this.superblockFile.read();
 		if (found == null) {
 			return lost(Superblock.empty(identity), "No slot of the superblock is readable");
 		}
-		if (found.state() != Superblock.State.KEPT) {
+		if (found.state() != Superblock.State.STORED) {
 			this.superblockFile.write(found);
 			boolean lost = found.state() == Superblock.State.LOST;
-			return new Loaded(files(found, null), null, lost ? notTrusted() : null);
+			return new Loaded(files(found, null), null, lost ? reportUntrusted() : null);
 		}
-		return loadKept(found);
+		return loadStored(found);
 	}
 
-	private Loaded loadKept(Superblock found) throws IOException {
+	private Loaded loadStored(Superblock found) throws IOException {
 		JournalScan scan;
 		Checkpoints checkpoints;
 		StoredState state;
@@ -89,29 +89,29 @@ final class StateLoader {
 		catch (IOException ex) {
 			return lost(found, String.valueOf(ex.getMessage()));
 		}
-		Superblock current = found.before(state.promises())
+		Superblock current = found.upgradedFor(state.persistentState())
 			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
 		// The data just read may not be durable yet, so sync it before deleting anything
 		this.superblockFile.write(current);
-		removeOthers(found.firstSegment(), scan.last().number(), checkpoints.readable());
-		Journal journal = Journal.resume(this.context, found.generation(), scan, state.promises());
+		removeObsoleteFiles(found.firstSegment(), scan.last().number(), checkpoints.readable());
+		Journal journal = Journal.resume(this.context, found.generation(), scan, state.persistentState());
 		return new Loaded(files(current, journal), state, null);
 	}
 
 	private StoredState state(Superblock found, JournalScan scan, @Nullable Checkpoint checkpoint)
 			throws MalformedDataException {
 		List<Entry> entries = scan.entries();
-		PersistentState promises = scan.promises();
+		PersistentState persistentState = scan.persistentState();
 		long first = entries.isEmpty() ? found.journalBase() + 1 : entries.get(0).opNumber();
 		long last = entries.isEmpty() ? found.journalBase() : entries.get(entries.size() - 1).opNumber();
-		if (promises == null || first > found.journalBase() + 1 || last < found.latestOpNumber()) {
+		if (persistentState == null || first > found.journalBase() + 1 || last < found.latestOpNumber()) {
 			throw new MalformedDataException("The journal contains entries %s to %s, but at least %s to %s are required"
 				.formatted(first, last, found.journalBase() + 1, found.latestOpNumber()));
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		List<Entry> suffix = entries.stream().filter((entry) -> entry.opNumber() > base).toList();
 		long commitNumber = Math.min(last, Math.max(base, scan.commitNumber()));
-		return new StoredState(promises.withCommitNumber(commitNumber), checkpoint, suffix);
+		return new StoredState(persistentState.withCommitNumber(commitNumber), checkpoint, suffix);
 	}
 
 	/**
@@ -146,30 +146,31 @@ final class StateLoader {
 		return new Checkpoints(null, readable);
 	}
 
-	private void removeOthers(long firstSegment, long lastSegment, List<CheckpointFile> checkpoints)
+	private void removeObsoleteFiles(long firstSegment, long lastSegment, List<CheckpointFile> checkpoints)
 			throws IOException {
 		List<String> names = checkpoints.stream().map(CheckpointFile::fileName).toList();
 		for (String name : this.directory.list()) {
 			long segment = SegmentHeader.segment(name);
-			boolean other = CheckpointFile.isName(name) && !names.contains(name);
-			if (other || (segment > 0 && (segment < firstSegment || segment > lastSegment))) {
+			boolean obsolete = CheckpointFile.isName(name) && !names.contains(name);
+			if (obsolete || (segment > 0 && (segment < firstSegment || segment > lastSegment))) {
 				this.directory.delete(name);
 			}
 		}
 	}
 
-	private String notTrusted() {
-		String why = "The data in the directory %s was marked as untrusted during an earlier start or by an operator"
+	private String reportUntrusted() {
+		String description = "The data in the directory %s was marked as untrusted during an earlier start or by an operator"
 			.formatted(this.directory.location());
-		this.messages.accept(why + ". This member will recover its state from the other members");
-		return why;
+		this.messages.accept(description + ". This member will recover its state from the other members");
+		return description;
 	}
 
 	private Loaded lost(Superblock superblock, String reason) throws IOException {
-		String why = "The data in the directory %s cannot be trusted: %s".formatted(this.directory.location(), reason);
-		this.messages.accept(why + ". This member treats its state as lost and will recover it from the other "
+		String description = "The data in the directory %s cannot be trusted: %s".formatted(this.directory.location(),
+				reason);
+		this.messages.accept(description + ". This member treats its state as lost and will recover it from the other "
 				+ "members. Until then, the files are left unchanged");
-		return create(superblock.lost(), why);
+		return create(superblock.lost(), description);
 	}
 
 	private Loaded create(Superblock superblock, @Nullable String lost) throws IOException {

@@ -10,17 +10,17 @@ public class StorageException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final String cure;
+	private final String remedy;
 
 	/**
 	 * Create a new exception.
 	 * @param message the problem, including the path and the offending value
-	 * @param cure the action that the operator can take
+	 * @param remedy the action that the operator can take
 	 * @param cause the cause, or {@code null} if there is none
 	 */
-	public StorageException(String message, String cure, @Nullable Throwable cause) {
+	public StorageException(String message, String remedy, @Nullable Throwable cause) {
 		super(message, cause);
-		this.cure = cure;
+		this.remedy = remedy;
 	}
 
 	static StorageException unreadable(StorageDirectory directory, Exception cause) {
@@ -37,8 +37,8 @@ public class StorageException extends RuntimeException {
 	 * Return the action that the operator can take.
 	 * @return the remedy
 	 */
-	public String getCure() {
-		return this.cure;
+	public String getRemedy() {
+		return this.remedy;
 	}
 
 }

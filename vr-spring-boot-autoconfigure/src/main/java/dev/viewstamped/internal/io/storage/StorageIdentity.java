@@ -35,7 +35,7 @@ public record StorageIdentity(String groupName, int memberId) {
 	 */
 	public static @Nullable StorageIdentity peek(StorageDirectory directory) {
 		Superblock superblock = read(directory);
-		return (superblock != null && superblock.state() == Superblock.State.KEPT) ? superblock.identity() : null;
+		return (superblock != null && superblock.state() == Superblock.State.STORED) ? superblock.identity() : null;
 	}
 
 	/**
@@ -45,7 +45,7 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * @param directory the directory, whose storage must be closed
 	 * @throws StorageException if the change cannot be made durable
 	 */
-	public static void distrust(StorageDirectory directory) {
+	public static void markLost(StorageDirectory directory) {
 		try {
 			SuperblockFile file = new SuperblockFile(directory);
 			Superblock superblock = file.read();
@@ -65,10 +65,10 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * @param directory the directory
 	 * @throws StorageException if the state cannot be deleted
 	 */
-	public void makeRoom(StorageDirectory directory) {
+	public void clearPreviousState(StorageDirectory directory) {
 		Superblock superblock = read(directory);
 		if (superblock == null || !superblock.identity().groupName().equals(this.groupName)
-				|| (superblock.identity().equals(this) && superblock.state() != Superblock.State.KEPT)) {
+				|| (superblock.identity().equals(this) && superblock.state() != Superblock.State.STORED)) {
 			return;
 		}
 		try {

@@ -17,12 +17,12 @@ public interface StorageListener {
 	 * Called when the disk has failed. No further writes are performed.
 	 * @param message the failure, and the action that the operator can take
 	 */
-	void failed(String message);
+	void onFailure(String message);
 
 	/**
 	 * Called with information for the operator that requires no action from the replica.
 	 * @param message the information
 	 */
-	void noticed(String message);
+	void onNotice(String message);
 
 }

@@ -25,7 +25,7 @@ final class StorageQueue {
 
 	private long taken;
 
-	private long wanted;
+	private long requested;
 
 	private boolean working;
 
@@ -55,11 +55,11 @@ final class StorageQueue {
 
 	}
 
-	record Promise(PersistentState promises) implements Task {
+	record Persist(PersistentState persistentState) implements Task {
 
 		@Override
 		public long bytes() {
-			return (long) RECORD_BYTES * (2 + this.promises.configuration().size());
+			return (long) RECORD_BYTES * (2 + this.persistentState.configuration().size());
 		}
 
 	}
@@ -68,7 +68,7 @@ final class StorageQueue {
 	 * Replaces a suffix of the log, or the whole log if a checkpoint is given.
 	 */
 	record Replace(long keep, @Nullable Checkpoint checkpoint, List<Entry> suffix,
-			PersistentState promises) implements Task {
+			PersistentState persistentState) implements Task {
 
 		Replace {
 			suffix = List.copyOf(suffix);
@@ -76,7 +76,7 @@ final class StorageQueue {
 
 		@Override
 		public long bytes() {
-			long bytes = (long) RECORD_BYTES * (4 + this.promises.configuration().size());
+			long bytes = (long) RECORD_BYTES * (4 + this.persistentState.configuration().size());
 			for (Entry entry : this.suffix) {
 				bytes += RECORD_BYTES + entry.payload().length;
 			}
@@ -136,11 +136,11 @@ final class StorageQueue {
 	 * Request that all tasks added so far be written.
 	 * @return whether the caller must start the worker
 	 */
-	synchronized boolean want() {
-		this.wanted = this.added;
-		boolean begin = !this.working && !this.tasks.isEmpty();
-		this.working |= begin;
-		return begin;
+	synchronized boolean requestWrite() {
+		this.requested = this.added;
+		boolean mustStart = !this.working && !this.tasks.isEmpty();
+		this.working |= mustStart;
+		return mustStart;
 	}
 
 	/**
@@ -174,7 +174,7 @@ final class StorageQueue {
 	 * @return whether another batch must be written immediately
 	 */
 	synchronized boolean next() {
-		this.working = this.wanted > this.taken || this.tasks.peek() instanceof Offer;
+		this.working = this.requested > this.taken || this.tasks.peek() instanceof Offer;
 		return this.working;
 	}
 

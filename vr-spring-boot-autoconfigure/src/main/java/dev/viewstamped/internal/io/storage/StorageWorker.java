@@ -23,7 +23,7 @@ final class StorageWorker {
 	 * The factor by which checkpoint writes speed up on shutdown, once the journal is
 	 * complete.
 	 */
-	private static final int HURRY = 4;
+	private static final int SHUTDOWN_RATE_FACTOR = 4;
 
 	private final StorageQueue queue;
 
@@ -35,7 +35,7 @@ final class StorageWorker {
 
 	private final StorageListener listener;
 
-	private final BooleanSupplier over;
+	private final BooleanSupplier stopped;
 
 	private final Consumer<Exception> failure;
 
@@ -50,7 +50,7 @@ final class StorageWorker {
 
 	private @Nullable Checkpoint offered;
 
-	private boolean makingSpare;
+	private boolean preparingSpare;
 
 	/**
 	 * A unit of work that may throw an {@link IOException}.
@@ -62,14 +62,14 @@ final class StorageWorker {
 
 	}
 
-	StorageWorker(StorageQueue queue, StateFiles files, StorageListener listener, BooleanSupplier over,
+	StorageWorker(StorageQueue queue, StateFiles files, StorageListener listener, BooleanSupplier stopped,
 			Consumer<Exception> failure) {
 		this.queue = queue;
 		this.files = files;
 		this.context = files.context();
 		this.lanes = files.context().lanes();
 		this.listener = listener;
-		this.over = over;
+		this.stopped = stopped;
 		this.failure = failure;
 	}
 
@@ -106,7 +106,7 @@ final class StorageWorker {
 	}
 
 	private long bytesPerSecond() {
-		return this.context.options().checkpointBytesPerSecond() * (this.hurried ? HURRY : 1);
+		return this.context.options().checkpointBytesPerSecond() * (this.hurried ? SHUTDOWN_RATE_FACTOR : 1);
 	}
 
 	long writingOpNumber() {
@@ -131,7 +131,7 @@ final class StorageWorker {
 			Journal journal = this.files.journal();
 			if (journal != null) {
 				journal.reserve(batch.bytes());
-				makeSpare();
+				prepareSpare();
 			}
 			for (StorageQueue.Task task : batch.tasks()) {
 				perform(task);
@@ -159,7 +159,7 @@ final class StorageWorker {
 				// requires
 				this.offered = null;
 				long generation = superblock().generation();
-				this.lanes.execute(Lane.BACKGROUND, () -> writeAside(checkpoint, generation));
+				this.lanes.execute(Lane.BACKGROUND, () -> writeTemporary(checkpoint, generation));
 			}
 			if (this.queue.next()) {
 				this.lanes.execute(Lane.COMMIT, this::write);
@@ -175,22 +175,22 @@ final class StorageWorker {
 			}
 			journal.append(append.entry());
 		}
-		else if (task instanceof StorageQueue.Promise promise) {
+		else if (task instanceof StorageQueue.Persist persist) {
 			if (journal != null) {
-				this.files.prepare(promise.promises());
-				journal.promise(promise.promises());
+				this.files.prepare(persist.persistentState());
+				journal.persist(persist.persistentState());
 			}
 			else {
-				begin(new StorageQueue.Replace(0, null, List.of(), promise.promises()));
+				startGeneration(new StorageQueue.Replace(0, null, List.of(), persist.persistentState()));
 			}
 		}
 		else if (task instanceof StorageQueue.Replace replace) {
 			if (journal != null && replace.checkpoint() == null) {
-				this.files.prepare(replace.promises());
-				journal.replace(replace.keep(), replace.suffix(), replace.promises());
+				this.files.prepare(replace.persistentState());
+				journal.replace(replace.keep(), replace.suffix(), replace.persistentState());
 			}
 			else {
-				begin(replace);
+				startGeneration(replace);
 			}
 		}
 		else if (task instanceof StorageQueue.Offer offer) {
@@ -198,9 +198,9 @@ final class StorageWorker {
 		}
 	}
 
-	private void begin(StorageQueue.Replace state) throws IOException {
+	private void startGeneration(StorageQueue.Replace state) throws IOException {
 		cancelOffer();
-		remove(this.files.begin(state.checkpoint(), state.suffix(), state.promises(), (bytes) -> goOn()));
+		remove(this.files.install(state.checkpoint(), state.suffix(), state.persistentState(), (bytes) -> checkOpen()));
 	}
 
 	/**
@@ -217,7 +217,7 @@ final class StorageWorker {
 	 * Write a checkpoint to a temporary file, subject to the rate limit. Runs in the
 	 * background lane.
 	 */
-	private void writeAside(Checkpoint checkpoint, long generation) {
+	private void writeTemporary(Checkpoint checkpoint, long generation) {
 		run(() -> {
 			this.writingOpNumber = checkpoint.opNumber();
 			CheckpointFile file = this.files.checkpointFiles()
@@ -227,14 +227,14 @@ final class StorageWorker {
 	}
 
 	private void pace(long bytes) throws IOException {
-		goOn();
-		long more = bytes - this.writtenBytes;
+		checkOpen();
+		long addedBytes = bytes - this.writtenBytes;
 		this.writtenBytes = bytes;
-		this.lanes.pause(more * 1_000_000_000 / bytesPerSecond());
+		this.lanes.pause(addedBytes * 1_000_000_000 / bytesPerSecond());
 	}
 
-	private void goOn() throws IOException {
-		if (this.over.getAsBoolean()) {
+	private void checkOpen() throws IOException {
+		if (this.stopped.getAsBoolean()) {
 			throw new IOException("The storage is closed");
 		}
 	}
@@ -242,13 +242,13 @@ final class StorageWorker {
 	private void publish(CheckpointFile file) {
 		run(() -> {
 			this.files.checkpointFiles().publish(file);
-			this.lanes.execute(Lane.COMMIT, () -> keep(file));
+			this.lanes.execute(Lane.COMMIT, () -> retain(file));
 		});
 	}
 
-	private void keep(CheckpointFile file) {
+	private void retain(CheckpointFile file) {
 		run(() -> {
-			remove(this.files.keep(file));
+			remove(this.files.register(file));
 			this.writingOpNumber = 0;
 			this.writtenBytes = 0;
 			endWriting();
@@ -263,18 +263,18 @@ final class StorageWorker {
 		}));
 	}
 
-	private void makeSpare() {
-		if (!this.context.spare().isReady() && !this.makingSpare) {
-			this.makingSpare = true;
+	private void prepareSpare() {
+		if (!this.context.spare().isReady() && !this.preparingSpare) {
+			this.preparingSpare = true;
 			this.lanes.execute(Lane.BACKGROUND, () -> run(() -> {
-				this.context.spare().make();
-				this.lanes.execute(Lane.COMMIT, () -> this.makingSpare = false);
+				this.context.spare().allocate();
+				this.lanes.execute(Lane.COMMIT, () -> this.preparingSpare = false);
 			}));
 		}
 	}
 
 	private void run(Work work) {
-		if (this.over.getAsBoolean()) {
+		if (this.stopped.getAsBoolean()) {
 			return;
 		}
 		try {

@@ -40,7 +40,7 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 		/**
 		 * The directory holds the member's state.
 		 */
-		KEPT,
+		STORED,
 
 		/**
 		 * The directory's content cannot be trusted.
@@ -64,8 +64,9 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 				this.journalBase, this.checkpoints);
 	}
 
-	Superblock withCheckpoints(List<CheckpointFile> kept, long newBase, long newFirstSegment) {
-		return new Superblock(this.format, this.identity, this.state, this.generation, newFirstSegment, newBase, kept);
+	Superblock withCheckpoints(List<CheckpointFile> retained, long newBase, long newFirstSegment) {
+		return new Superblock(this.format, this.identity, this.state, this.generation, newFirstSegment, newBase,
+				retained);
 	}
 
 	/**
@@ -73,8 +74,8 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 	 * log is written. Its format is high enough that releases that cannot read the new
 	 * data reject the directory.
 	 */
-	Superblock before(PersistentState promises) {
-		DirectoryFormat needed = DirectoryFormat.of(promises.protocol());
+	Superblock upgradedFor(PersistentState persistentState) {
+		DirectoryFormat needed = DirectoryFormat.of(persistentState.protocol());
 		return (needed.compareTo(this.format) <= 0) ? this : new Superblock(needed, this.identity, this.state,
 				this.generation, this.firstSegment, this.journalBase, this.checkpoints);
 	}

@@ -26,7 +26,7 @@ final class SuperblockFile {
 
 	static final int BLOCK_BYTES = 4096;
 
-	private static final String ASIDE = FILE + ".tmp";
+	private static final String TEMP_FILE = FILE + ".tmp";
 
 	private static final long MAGIC = 0x5652_5355_5045_5242L;
 
@@ -93,12 +93,12 @@ final class SuperblockFile {
 	 */
 	void create(Superblock superblock) throws IOException {
 		this.counter++;
-		this.directory.delete(ASIDE);
+		this.directory.delete(TEMP_FILE);
 		for (int copy = 0; copy < COPIES; copy++) {
-			this.directory.write(ASIDE, (long) copy * BLOCK_BYTES, block(superblock));
+			this.directory.write(TEMP_FILE, (long) copy * BLOCK_BYTES, block(superblock));
 		}
-		this.directory.sync(ASIDE);
-		this.directory.rename(ASIDE, FILE);
+		this.directory.sync(TEMP_FILE);
+		this.directory.rename(TEMP_FILE, FILE);
 		this.directory.syncDirectory();
 	}
 
@@ -143,7 +143,7 @@ final class SuperblockFile {
 
 	private DirectoryFormat format(int number, ByteReader body) throws MalformedDataException {
 		String release = (number > DirectoryFormat.FORMAT_2.number()) ? body.readString(BLOCK_BYTES) : null;
-		DirectoryFormat format = DirectoryFormat.numbered(number);
+		DirectoryFormat format = DirectoryFormat.forNumber(number);
 		if (format == null) {
 			throw new StorageException(
 					("The directory %s was written in format %s, but this version of the library "

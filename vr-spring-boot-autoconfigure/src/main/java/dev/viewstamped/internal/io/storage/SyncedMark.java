@@ -27,14 +27,14 @@ record SyncedMark(long generation, long segment, long position) {
 	/**
 	 * Write the mark, alternating between two slots so that the previous mark survives.
 	 * @param directory the storage directory
-	 * @param turn the sequence number of this mark
+	 * @param sequence the sequence number of this mark
 	 * @throws IOException if an I/O error occurs
 	 */
-	void write(StorageDirectory directory, long turn) throws IOException {
+	void write(StorageDirectory directory, long sequence) throws IOException {
 		ByteBuffer bytes = ByteBuffer.allocate(CHECKED_BYTES + Integer.BYTES);
 		bytes.putLong(this.generation).putLong(this.segment).putLong(this.position);
 		bytes.putInt(checksum(bytes));
-		directory.write(FILE, (turn & 1) * SLOT_BYTES, bytes.flip());
+		directory.write(FILE, (sequence & 1) * SLOT_BYTES, bytes.flip());
 	}
 
 	static SyncedMark read(StorageDirectory directory) throws IOException {

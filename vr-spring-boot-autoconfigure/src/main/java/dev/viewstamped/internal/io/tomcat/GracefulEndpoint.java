@@ -37,7 +37,7 @@ final class GracefulEndpoint extends NioEndpoint {
 		try {
 			if (isServing() && this.acceptor.getState() == AcceptorState.ENDED
 					&& getServerSocket() instanceof ServerSocketChannel port) {
-				serveWaiting(port);
+				serveBacklog(port);
 			}
 		}
 		finally {
@@ -45,7 +45,7 @@ final class GracefulEndpoint extends NioEndpoint {
 		}
 	}
 
-	private void serveWaiting(ServerSocketChannel port) throws IOException {
+	private void serveBacklog(ServerSocketChannel port) throws IOException {
 		port.configureBlocking(false);
 		for (SocketChannel next = port.accept(); next != null; next = port.accept()) {
 			serve(next);

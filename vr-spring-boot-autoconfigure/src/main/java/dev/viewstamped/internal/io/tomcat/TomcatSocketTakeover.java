@@ -30,7 +30,7 @@ public final class TomcatSocketTakeover implements SocketTakeover {
 			return false;
 		}
 		try {
-			request.upgrade(TomcatUpgrade.class).to(onSocket, (reason) -> {
+			request.upgrade(TomcatUpgrade.class).onTakeover(onSocket, (reason) -> {
 				failed(reason);
 				onFailure.run();
 			});

@@ -26,27 +26,27 @@ import org.jspecify.annotations.Nullable;
 public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 
 	/** Upper bound on the number of bytes that Tomcat returns from one read. */
-	private static final int FIRST_BYTES = 1 << 16;
+	private static final int PREFETCH_BYTES = 1 << 16;
 
 	private @Nullable SocketWrapperBase<?> wrapper;
 
-	private @Nullable Consumer<ByteSocket> taker;
+	private @Nullable Consumer<ByteSocket> socketHandler;
 
-	private @Nullable Consumer<Throwable> failed;
+	private @Nullable Consumer<Throwable> failureHandler;
 
 	private boolean taken;
 
 	/**
 	 * Register the callbacks for the takeover.
-	 * @param newTaker receives the socket and must not block
-	 * @param newFailed receives the cause of a failed takeover: an {@link IOException} if
-	 * the remote end already closed the connection, or otherwise the error that shows
-	 * that this Tomcat's connections cannot be taken over. The connection is then closed,
-	 * and the remote end reconnects
+	 * @param newSocketHandler receives the socket and must not block
+	 * @param newFailureHandler receives the cause of a failed takeover: an
+	 * {@link IOException} if the remote end already closed the connection, or otherwise
+	 * the error that shows that this Tomcat's connections cannot be taken over. The
+	 * connection is then closed, and the remote end reconnects
 	 */
-	void to(Consumer<ByteSocket> newTaker, Consumer<Throwable> newFailed) {
-		this.taker = newTaker;
-		this.failed = newFailed;
+	void onTakeover(Consumer<ByteSocket> newSocketHandler, Consumer<Throwable> newFailureHandler) {
+		this.socketHandler = newSocketHandler;
+		this.failureHandler = newFailureHandler;
 	}
 
 	@Override
@@ -57,12 +57,12 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	@Override
 	public void init(WebConnection connection) {
 		SocketWrapperBase<?> socketWrapper = this.wrapper;
-		Consumer<ByteSocket> receiver = Objects.requireNonNull(this.taker);
-		Consumer<Throwable> onFailure = Objects.requireNonNull(this.failed);
+		Consumer<ByteSocket> receiver = Objects.requireNonNull(this.socketHandler);
+		Consumer<Throwable> onFailure = Objects.requireNonNull(this.failureHandler);
 		// Tomcat may retain this object for the lifetime of the connection
 		this.wrapper = null;
-		this.taker = null;
-		this.failed = null;
+		this.socketHandler = null;
+		this.failureHandler = null;
 		ByteSocket socket;
 		try {
 			socket = open(Objects.requireNonNull(socketWrapper, "Tomcat did not provide a socket"));
@@ -83,13 +83,14 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		// Get the lock now, so that an incompatible Tomcat fails while a fallback is
 		// still possible
 		Lock lock = socketWrapper.getLock();
-		ByteBuffer first = ByteBuffer.allocate(FIRST_BYTES);
-		socketWrapper.read(false, first);
-		return new ChannelSocket(channel.getIOChannel(), copy(first.flip()), () -> close(socketWrapper, lock));
+		ByteBuffer prefetched = ByteBuffer.allocate(PREFETCH_BYTES);
+		socketWrapper.read(false, prefetched);
+		return new ChannelSocket(channel.getIOChannel(), copy(prefetched.flip()), () -> close(socketWrapper, lock));
 	}
 
-	private static ByteBuffer copy(ByteBuffer first) {
-		return first.hasRemaining() ? ByteBuffer.allocate(first.remaining()).put(first).flip() : ChannelSocket.NOTHING;
+	private static ByteBuffer copy(ByteBuffer prefetched) {
+		return prefetched.hasRemaining() ? ByteBuffer.allocate(prefetched.remaining()).put(prefetched).flip()
+				: ChannelSocket.EMPTY;
 	}
 
 	/**

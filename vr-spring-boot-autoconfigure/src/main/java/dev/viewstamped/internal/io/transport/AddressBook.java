@@ -34,31 +34,31 @@ final class AddressBook {
 	AddressBook(TransportSettings settings, MemberAddresses addresses) {
 		this.settings = settings;
 		this.addresses = addresses;
-		this.self = new Self(settings.memberId(), settings.boot(), null);
-		Set<Integer> first = new TreeSet<>();
-		IntStream.range(0, settings.memberCount()).filter((id) -> id != settings.memberId()).forEach(first::add);
-		this.others = new Others(first, Map.of(), Set.of());
+		this.self = new Self(settings.memberId(), settings.processId(), null);
+		Set<Integer> initial = new TreeSet<>();
+		IntStream.range(0, settings.memberCount()).filter((id) -> id != settings.memberId()).forEach(initial::add);
+		this.others = new Others(initial, Map.of(), Set.of());
 	}
 
 	int memberId() {
 		return this.self.memberId();
 	}
 
-	UUID boot() {
-		return this.self.boot();
+	UUID processId() {
+		return this.self.processId();
 	}
 
 	Identity identity() {
-		Self now = this.self;
-		return Identity.of(this.settings, this.addresses, now.memberId(), now.boot(), ownAddress(now));
+		Self current = this.self;
+		return Identity.of(this.settings, this.addresses, current.memberId(), current.processId(), ownAddress(current));
 	}
 
-	void become(int memberId, String address, UUID boot) {
-		this.self = new Self(memberId, boot, address);
-		Others now = this.others;
-		Set<Integer> ids = new TreeSet<>(now.ids());
+	void assumeIdentity(int memberId, String address, UUID processId) {
+		this.self = new Self(memberId, processId, address);
+		Others current = this.others;
+		Set<Integer> ids = new TreeSet<>(current.ids());
 		if (ids.remove(memberId)) {
-			this.others = new Others(ids, now.told(), now.former());
+			this.others = new Others(ids, current.announced(), current.former());
 		}
 	}
 
@@ -74,19 +74,19 @@ final class AddressBook {
 	 */
 	void others(List<Member> members, Set<Integer> former) {
 		Set<Integer> ids = new TreeSet<>();
-		Map<Integer, String> told = new TreeMap<>();
-		Map<Integer, String> before = this.others.told();
+		Map<Integer, String> announced = new TreeMap<>();
+		Map<Integer, String> before = this.others.announced();
 		for (Member member : members) {
 			int id = member.memberId();
 			if (id != memberId()) {
 				ids.add(id);
 				if (id >= this.settings.memberCount()
 						&& (member.address().equals(before.get(id)) || isAddress(id, member.address()))) {
-					told.put(id, member.address());
+					announced.put(id, member.address());
 				}
 			}
 		}
-		this.others = new Others(ids, told, Set.copyOf(former));
+		this.others = new Others(ids, announced, Set.copyOf(former));
 	}
 
 	boolean contains(int memberId) {
@@ -121,12 +121,12 @@ final class AddressBook {
 	 * Return this process's address. For an initial member, the address may become known
 	 * late or change.
 	 */
-	private String ownAddress(Self now) {
-		String told = now.address();
-		if (told != null) {
-			return told;
+	private String ownAddress(Self current) {
+		String announced = current.address();
+		if (announced != null) {
+			return announced;
 		}
-		URI own = address(now.memberId());
+		URI own = address(current.memberId());
 		return (own != null) ? own.toString() : "";
 	}
 
@@ -138,8 +138,8 @@ final class AddressBook {
 			List<URI> peers = this.addresses.peers();
 			return (memberId < peers.size()) ? peers.get(memberId) : null;
 		}
-		String told = this.others.told().get(memberId);
-		return (told != null) ? this.addresses.base(told) : null;
+		String announced = this.others.announced().get(memberId);
+		return (announced != null) ? this.addresses.base(announced) : null;
 	}
 
 	private boolean isAddress(int memberId, String address) {
@@ -153,11 +153,11 @@ final class AddressBook {
 		}
 	}
 
-	private record Self(int memberId, UUID boot, @Nullable String address) {
+	private record Self(int memberId, UUID processId, @Nullable String address) {
 
 	}
 
-	private record Others(Set<Integer> ids, Map<Integer, String> told, Set<Integer> former) {
+	private record Others(Set<Integer> ids, Map<Integer, String> announced, Set<Integer> former) {
 
 	}
 

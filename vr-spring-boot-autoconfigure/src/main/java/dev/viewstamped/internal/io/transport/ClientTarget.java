@@ -16,75 +16,75 @@ final class ClientTarget {
 
 	private final ClientTransportListener listener;
 
-	private final Connector dialer;
+	private final Connector connector;
 
-	private volatile @Nullable ConnectionSender<ClientMessage> link;
+	private volatile @Nullable ConnectionSender<ClientMessage> sender;
 
 	/** The member that last authenticated at this address. */
 	private volatile int memberId = TransportSettings.NO_MEMBER;
 
-	private volatile boolean gone;
+	private volatile boolean closed;
 
 	ClientTarget(int target, ConnectionRole role, TransportContext context, MessageCodec<ClientMessage> codec,
 			ClientTransportListener listener) {
 		this.target = target;
 		this.codec = codec;
 		this.listener = listener;
-		this.dialer = new Connector(context, role, target, () -> context.roster().address(target), this::open,
-				Connector.Listener.NOBODY);
+		this.connector = new Connector(context, role, target, () -> context.addressBook().address(target), this::open,
+				Connector.Listener.NONE);
 	}
 
 	void start() {
-		this.dialer.start();
+		this.connector.start();
 	}
 
 	int memberId() {
 		return this.memberId;
 	}
 
-	@Nullable ConnectionSender<ClientMessage> link() {
-		return this.gone ? null : this.link;
+	@Nullable ConnectionSender<ClientMessage> sender() {
+		return this.closed ? null : this.sender;
 	}
 
 	/**
 	 * Return whether this target is closed, so that its slot can be reused for another
 	 * address.
 	 */
-	boolean isGone() {
-		return this.gone;
+	boolean isClosed() {
+		return this.closed;
 	}
 
-	void redial(String why) {
-		this.dialer.redial(why);
+	void reconnect(String reason) {
+		this.connector.reconnect(reason);
 	}
 
 	ConnectionReport report() {
-		return this.dialer.report(this.memberId, link() != null);
+		return this.connector.report(this.memberId, sender() != null);
 	}
 
 	/**
 	 * Close the connection and stop reconnecting. Does not block.
 	 */
 	void close() {
-		this.gone = true;
-		this.dialer.close();
+		this.closed = true;
+		this.connector.close();
 	}
 
-	private void open(OutboundConnection conversation, Identity other) {
-		MessageCodec<ClientMessage> spoken = this.codec.of(conversation.version());
-		ConnectionSender<ClientMessage> opened = new ConnectionSender<>(conversation, spoken,
-				conversation.context().settings().maxRequestFrameBytes(), Integer.toString(this.target));
+	private void open(OutboundConnection connection, Identity other) {
+		MessageCodec<ClientMessage> versionedCodec = this.codec.of(connection.version());
+		ConnectionSender<ClientMessage> opened = new ConnectionSender<>(connection, versionedCodec,
+				connection.context().settings().maxRequestFrameBytes(), Integer.toString(this.target));
 		this.memberId = other.memberId();
-		this.link = opened;
-		conversation.establish((frame) -> conversation.deliver(spoken.read(frame),
-				(message) -> this.listener.onMessage(this.target, message)), () -> end(opened));
+		this.sender = opened;
+		connection.establish((frame) -> connection.deliver(versionedCodec.read(frame),
+				(message) -> this.listener.onMessage(this.target, message)), () -> onClosed(opened));
 		opened.start();
 	}
 
-	private synchronized void end(ConnectionSender<ClientMessage> ended) {
-		ended.close();
-		if (this.link == ended) {
-			this.link = null;
+	private synchronized void onClosed(ConnectionSender<ClientMessage> closedSender) {
+		closedSender.close();
+		if (this.sender == closedSender) {
+			this.sender = null;
 		}
 	}
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * each member address that was configured or learned from the group. The handshake
  * reveals which member is at each address.
  * <p>
- * {@link #send}, {@link #follow} and {@link #flush} must be called on the client's loop.
- * The other methods may be called from any thread.
+ * {@link #send}, {@link #updateTargets} and {@link #flush} must be called on the client's
+ * loop. The other methods may be called from any thread.
  */
 public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
@@ -44,7 +44,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	private final List<ClientTarget> targets = new CopyOnWriteArrayList<>();
 
 	/** The addresses learned from the group, by target index. */
-	private final Map<Integer, String> followed = new TreeMap<>();
+	private final Map<Integer, String> discovered = new TreeMap<>();
 
 	private boolean started;
 
@@ -87,9 +87,9 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * with the members' secret.
 	 * @return a transport that has not been started
 	 */
-	public static ClientTransport ofNewcomer(TransportSettings settings, MemberAddresses addresses,
+	public static ClientTransport ofJoiningReplica(TransportSettings settings, MemberAddresses addresses,
 			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
-		return new ClientTransport(ConnectionRole.NEWCOMER, settings, addresses, listener, random, nanoTime, threads);
+		return new ClientTransport(ConnectionRole.JOINING, settings, addresses, listener, random, nanoTime, threads);
 	}
 
 	private ClientTarget target(int target) {
@@ -111,7 +111,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	@Override
 	public boolean isConnected(int target) {
-		return this.targets.get(target).link() != null;
+		return this.targets.get(target).sender() != null;
 	}
 
 	@Override
@@ -121,56 +121,57 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	@Override
 	public boolean send(int target, ClientMessage message) {
-		ConnectionSender<ClientMessage> link = this.targets.get(target).link();
-		if (link == null) {
+		ConnectionSender<ClientMessage> sender = this.targets.get(target).sender();
+		if (sender == null) {
 			this.context.meter().dropped(1);
 			return false;
 		}
-		return link.offer(message);
+		return sender.offer(message);
 	}
 
 	@Override
-	public synchronized void follow(List<Member> members) {
+	public synchronized void updateTargets(List<Member> members) {
 		Set<String> missing = new LinkedHashSet<>();
 		members.forEach((member) -> missing.add(member.address()));
 		for (int seed = 0; seed < this.seeds; seed++) {
-			missing.remove(this.context.roster().describeAddress(seed));
+			missing.remove(this.context.addressBook().describeAddress(seed));
 		}
-		this.followed.entrySet().removeIf((entry) -> !missing.remove(entry.getValue()) && leave(entry.getKey()));
-		List<Integer> places = new ArrayList<>();
+		this.discovered.entrySet()
+			.removeIf((entry) -> !missing.remove(entry.getValue()) && closeTarget(entry.getKey()));
+		List<Integer> slots = new ArrayList<>();
 		for (String address : missing) {
-			int place = vacantPlace();
-			this.followed.put(place, address);
-			places.add(place);
+			int slot = vacantSlot();
+			this.discovered.put(slot, address);
+			slots.add(slot);
 		}
 		List<Member> all = new ArrayList<>();
 		IntStream.range(0, this.seeds).forEach((seed) -> all.add(new Member(seed, "")));
-		this.followed.forEach((place, address) -> all.add(new Member(place, address)));
-		this.context.roster().others(all, Set.of());
-		places.forEach(this::begin);
+		this.discovered.forEach((slot, address) -> all.add(new Member(slot, address)));
+		this.context.addressBook().others(all, Set.of());
+		slots.forEach(this::openTarget);
 	}
 
-	private boolean leave(int place) {
-		this.targets.get(place).close();
+	private boolean closeTarget(int slot) {
+		this.targets.get(slot).close();
 		return true;
 	}
 
-	private int vacantPlace() {
-		int place = this.seeds;
-		while (this.followed.containsKey(place)) {
-			place++;
+	private int vacantSlot() {
+		int slot = this.seeds;
+		while (this.discovered.containsKey(slot)) {
+			slot++;
 		}
-		return place;
+		return slot;
 	}
 
 	/**
 	 * Create the target for a slot's current address. Slots are never removed, because
 	 * in-flight messages refer to them by index.
 	 */
-	private void begin(int place) {
-		ClientTarget target = target(place);
-		if (place < this.targets.size()) {
-			this.targets.set(place, target);
+	private void openTarget(int slot) {
+		ClientTarget target = target(slot);
+		if (slot < this.targets.size()) {
+			this.targets.set(slot, target);
 		}
 		else {
 			this.targets.add(target);
@@ -193,7 +194,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 */
 	public void reset() {
 		this.context.cutAll("reset");
-		this.targets.forEach((target) -> target.redial("reset"));
+		this.targets.forEach((target) -> target.reconnect("reset"));
 	}
 
 	/**
@@ -201,8 +202,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * then the discovered ones.
 	 * @return one report per connection, naming the member last seen at its address
 	 */
-	public List<ConnectionReport> links() {
-		return this.targets.stream().filter((target) -> !target.isGone()).map(ClientTarget::report).toList();
+	public List<ConnectionReport> connections() {
+		return this.targets.stream().filter((target) -> !target.isClosed()).map(ClientTarget::report).toList();
 	}
 
 	/**

@@ -41,7 +41,7 @@ final class ConnectAttempt {
 
 	private final TransportContext context;
 
-	private final OutboundConnection conversation;
+	private final OutboundConnection connection;
 
 	private final URI endpoint;
 
@@ -49,10 +49,10 @@ final class ConnectAttempt {
 
 	private final Socket socket;
 
-	ConnectAttempt(TransportContext context, OutboundConnection conversation, URI base) throws IOException {
+	ConnectAttempt(TransportContext context, OutboundConnection connection, URI base) throws IOException {
 		this.context = context;
-		this.conversation = conversation;
-		String path = conversation.role().isMember() ? "peer" : "client";
+		this.connection = connection;
+		String path = connection.role().isMember() ? "peer" : "client";
 		this.endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + path);
 		this.secure = "wss".equals(base.getScheme());
 		// A SocketChannel supports neither TLS nor proxies
@@ -70,10 +70,10 @@ final class ConnectAttempt {
 			open(timeoutMillis).run();
 		}
 		catch (ConnectFailedException ex) {
-			this.conversation.fail(ex);
+			this.connection.fail(ex);
 		}
 		catch (IOException | RuntimeException ex) {
-			this.conversation.fail(explain(ex));
+			this.connection.fail(explain(ex));
 		}
 	}
 
@@ -81,11 +81,11 @@ final class ConnectAttempt {
 		ByteSocket socket = connect(timeoutMillis);
 		try {
 			WebSocketInput input = DirectFrameSocket.input(this.context, socket, false);
-			ProtocolRange offered = this.context.protocols(this.conversation.role());
+			ProtocolRange offered = this.context.protocols(this.connection.role());
 			WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, offered, this.context.random());
 			socket.write(upgrade.request());
-			this.conversation.selected(upgrade.readAnswer(input));
-			return new DirectFrameSocket(this.context, this.conversation, socket, input, this.context.random(),
+			this.connection.selected(upgrade.readResponse(input));
+			return new DirectFrameSocket(this.context, this.connection, socket, input, this.context.random(),
 					this.endpoint.toString());
 		}
 		catch (IOException | ConnectFailedException | RuntimeException ex) {
@@ -104,11 +104,11 @@ final class ConnectAttempt {
 		SocketChannel channel = this.socket.getChannel();
 		// A peer connection is mostly read from, and a blocking read needs one system
 		// call instead of two
-		if (channel == null || this.conversation.role() == ConnectionRole.PEER) {
+		if (channel == null || this.connection.role() == ConnectionRole.PEER) {
 			return new StreamSocket(this.socket, this.secure ? secured(host, port) : this.socket);
 		}
 		channel.configureBlocking(false);
-		return new ChannelSocket(channel, ChannelSocket.NOTHING, () -> {
+		return new ChannelSocket(channel, ChannelSocket.EMPTY, () -> {
 		});
 	}
 
@@ -148,7 +148,7 @@ final class ConnectAttempt {
 
 	private ConnectFailedException explain(Exception failure) {
 		if (failure instanceof SocketTimeoutException) {
-			return ConnectFailedException.noAnswer();
+			return ConnectFailedException.timedOut();
 		}
 		if (failure instanceof UnknownHostException) {
 			return ConnectFailedException.of("unknown host " + HostAndPort.of(this.endpoint).host());
@@ -161,15 +161,15 @@ final class ConnectAttempt {
 			return ConnectFailedException.of("connection closed by the remote side");
 		}
 		if (failure instanceof ConnectException) {
-			return ConnectFailedException.nobodyListens(lowerCase(failure.getMessage(), "connection refused"));
+			return ConnectFailedException.connectionRefused(lowerCase(failure.getMessage(), "connection refused"));
 		}
 		return ConnectFailedException
 			.of("WebSocket upgrade failed: " + lowerCase(failure.getMessage(), failure.toString()));
 	}
 
-	private static String lowerCase(@Nullable String text, String otherwise) {
-		return (text == null || text.isEmpty()) ? otherwise
-				: text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+	private static String lowerCase(@Nullable String message, String fallback) {
+		return (message == null || message.isEmpty()) ? fallback
+				: message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
 	}
 
 }

@@ -26,24 +26,26 @@ final class ConnectFailedException extends Exception {
 	/**
 	 * Create an exception for a failure that the configuration of either application may
 	 * have caused.
-	 * @param cure the remedy to append to the problem, or an empty string if none is
+	 * @param remedy the remedy to append to the problem, or an empty string if none is
 	 * known
 	 */
-	static ConnectFailedException of(String problem, String cure) {
-		return new ConnectFailedException(cure.isEmpty() ? Kind.PASSING : Kind.CURABLE, problem + cure, null);
+	static ConnectFailedException of(String problem, String remedy) {
+		return new ConnectFailedException(remedy.isEmpty() ? Kind.TRANSIENT : Kind.MISCONFIGURED, problem + remedy,
+				null);
 	}
 
-	static ConnectFailedException nobodyListens(String problem) {
-		return new ConnectFailedException(Kind.NOBODY_LISTENS, problem, null);
+	static ConnectFailedException connectionRefused(String problem) {
+		return new ConnectFailedException(Kind.CONNECTION_REFUSED, problem, null);
 	}
 
-	static ConnectFailedException noAnswer() {
-		return new ConnectFailedException(Kind.NO_ANSWER, "no answer", null);
+	static ConnectFailedException timedOut() {
+		return new ConnectFailedException(Kind.TIMEOUT, "no answer", null);
 	}
 
 	static ConnectFailedException refused(Refusal refusal) {
-		return new ConnectFailedException((refusal.reason() == Refusal.Reason.NOT_THERE) ? Kind.PASSING : Kind.CURABLE,
-				"handshake refused: " + refusal.text(), refusal);
+		return new ConnectFailedException(
+				(refusal.reason() == Refusal.Reason.NOT_THERE) ? Kind.TRANSIENT : Kind.MISCONFIGURED,
+				"handshake refused: " + refusal.message(), refusal);
 	}
 
 	Kind kind() {
@@ -60,18 +62,18 @@ final class ConnectFailedException extends Exception {
 	enum Kind {
 
 		/** The attempt timed out. */
-		NO_ANSWER,
+		TIMEOUT,
 
 		/**
 		 * The host refused the connection because no process is listening on the port.
 		 */
-		NOBODY_LISTENS,
+		CONNECTION_REFUSED,
 
 		/** Attempts will fail until an operator intervenes. */
-		CURABLE,
+		MISCONFIGURED,
 
 		/** Any other failure, which is presumed to be transient. */
-		PASSING
+		TRANSIENT
 
 	}
 

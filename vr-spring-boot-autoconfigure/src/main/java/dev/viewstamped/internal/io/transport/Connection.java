@@ -22,7 +22,7 @@ import org.springframework.web.socket.CloseStatus;
 abstract class Connection {
 
 	/** How long the remote end may take to close the connection. */
-	static final Duration FAREWELL = Duration.ofSeconds(1);
+	static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
 	private static final int MAX_REASON_CHARACTERS = 40;
 
@@ -42,11 +42,11 @@ abstract class Connection {
 
 	private volatile CloseStatus status = CloseStatus.NORMAL;
 
-	private volatile @Nullable FrameSocket wire;
+	private volatile @Nullable FrameSocket frameSocket;
 
 	private volatile @Nullable Receiver receiver;
 
-	private volatile @Nullable Runnable end;
+	private volatile @Nullable Runnable closeCallback;
 
 	/**
 	 * Create a connection that is not open yet.
@@ -55,15 +55,15 @@ abstract class Connection {
 	Connection(TransportContext context, int maxFrameBytes) {
 		this.context = context;
 		this.maxFrameBytes = maxFrameBytes;
-		this.assembler = new FrameAssembler(context.frames());
+		this.assembler = new FrameAssembler(context.frameBudget());
 	}
 
 	final TransportContext context() {
 		return this.context;
 	}
 
-	final FrameSocket wire() {
-		return Objects.requireNonNull(this.wire);
+	final FrameSocket frameSocket() {
+		return Objects.requireNonNull(this.frameSocket);
 	}
 
 	/**
@@ -78,25 +78,25 @@ abstract class Connection {
 	 * @return the reason why the version is unacceptable, or {@code null} if it is
 	 * acceptable
 	 */
-	final @Nullable Refusal speak(int newVersion, ConnectionRole purpose) {
+	final @Nullable Refusal selectVersion(int newVersion, ConnectionRole connectionRole) {
 		this.version = newVersion;
-		this.role = purpose;
-		return compareVersions(purpose);
+		this.role = connectionRole;
+		return compareVersions(connectionRole);
 	}
 
-	private @Nullable Refusal compareVersions(ConnectionRole purpose) {
-		ProtocolRange spoken = this.context.protocols(purpose);
-		return spoken.contains(this.version) ? null : Refusal.version(this.version, spoken);
+	private @Nullable Refusal compareVersions(ConnectionRole connectionRole) {
+		ProtocolRange supported = this.context.protocols(connectionRole);
+		return supported.contains(this.version) ? null : Refusal.version(this.version, supported);
 	}
 
 	/**
 	 * Close the connection if the group has upgraded beyond its protocol version.
 	 */
 	final void cutIfOutdated() {
-		ConnectionRole purpose = this.role;
-		Refusal refusal = (purpose != null) ? compareVersions(purpose) : null;
+		ConnectionRole connectionRole = this.role;
+		Refusal refusal = (connectionRole != null) ? compareVersions(connectionRole) : null;
 		if (refusal != null) {
-			cut(CloseStatus.POLICY_VIOLATION, refusal.text());
+			cut(CloseStatus.POLICY_VIOLATION, refusal.message());
 		}
 	}
 
@@ -105,21 +105,21 @@ abstract class Connection {
 	}
 
 	final boolean isOpen() {
-		return this.wire != null;
+		return this.frameSocket != null;
 	}
 
 	/**
 	 * Return whether both ends have authenticated.
 	 */
 	final boolean isEstablished() {
-		return this.end != null;
+		return this.closeCallback != null;
 	}
 
-	final void opened(FrameSocket connection) {
-		this.wire = connection;
+	final void opened(FrameSocket socket) {
+		this.frameSocket = socket;
 		this.context.add(this);
 		if (this.cut) {
-			close(connection, this.status);
+			close(socket, this.status);
 			return;
 		}
 		try {
@@ -135,12 +135,12 @@ abstract class Connection {
 			return;
 		}
 		if (!last) {
-			begun();
+			onFrameStarted();
 		}
 		try {
 			ByteBuffer frame = assemble(part, last);
 			if (frame != null) {
-				heard();
+				onFrameReceived();
 				Receiver established = this.receiver;
 				if (established != null) {
 					established.receive(frame);
@@ -175,13 +175,13 @@ abstract class Connection {
 	 * Complete the handshake and start receiving messages.
 	 * @param newReceiver the receiver of message frames, or {@code null} if the
 	 * connection carries no incoming messages
-	 * @param newEnd called when the connection has closed, possibly twice
+	 * @param newCloseCallback called when the connection has closed, possibly twice
 	 */
-	final void establish(@Nullable Receiver newReceiver, Runnable newEnd) {
-		this.end = newEnd;
+	final void establish(@Nullable Receiver newReceiver, Runnable newCloseCallback) {
+		this.closeCallback = newCloseCallback;
 		this.receiver = newReceiver;
 		if (this.cut) {
-			newEnd.run();
+			newCloseCallback.run();
 		}
 	}
 
@@ -208,15 +208,15 @@ abstract class Connection {
 			this.cut = true;
 		}
 		this.assembler.close();
-		FrameSocket connection = this.wire;
-		if (connection != null) {
-			close(connection, this.status);
+		FrameSocket socket = this.frameSocket;
+		if (socket != null) {
+			close(socket, this.status);
 		}
 		else {
 			this.context.remove(this);
 		}
 		onCut(why);
-		Runnable task = this.end;
+		Runnable task = this.closeCallback;
 		if (task != null) {
 			task.run();
 		}
@@ -227,19 +227,19 @@ abstract class Connection {
 	 */
 	final void abandon(String why) {
 		cut(CloseStatus.SERVICE_OVERLOAD, why);
-		FrameSocket connection = this.wire;
-		if (connection != null) {
-			connection.abandon();
+		FrameSocket socket = this.frameSocket;
+		if (socket != null) {
+			socket.abandon();
 		}
 	}
 
 	/**
 	 * Close the connection if the remote end has stalled. Called periodically.
 	 */
-	final void endIfStuck() {
-		FrameSocket connection = this.wire;
-		if (connection != null) {
-			connection.abandonIfStuck(this.context.settings().ioTimeout());
+	final void closeIfStuck() {
+		FrameSocket socket = this.frameSocket;
+		if (socket != null) {
+			socket.abandonIfStuck(this.context.settings().ioTimeout());
 		}
 		cutIfStuck();
 	}
@@ -277,10 +277,10 @@ abstract class Connection {
 	/**
 	 * Called when part of a frame has arrived, possibly more than once per frame.
 	 */
-	void begun() {
+	void onFrameStarted() {
 	}
 
-	abstract void heard();
+	abstract void onFrameReceived();
 
 	/**
 	 * Close the connection if the remote end has not sent a required frame in time.
@@ -296,7 +296,7 @@ abstract class Connection {
 	/**
 	 * Close the socket without blocking.
 	 */
-	abstract void close(FrameSocket connection, CloseStatus why);
+	abstract void close(FrameSocket socket, CloseStatus why);
 
 	/**
 	 * Receives the frames of an established connection. Each frame is valid only during

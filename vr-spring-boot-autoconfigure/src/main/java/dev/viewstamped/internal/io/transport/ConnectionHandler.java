@@ -29,11 +29,11 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 
 	private final TransportContext context;
 
-	private final Supplier<@Nullable Connection> conversations;
+	private final Supplier<@Nullable Connection> connectionFactory;
 
-	ConnectionHandler(TransportContext context, Supplier<@Nullable Connection> conversations) {
+	ConnectionHandler(TransportContext context, Supplier<@Nullable Connection> connectionFactory) {
 		this.context = context;
-		this.conversations = conversations;
+		this.connectionFactory = connectionFactory;
 
 	}
 
@@ -51,60 +51,60 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 	 * @param attributes the attributes of the WebSocket session, if one will be created
 	 * @return the connection, or {@code null} if the connection limit has been reached
 	 */
-	@Nullable Connection begin(Map<String, Object> attributes) {
-		Connection conversation = this.context.isFull() ? null : this.conversations.get();
-		if (conversation != null) {
-			attributes.put(ATTRIBUTE, conversation);
+	@Nullable Connection accept(Map<String, Object> attributes) {
+		Connection connection = this.context.isFull() ? null : this.connectionFactory.get();
+		if (connection != null) {
+			attributes.put(ATTRIBUTE, connection);
 		}
-		return conversation;
+		return connection;
 	}
 
 	/**
 	 * Run a connection directly on its socket, bypassing the web server.
 	 */
-	void open(Connection conversation, ByteSocket socket) {
-		DirectFrameSocket wire = new DirectFrameSocket(this.context, conversation, socket,
+	void open(Connection connection, ByteSocket socket) {
+		DirectFrameSocket frameSocket = new DirectFrameSocket(this.context, connection, socket,
 				DirectFrameSocket.input(this.context, socket, true), null, "an inbound connection");
 		try {
-			this.context.thread("link-accepted", wire::run).start();
+			this.context.thread("link-accepted", frameSocket::run).start();
 		}
 		catch (OutOfMemoryError ex) {
 			socket.close();
-			conversation.cut(CloseStatus.SERVER_ERROR, "no thread available");
+			connection.cut(CloseStatus.SERVER_ERROR, "no thread available");
 			throw ex;
 		}
 	}
 
 	@Override
 	public void afterConnectionEstablished(WebSocketSession session) {
-		conversation(session).opened(new SessionFrameSocket(session, this.context.settings().ioTimeout()));
+		connection(session).opened(new SessionFrameSocket(session, this.context.settings().ioTimeout()));
 	}
 
 	@Override
 	public void handleMessage(WebSocketSession session, WebSocketMessage<?> message) {
 		if (message instanceof BinaryMessage binary) {
-			conversation(session).received(binary.getPayload(), binary.isLast());
+			connection(session).received(binary.getPayload(), binary.isLast());
 			this.context.onReadIdle();
 		}
 		else if (!(message instanceof PongMessage)) {
-			conversation(session).malformed("expected a binary message");
+			connection(session).malformed("expected a binary message");
 		}
 	}
 
 	@Override
 	public void handleTransportError(WebSocketSession session, Throwable exception) {
-		conversation(session).cut(CloseStatus.SERVER_ERROR, "connection lost");
+		connection(session).cut(CloseStatus.SERVER_ERROR, "connection lost");
 	}
 
 	@Override
 	public void afterConnectionClosed(WebSocketSession session, CloseStatus status) {
 		if (isViolation(status)) {
-			conversation(session).malformed("invalid WebSocket frame (code " + status.getCode() + ")");
+			connection(session).malformed("invalid WebSocket frame (code " + status.getCode() + ")");
 		}
 		else {
-			conversation(session).cut(CloseStatus.NORMAL, describe(status));
+			connection(session).cut(CloseStatus.NORMAL, describe(status));
 		}
-		this.context.remove(conversation(session));
+		this.context.remove(connection(session));
 	}
 
 	private static boolean isViolation(CloseStatus status) {
@@ -128,7 +128,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 		return true;
 	}
 
-	private static Connection conversation(WebSocketSession session) {
+	private static Connection connection(WebSocketSession session) {
 		return (Connection) Objects.requireNonNull(session.getAttributes().get(ATTRIBUTE));
 	}
 

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionProblem {
 
-	private static final long SHORT_NANOS = Duration.ofSeconds(1).toNanos();
+	private static final long CONNECT_GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final long SILENCE_NANOS = Duration.ofSeconds(2).toNanos();
 
 	private final TransportContext context;
 
-	private @Nullable String text = "no connection attempt yet";
+	private @Nullable String description = "no connection attempt yet";
 
 	/** Whether a connect attempt is in progress or has timed out. */
 	private boolean waiting;
@@ -27,7 +27,7 @@ final class ConnectionProblem {
 		this.context = context;
 	}
 
-	synchronized void dialling() {
+	synchronized void onConnecting() {
 		if (!this.waiting) {
 			this.waiting = true;
 			this.waitingSince = this.context.nanoTime();
@@ -35,12 +35,12 @@ final class ConnectionProblem {
 	}
 
 	synchronized void clear() {
-		this.text = null;
+		this.description = null;
 		this.waiting = false;
 	}
 
 	synchronized void set(String problem) {
-		this.text = problem;
+		this.description = problem;
 		this.waiting = false;
 	}
 
@@ -49,23 +49,24 @@ final class ConnectionProblem {
 	 * @return whether the problem differs from the previous one
 	 */
 	synchronized boolean set(ConnectFailedException failure) {
-		String before = this.text;
-		this.text = failure.getMessage();
-		this.waiting = failure.kind() == ConnectFailedException.Kind.NO_ANSWER;
-		return this.text != null && !this.text.equals(before);
+		String before = this.description;
+		this.description = failure.getMessage();
+		this.waiting = failure.kind() == ConnectFailedException.Kind.TIMEOUT;
+		return this.description != null && !this.description.equals(before);
 	}
 
 	synchronized ConnectionReport report(int memberId, String address, boolean connected,
-			@Nullable OutboundConnection conversation) {
+			@Nullable OutboundConnection connection) {
 		long now = this.context.nanoTime();
 		long silentNanos = 0;
-		if (this.waiting && now - this.waitingSince > SHORT_NANOS) {
+		if (this.waiting && now - this.waitingSince > CONNECT_GRACE_NANOS) {
 			silentNanos = now - this.waitingSince;
 		}
-		else if (this.text == null && conversation != null && now - conversation.heardNanos() > SILENCE_NANOS) {
-			silentNanos = now - conversation.heardNanos();
+		else if (this.description == null && connection != null
+				&& now - connection.lastReceivedNanos() > SILENCE_NANOS) {
+			silentNanos = now - connection.lastReceivedNanos();
 		}
-		return new ConnectionReport(memberId, address, connected, (silentNanos > 0) ? null : this.text,
+		return new ConnectionReport(memberId, address, connected, (silentNanos > 0) ? null : this.description,
 				Duration.ofNanos(silentNanos).toSeconds());
 	}
 

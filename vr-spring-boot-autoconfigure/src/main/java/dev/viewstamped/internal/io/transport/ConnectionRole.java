@@ -18,7 +18,7 @@ enum ConnectionRole {
 	/**
 	 * A process that wants to join the group, and authenticates with the members' secret.
 	 */
-	NEWCOMER;
+	JOINING;
 
 	/**
 	 * Return whether the initiator has a member ID and expects a specific member.

@@ -19,9 +19,9 @@ final class ConnectionSender<M extends Message> {
 
 	private static final Log logger = LogFactory.getLog(ConnectionSender.class);
 
-	private final Connection conversation;
+	private final Connection connection;
 
-	private final FrameSocket wire;
+	private final FrameSocket frameSocket;
 
 	private final OutgoingQueue<M> queue;
 
@@ -31,16 +31,16 @@ final class ConnectionSender<M extends Message> {
 
 	private boolean unflushed;
 
-	ConnectionSender(Connection conversation, MessageCodec<M> codec, int maxFrameBytes, String name) {
-		this.conversation = conversation;
-		this.wire = conversation.wire();
-		this.queue = new OutgoingQueue<>(codec, maxFrameBytes, conversation.context().settings().maxQueueBytes());
-		this.context = conversation.context();
+	ConnectionSender(Connection connection, MessageCodec<M> codec, int maxFrameBytes, String name) {
+		this.connection = connection;
+		this.frameSocket = connection.frameSocket();
+		this.queue = new OutgoingQueue<>(codec, maxFrameBytes, connection.context().settings().maxQueueBytes());
+		this.context = connection.context();
 		this.name = name;
 	}
 
-	Connection conversation() {
-		return this.conversation;
+	Connection connection() {
+		return this.connection;
 	}
 
 	void start() {
@@ -72,18 +72,18 @@ final class ConnectionSender<M extends Message> {
 			return;
 		}
 		try {
-			switch ((batch.frames() == 1) ? this.wire.offer(batch.frame(0)) : FrameSocket.Offer.REFUSED) {
+			switch ((batch.frames() == 1) ? this.frameSocket.offer(batch.frame(0)) : FrameSocket.Offer.REFUSED) {
 				case SENT -> {
 					this.context.meter().sent(batch.messages());
 					this.queue.sent();
 				}
-				case TAKEN -> {
+				case PARTIAL -> {
 					this.context.meter().sent(batch.messages());
 					batch.clear();
-					this.queue.passOn();
+					this.queue.delegateToWriter();
 				}
 				case REFUSED -> {
-					if (!this.queue.passOn()) {
+					if (!this.queue.delegateToWriter()) {
 						this.context.meter().dropped(batch.messages());
 					}
 				}
@@ -100,7 +100,7 @@ final class ConnectionSender<M extends Message> {
 			logger.warn("Sending to " + this.name
 					+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
 		}
-		this.conversation.cut(CloseStatus.SERVER_ERROR, "sending failed");
+		this.connection.cut(CloseStatus.SERVER_ERROR, "sending failed");
 	}
 
 	void close() {
@@ -121,16 +121,16 @@ final class ConnectionSender<M extends Message> {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			this.conversation.cut(CloseStatus.GOING_AWAY, "interrupted");
+			this.connection.cut(CloseStatus.GOING_AWAY, "interrupted");
 		}
 	}
 
 	private void send(FrameBatch<M> batch) throws IOException {
 		try {
 			for (int i = 0; i < batch.frames(); i++) {
-				this.wire.send(batch.frame(i));
+				this.frameSocket.send(batch.frame(i));
 			}
-			this.wire.flush();
+			this.frameSocket.flush();
 			this.context.meter().sent(batch.messages());
 		}
 		catch (IOException | RuntimeException ex) {

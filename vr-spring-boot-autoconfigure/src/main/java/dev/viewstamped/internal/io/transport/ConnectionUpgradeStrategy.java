@@ -57,14 +57,14 @@ public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
 			return;
 		}
 		ConnectionHandler conversations = (ConnectionHandler) WebSocketHandlerDecorator.unwrap(handler);
-		Connection conversation = conversations.begin(attributes);
-		if (conversation == null) {
+		Connection connection = conversations.accept(attributes);
+		if (connection == null) {
 			response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
 			return;
 		}
 		HttpServletRequest servletRequest = ((ServletServerHttpRequest) request).getServletRequest();
-		if (this.takeover.takeOver(servletRequest, (socket) -> conversations.open(conversation, socket),
-				() -> conversation.cut(CloseStatus.SERVER_ERROR, "socket takeover failed"))) {
+		if (this.takeover.takeOver(servletRequest, (socket) -> conversations.open(connection, socket),
+				() -> connection.cut(CloseStatus.SERVER_ERROR, "socket takeover failed"))) {
 			String key = String.valueOf(request.getHeaders().getFirst("Sec-WebSocket-Key"));
 			response.getHeaders().set(HttpHeaders.UPGRADE, "websocket");
 			response.getHeaders().set(HttpHeaders.CONNECTION, "upgrade");

@@ -23,7 +23,7 @@ final class Connector {
 
 	private static final Log logger = LogFactory.getLog(Connector.class);
 
-	private static final long FIRST_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
+	private static final long INITIAL_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
 
 	private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -43,7 +43,7 @@ final class Connector {
 
 	private final Supplier<@Nullable URI> base;
 
-	private final BiConsumer<OutboundConnection, Identity> opening;
+	private final BiConsumer<OutboundConnection, Identity> onOpen;
 
 	private final Listener listener;
 
@@ -53,7 +53,7 @@ final class Connector {
 
 	private @Nullable OutboundConnection current;
 
-	private @Nullable UUID boot;
+	private @Nullable UUID processId;
 
 	/**
 	 * Whether an established connection was lost and the member has not been reported as
@@ -66,20 +66,20 @@ final class Connector {
 
 	private long upSince;
 
-	private boolean hurry;
+	private boolean expedite;
 
 	private boolean closed;
 
 	Connector(TransportContext context, ConnectionRole role, int memberId, Supplier<@Nullable URI> base,
-			BiConsumer<OutboundConnection, Identity> opening, Listener listener) {
+			BiConsumer<OutboundConnection, Identity> onOpen, Listener listener) {
 		this.context = context;
 		this.role = role;
 		this.memberId = memberId;
 		this.base = base;
-		this.opening = opening;
+		this.onOpen = onOpen;
 		this.listener = listener;
 		this.problem = new ConnectionProblem(context);
-		this.address = context.roster().describeAddress(memberId);
+		this.address = context.addressBook().describeAddress(memberId);
 	}
 
 	void start() {
@@ -95,26 +95,26 @@ final class Connector {
 	}
 
 	ConnectionReport report(int memberId, boolean connected) {
-		OutboundConnection conversation;
+		OutboundConnection connection;
 		synchronized (this) {
-			conversation = (this.boot != null) ? this.current : null;
+			connection = (this.processId != null) ? this.current : null;
 		}
 		return this.problem.report(memberId, address(), connected,
-				(this.role == ConnectionRole.PEER) ? conversation : null);
+				(this.role == ConnectionRole.PEER) ? connection : null);
 	}
 
 	/**
 	 * Close the current connection and reconnect immediately. Does not block.
 	 */
-	void redial(String why) {
-		OutboundConnection conversation;
+	void reconnect(String reason) {
+		OutboundConnection connection;
 		synchronized (this) {
-			this.hurry = true;
-			conversation = this.current;
+			this.expedite = true;
+			connection = this.current;
 			notifyAll();
 		}
-		if (conversation != null) {
-			conversation.cut(CloseStatus.GOING_AWAY, why);
+		if (connection != null) {
+			connection.cut(CloseStatus.GOING_AWAY, reason);
 		}
 	}
 
@@ -122,18 +122,18 @@ final class Connector {
 	 * Connect immediately unless already connected. An unanswered connect attempt is
 	 * aborted, since it may target the member's previous address. Does not block.
 	 */
-	void hurry() {
-		OutboundConnection dial;
+	void expedite() {
+		OutboundConnection connect;
 		synchronized (this) {
-			if (this.boot != null) {
+			if (this.processId != null) {
 				return;
 			}
-			this.hurry = true;
-			dial = this.current;
+			this.expedite = true;
+			connect = this.current;
 			notifyAll();
 		}
-		if (dial != null && !dial.isOpen()) {
-			dial.fail(ConnectFailedException.noAnswer());
+		if (connect != null && !connect.isOpen()) {
+			connect.fail(ConnectFailedException.timedOut());
 		}
 	}
 
@@ -141,16 +141,16 @@ final class Connector {
 	 * Ensure a connection to the given process: close a connection to any other process,
 	 * and connect immediately if there is no connection.
 	 */
-	void redialUnless(UUID process) {
+	void ensureConnectedTo(UUID process) {
 		boolean other;
 		synchronized (this) {
-			other = this.boot != null && !process.equals(this.boot);
+			other = this.processId != null && !process.equals(this.processId);
 		}
 		if (other) {
-			redial("a different process now responds at that address");
+			reconnect("a different process now responds at that address");
 		}
 		else {
-			hurry();
+			expedite();
 		}
 	}
 
@@ -158,18 +158,18 @@ final class Connector {
 		synchronized (this) {
 			this.closed = true;
 		}
-		redial("closed");
-		this.context.refusals().dialled(this.memberId, null);
+		reconnect("closed");
+		this.context.refusals().outbound(this.memberId, null);
 	}
 
 	private void run() {
-		long backoff = FIRST_BACKOFF_NANOS;
+		long backoff = INITIAL_BACKOFF_NANOS;
 		try {
 			while (!isClosed()) {
-				boolean lasted = dialSafely();
-				backoff = lasted ? FIRST_BACKOFF_NANOS : Math.min(backoff, maxBackoff());
-				boolean hurried = pause(backoff / 2 + this.context.random().nextLong(backoff / 2));
-				backoff = hurried ? FIRST_BACKOFF_NANOS : 2 * backoff;
+				boolean lasted = connectSafely();
+				backoff = lasted ? INITIAL_BACKOFF_NANOS : Math.min(backoff, maxBackoff());
+				boolean expedited = pause(backoff / 2 + this.context.random().nextLong(backoff / 2));
+				backoff = expedited ? INITIAL_BACKOFF_NANOS : 2 * backoff;
 			}
 		}
 		catch (InterruptedException ex) {
@@ -185,15 +185,15 @@ final class Connector {
 		if (this.role != ConnectionRole.PEER) {
 			return MAX_BACKOFF_NANOS;
 		}
-		return this.context.roster().isFormer(this.memberId) ? MAX_FORMER_BACKOFF_NANOS : MAX_PEER_BACKOFF_NANOS;
+		return this.context.addressBook().isFormer(this.memberId) ? MAX_FORMER_BACKOFF_NANOS : MAX_PEER_BACKOFF_NANOS;
 	}
 
 	/**
 	 * Connect, catching anything that the user's address source throws.
 	 */
-	private boolean dialSafely() {
+	private boolean connectSafely() {
 		try {
-			return dial();
+			return connect();
 		}
 		catch (RuntimeException | Error ex) {
 			if (this.problem.set(ConnectFailedException.of("cannot connect: " + ex.getMessage()))) {
@@ -207,27 +207,27 @@ final class Connector {
 	 * Make one connect attempt and block until the connection closes.
 	 * @return whether the connection stayed up for longer than the maximum backoff
 	 */
-	private boolean dial() {
+	private boolean connect() {
 		URI base = this.base.get();
 		if (base == null) {
 			this.problem.set("address not known yet");
 			return true;
 		}
 		this.address = MemberAddresses.hostAndPort(base);
-		OutboundConnection conversation = new OutboundConnection(this.context, this.role, this.memberId, this.address,
+		OutboundConnection connection = new OutboundConnection(this.context, this.role, this.memberId, this.address,
 				this::open);
-		begin(conversation);
+		setCurrent(connection);
 		if (isClosed()) {
 			return false;
 		}
-		this.problem.dialling();
+		this.problem.onConnecting();
 		try {
-			conversation.dial(base, this.context.settings().dialTimeout());
-			conversation.outcome().join();
+			connection.connect(base, this.context.settings().connectTimeout());
+			connection.outcome().join();
 			if (!isClosed()) {
-				logger.info("Connection to " + this.other + " is down: " + conversation.end());
+				logger.info("Connection to " + this.other + " is down: " + connection.closeReason());
 			}
-			this.problem.set(conversation.end());
+			this.problem.set(connection.closeReason());
 			this.lost = true;
 			return this.context.nanoTime() - this.upSince > MAX_BACKOFF_NANOS;
 		}
@@ -236,32 +236,32 @@ final class Connector {
 			return false;
 		}
 		finally {
-			conversation.cut(CloseStatus.GOING_AWAY, "closed");
-			begin(null);
+			connection.cut(CloseStatus.GOING_AWAY, "closed");
+			setCurrent(null);
 		}
 	}
 
-	private void open(OutboundConnection conversation, Identity other) {
-		this.opening.accept(conversation, other);
+	private void open(OutboundConnection connection, Identity other) {
+		this.onOpen.accept(connection, other);
 		this.upSince = this.context.nanoTime();
 		synchronized (this) {
-			this.boot = other.boot();
+			this.processId = other.processId();
 		}
 		this.problem.clear();
-		this.context.refusals().dialled(this.memberId, null);
+		this.context.refusals().outbound(this.memberId, null);
 		this.other = describeOther(other.memberId());
 		logger.info("Connection to " + this.other + " is up");
-		this.listener.onAnswer(this.memberId, other.boot());
+		this.listener.onConnected(this.memberId, other.processId());
 	}
 
 	private void failed(ConnectFailedException failure) {
 		Refusal refusal = failure.refusal();
-		if (this.problem.set(failure) && failure.kind() == ConnectFailedException.Kind.CURABLE) {
+		if (this.problem.set(failure) && failure.kind() == ConnectFailedException.Kind.MISCONFIGURED) {
 			logger.warn(StringUtils.capitalize(describeOther(expected())) + ": " + failure.getMessage());
 		}
-		this.context.refusals().dialled(this.memberId, refusal);
+		this.context.refusals().outbound(this.memberId, refusal);
 		this.listener.onFailure(this.memberId, refusal);
-		if (this.lost && failure.kind() == ConnectFailedException.Kind.NOBODY_LISTENS) {
+		if (this.lost && failure.kind() == ConnectFailedException.Kind.CONNECTION_REFUSED) {
 			this.lost = false;
 			this.listener.onGone(this.memberId);
 		}
@@ -276,22 +276,22 @@ final class Connector {
 				: "the process at " + this.address;
 	}
 
-	private synchronized void begin(@Nullable OutboundConnection conversation) {
-		this.current = conversation;
-		this.boot = null;
-		if (conversation != null) {
-			this.hurry = false;
+	private synchronized void setCurrent(@Nullable OutboundConnection connection) {
+		this.current = connection;
+		this.processId = null;
+		if (connection != null) {
+			this.expedite = false;
 		}
 	}
 
 	private synchronized boolean pause(long nanos) throws InterruptedException {
 		long deadline = this.context.nanoTime() + nanos;
-		long left = nanos;
-		while (!this.hurry && !this.closed && left > 0) {
-			wait(1 + left / 1_000_000);
-			left = deadline - this.context.nanoTime();
+		long remainingNanos = nanos;
+		while (!this.expedite && !this.closed && remainingNanos > 0) {
+			wait(1 + remainingNanos / 1_000_000);
+			remainingNanos = deadline - this.context.nanoTime();
 		}
-		return this.hurry;
+		return this.expedite;
 	}
 
 	private synchronized boolean isClosed() {
@@ -304,10 +304,10 @@ final class Connector {
 	interface Listener {
 
 		/** A listener that ignores all events. */
-		Listener NOBODY = new Listener() {
+		Listener NONE = new Listener() {
 		};
 
-		default void onAnswer(int memberId, UUID boot) {
+		default void onConnected(int memberId, UUID processId) {
 		}
 
 		/**

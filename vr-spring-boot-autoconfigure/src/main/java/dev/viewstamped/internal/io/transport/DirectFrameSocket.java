@@ -35,7 +35,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private final TransportContext context;
 
-	private final Connection conversation;
+	private final Connection connection;
 
 	private final ByteSocket socket;
 
@@ -45,29 +45,29 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private final String description;
 
-	private final ReentrantLock sending = new ReentrantLock();
+	private final ReentrantLock sendLock = new ReentrantLock();
 
 	/** Whether a close frame has been sent. */
 	private volatile boolean closing;
 
 	/** Whether the remote end has finished sending. */
-	private volatile boolean readToEnd;
+	private volatile boolean endOfInput;
 
 	/**
 	 * Start time of the current send on the context's clock, or 0 if no send is in
 	 * progress.
 	 */
-	private volatile long sendingNanos;
+	private volatile long sendStartNanos;
 
 	/**
 	 * Create one end of an open connection.
 	 * @param keySource the source of masking keys on the client side, or {@code null} on
 	 * the server side
 	 */
-	DirectFrameSocket(TransportContext context, Connection conversation, ByteSocket socket, WebSocketInput input,
+	DirectFrameSocket(TransportContext context, Connection connection, ByteSocket socket, WebSocketInput input,
 			@Nullable RandomGenerator keySource, String description) {
 		this.context = context;
-		this.conversation = conversation;
+		this.connection = connection;
 		this.socket = socket;
 		this.input = input;
 		this.output = new WebSocketOutput(socket, keySource);
@@ -90,18 +90,18 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	 */
 	void run() {
 		try {
-			this.conversation.opened(this);
+			this.connection.opened(this);
 			read();
 		}
 		finally {
-			this.conversation.cut(CloseStatus.SERVER_ERROR, "the receiving thread stopped");
+			this.connection.cut(CloseStatus.SERVER_ERROR, "the receiving thread stopped");
 			this.context.onReadIdle();
-			readToEnd();
+			endOfInput();
 		}
 	}
 
-	private void readToEnd() {
-		this.readToEnd = true;
+	private void endOfInput() {
+		this.endOfInput = true;
 		if (this.closing) {
 			abandon();
 		}
@@ -114,48 +114,48 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 			}
 		}
 		catch (MalformedDataException ex) {
-			this.conversation.malformed(ex.getMessage());
+			this.connection.malformed(ex.getMessage());
 		}
 		catch (EOFException ex) {
-			this.conversation.cut(CloseStatus.NORMAL, ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME));
+			this.connection.cut(CloseStatus.NORMAL, ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME));
 		}
 		catch (IOException ex) {
-			this.conversation.cut(CloseStatus.SERVER_ERROR, "connection lost");
+			this.connection.cut(CloseStatus.SERVER_ERROR, "connection lost");
 		}
 		catch (RuntimeException ex) {
 			logger.warn("Receiving from " + this.description
 					+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
-			this.conversation.cut(CloseStatus.SERVER_ERROR, "receiving failed");
+			this.connection.cut(CloseStatus.SERVER_ERROR, "receiving failed");
 		}
 	}
 
 	@Override
 	public int maxFrameBytes() {
-		return this.conversation.isCut() ? 0 : this.conversation.maxWholeFrameBytes();
+		return this.connection.isCut() ? 0 : this.connection.maxWholeFrameBytes();
 	}
 
 	@Override
-	public void begun() {
-		this.conversation.begun();
+	public void onFrameStarted() {
+		this.connection.onFrameStarted();
 	}
 
 	@Override
-	public void received(ByteBuffer part, boolean last) {
-		this.conversation.received(part, last);
+	public void onData(ByteBuffer part, boolean last) {
+		this.connection.received(part, last);
 	}
 
 	@Override
-	public void pinged(ByteBuffer content) throws IOException {
+	public void onPing(ByteBuffer content) throws IOException {
 		// An unauthenticated sender must not be able to fill the connection with pongs
-		if (this.conversation.isEstablished()) {
+		if (this.connection.isEstablished()) {
 			write(() -> this.output.writePong(content));
 		}
 	}
 
 	@Override
-	public void closed(int code) {
-		this.conversation.cut(CloseStatus.NORMAL, ConnectionHandler.describe(new CloseStatus(code)));
-		readToEnd();
+	public void onClose(int code) {
+		this.connection.cut(CloseStatus.NORMAL, ConnectionHandler.describe(new CloseStatus(code)));
+		endOfInput();
 	}
 
 	@Override
@@ -165,14 +165,14 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	@Override
 	public Offer offer(ByteBuffer frame) throws IOException {
-		if (!this.sending.tryLock()) {
+		if (!this.sendLock.tryLock()) {
 			return Offer.REFUSED;
 		}
 		try {
 			return this.closing ? Offer.REFUSED : this.output.offerBinary(frame);
 		}
 		finally {
-			this.sending.unlock();
+			this.sendLock.unlock();
 		}
 	}
 
@@ -182,23 +182,23 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	private void write(Writing writing) throws IOException {
-		this.sending.lock();
+		this.sendLock.lock();
 		try {
 			if (this.closing) {
 				throw new IOException("The connection is closed");
 			}
-			this.sendingNanos = this.context.nanoTime() | 1;
+			this.sendStartNanos = this.context.nanoTime() | 1;
 			writing.run();
-			this.sendingNanos = 0;
+			this.sendStartNanos = 0;
 		}
 		finally {
-			this.sending.unlock();
+			this.sendLock.unlock();
 		}
 	}
 
 	@Override
 	public void abandonIfStuck(Duration timeout) {
-		long since = this.sendingNanos;
+		long since = this.sendStartNanos;
 		if (since != 0 && this.context.nanoTime() - since > timeout.toNanos()) {
 			abandon();
 		}
@@ -207,21 +207,21 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	@Override
 	public void abandon() {
 		this.socket.close();
-		this.context.remove(this.conversation);
+		this.context.remove(this.connection);
 	}
 
 	@Override
 	public void close(CloseStatus status) {
 		try {
 			// A thread that holds the lock this long is stuck
-			if (this.sending.tryLock(Connection.FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
+			if (this.sendLock.tryLock(Connection.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
 				try {
 					String reason = (status.getReason() != null) ? status.getReason() : "";
 					write(() -> this.output.writeClose(status.getCode(), reason));
 					this.closing = true;
 				}
 				finally {
-					this.sending.unlock();
+					this.sendLock.unlock();
 				}
 			}
 		}
@@ -231,7 +231,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		if (!this.closing || this.readToEnd) {
+		if (!this.closing || this.endOfInput) {
 			abandon();
 		}
 	}

@@ -20,7 +20,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 final class HandshakeFrames {
 
 	/** Signature label of the initiator's proof. */
-	static final String DIAL = "vr dial";
+	static final String CONNECT = "vr dial";
 
 	/** Signature label of an acceptance. */
 	static final String ACCEPT = "vr accept";
@@ -66,7 +66,7 @@ final class HandshakeFrames {
 	}
 
 	static byte[] hello(Hello hello) {
-		ByteWriter out = begin(HELLO);
+		ByteWriter out = startFrame(HELLO);
 		out.writeByte(hello.version());
 		ROLES.write(out, hello.role());
 		out.writeBoolean(hello.secured());
@@ -80,7 +80,7 @@ final class HandshakeFrames {
 	}
 
 	static byte[] challenge(Challenge challenge) {
-		ByteWriter out = begin(CHALLENGE);
+		ByteWriter out = startFrame(CHALLENGE);
 		out.writeByte(challenge.version());
 		out.writeBoolean(challenge.secured());
 		out.writeBytes(challenge.nonce());
@@ -92,11 +92,11 @@ final class HandshakeFrames {
 				(in) -> new Challenge(in.readByte(), in.readBoolean(), in.readBytes(NONCE_BYTES)));
 	}
 
-	static byte[] claim(Introduction introduction) {
+	static byte[] payload(Introduction introduction) {
 		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		introduction.identity().write(out);
 		out.writeNumber(introduction.expectedMemberId());
-		out.writeString(introduction.dialled());
+		out.writeString(introduction.targetAddress());
 		return out.toByteArray();
 	}
 
@@ -105,7 +105,7 @@ final class HandshakeFrames {
 				in.readString(MAX_TEXT_BYTES)));
 	}
 
-	static byte[] claim(Identity identity) {
+	static byte[] payload(Identity identity) {
 		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		identity.write(out);
 		return out.toByteArray();
@@ -115,10 +115,10 @@ final class HandshakeFrames {
 		return readSigned(frame, ACCEPTED, Identity::read);
 	}
 
-	static byte[] claim(Refusal refusal) {
+	static byte[] payload(Refusal refusal) {
 		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		REASONS.write(out, refusal.reason());
-		String text = refusal.text();
+		String text = refusal.message();
 		out.writeString(text.substring(0, Math.min(text.length(), MAX_TEXT_BYTES / 4)));
 		return out.toByteArray();
 	}
@@ -137,15 +137,15 @@ final class HandshakeFrames {
 		return bytes;
 	}
 
-	private static ByteWriter begin(int kind) {
+	private static ByteWriter startFrame(int kind) {
 		ByteWriter out = new ByteWriter(INITIAL_BYTES);
 		out.writeByte(kind);
 		return out;
 	}
 
-	static byte[] signed(int kind, byte[] claim, byte[] signature) {
-		ByteWriter out = begin(kind);
-		out.writeBytes(claim);
+	static byte[] signed(int kind, byte[] payload, byte[] signature) {
+		ByteWriter out = startFrame(kind);
+		out.writeBytes(payload);
 		out.writeBytes(signature);
 		return out.toByteArray();
 	}
@@ -153,8 +153,8 @@ final class HandshakeFrames {
 	private static <T> Signed<T> readSigned(ByteBuffer frame, int kind, ByteReader.Decoder<T> content)
 			throws MalformedDataException {
 		return read(frame, kind, (in) -> {
-			byte[] claim = in.readBytes(MAX_BYTES);
-			return new Signed<>(readAll(ByteBuffer.wrap(claim), content), claim, in.readBytes(MAX_PROOF_BYTES));
+			byte[] payload = in.readBytes(MAX_BYTES);
+			return new Signed<>(readAll(ByteBuffer.wrap(payload), content), payload, in.readBytes(MAX_PROOF_BYTES));
 		});
 	}
 
@@ -233,9 +233,9 @@ final class HandshakeFrames {
 	 * @param identity the identity of the initiator
 	 * @param expectedMemberId the ID of the member that it expects; meaningless if the
 	 * initiator is a client
-	 * @param dialled the address that it connected to
+	 * @param targetAddress the address that it connected to
 	 */
-	record Introduction(Identity identity, int expectedMemberId, String dialled) {
+	record Introduction(Identity identity, int expectedMemberId, String targetAddress) {
 
 	}
 
@@ -243,10 +243,10 @@ final class HandshakeFrames {
 	 * The content of a handshake frame, with proof that its sender knows the secret.
 	 *
 	 * @param content the decoded content
-	 * @param claim the encoded content, exactly as it was signed
+	 * @param payload the encoded content, exactly as it was signed
 	 * @param signature the proof
 	 */
-	record Signed<T>(T content, byte[] claim, byte[] signature) {
+	record Signed<T>(T content, byte[] payload, byte[] signature) {
 
 	}
 

@@ -17,14 +17,14 @@ import org.springframework.util.StringUtils;
  * @param group the name of the group
  * @param memberId the member ID, or {@link TransportSettings#NO_MEMBER} for a client or a
  * process that has not joined yet
- * @param boot the unique ID of the process
+ * @param processId the unique ID of the process
  * @param memberCount the number of members in the initial configuration, or 0 for a
  * process that joined a running group and was not given that list
  * @param members the member list as a string
  * @param address the address of the process as known to the group; empty if the process
  * accepts no connections or its address is not known yet
  */
-record Identity(String group, int memberId, UUID boot, int memberCount, String members, String address) {
+record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address) {
 
 	private static final String UNKNOWN_PORT = ":0";
 
@@ -32,9 +32,10 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 
 	private static final int MAX_MEMBERS_BYTES = 1 << 13;
 
-	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID boot, String address) {
+	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID processId,
+			String address) {
 		String members = (settings.memberCount() > 0) ? addresses.describe() : "";
-		return new Identity(settings.group(), memberId, boot, settings.memberCount(),
+		return new Identity(settings.group(), memberId, processId, settings.memberCount(),
 				members.substring(0, Math.min(members.length(), MAX_MEMBERS_BYTES / 4)),
 				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "");
 	}
@@ -47,7 +48,7 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 	void write(ByteWriter out) {
 		out.writeString(this.group);
 		out.writeNumberOrNone(this.memberId);
-		out.writeUuid(this.boot);
+		out.writeUuid(this.processId);
 		out.writeNumber(this.memberCount);
 		out.writeString(this.members);
 		out.writeString(this.address);
@@ -86,23 +87,23 @@ record Identity(String group, int memberId, UUID boot, int memberCount, String m
 	 * Check that the member that responded is the expected one. IDs that the group
 	 * assigns are never reused, so a later ID at the address means that the expected
 	 * member is gone.
-	 * @param first the number of members in the initial configuration
+	 * @param initialMemberCount the number of members in the initial configuration
 	 * @return the reason to refuse the connection, or {@code null} if there is none
 	 */
-	static @Nullable Refusal compare(String dialled, int expected, int actual, int first) {
+	static @Nullable Refusal compare(String targetAddress, int expected, int actual, int initialMemberCount) {
 		if (expected == actual) {
 			return null;
 		}
 		if (actual == TransportSettings.NO_MEMBER) {
-			return new Refusal(Refusal.Reason.NOT_THERE,
-					"Expected member " + expected + " at " + dialled + ", but the process there has no member ID yet");
+			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + expected + " at " + targetAddress
+					+ ", but the process there has no member ID yet");
 		}
-		if (actual > expected && actual >= first) {
-			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + expected + " at " + dialled
+		if (actual > expected && actual >= initialMemberCount) {
+			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + expected + " at " + targetAddress
 					+ ", but the process there is now member " + actual);
 		}
 		return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
-				"Expected member " + expected + " at " + dialled + ", but found member " + actual
+				"Expected member " + expected + " at " + targetAddress + ", but found member " + actual
 						+ ". Correct vr.member-id of that process, or the order of vr.members");
 	}
 

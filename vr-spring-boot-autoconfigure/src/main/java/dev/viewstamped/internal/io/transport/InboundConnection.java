@@ -25,11 +25,11 @@ final class InboundConnection extends Connection {
 	 */
 	private static final int MAX_WHOLE_FRAME_BYTES = 1 << 15;
 
-	private final InboundConnections links;
+	private final InboundConnections connections;
 
 	private final boolean clientEndpoint;
 
-	private final long beginNanos;
+	private final long startNanos;
 
 	private byte[] helloFrame = new byte[0];
 
@@ -39,7 +39,7 @@ final class InboundConnection extends Connection {
 	 * The authenticated handshake payload of the remote end, or {@code null} before
 	 * authentication.
 	 */
-	private byte @Nullable [] provenClaim;
+	private byte @Nullable [] authenticatedPayload;
 
 	/**
 	 * The secret that both ends must prove knowledge of. Depends on the requested role.
@@ -50,20 +50,20 @@ final class InboundConnection extends Connection {
 	private @Nullable ConnectionRole role;
 
 	/** Whether the handshake expects no further frames. */
-	private boolean decided;
+	private boolean handshakeDone;
 
 	/**
 	 * Time on the context's clock at which the current frame started to arrive, or 0 if
 	 * no frame is arriving.
 	 */
-	private volatile long arrivingNanos;
+	private volatile long frameStartNanos;
 
-	InboundConnection(TransportContext context, InboundConnections links, boolean clientEndpoint) {
+	InboundConnection(TransportContext context, InboundConnections connections, boolean clientEndpoint) {
 		super(context, context.settings().maxRequestFrameBytes());
-		this.links = links;
+		this.connections = connections;
 		this.secret = context.secret(ConnectionRole.PEER);
 		this.clientEndpoint = clientEndpoint;
-		this.beginNanos = context.nanoTime();
+		this.startNanos = context.nanoTime();
 	}
 
 	@Override
@@ -72,22 +72,22 @@ final class InboundConnection extends Connection {
 	}
 
 	@Override
-	void begun() {
-		if (this.arrivingNanos == 0) {
-			this.arrivingNanos = context().nanoTime() | 1;
+	void onFrameStarted() {
+		if (this.frameStartNanos == 0) {
+			this.frameStartNanos = context().nanoTime() | 1;
 		}
 	}
 
 	@Override
-	void heard() {
-		this.arrivingNanos = 0;
+	void onFrameReceived() {
+		this.frameStartNanos = 0;
 	}
 
 	@Override
 	void cutIfStuck() {
 		long now = context().nanoTime();
-		long since = this.arrivingNanos;
-		if (!isEstablished() && now - this.beginNanos > context().settings().dialTimeout().toNanos()) {
+		long since = this.frameStartNanos;
+		if (!isEstablished() && now - this.startNanos > context().settings().connectTimeout().toNanos()) {
 			cut(CloseStatus.POLICY_VIOLATION, "handshake timed out");
 		}
 		else if (since != 0 && now - since > context().settings().silenceTimeout().toNanos()) {
@@ -102,21 +102,21 @@ final class InboundConnection extends Connection {
 
 	@Override
 	void onHandshake(ByteBuffer frame) throws IOException {
-		ConnectionRole wanted = this.role;
-		if (this.decided) {
+		ConnectionRole requestedRole = this.role;
+		if (this.handshakeDone) {
 			throw new MalformedDataException("no further frame is expected on this connection");
 		}
-		if (wanted == null) {
+		if (requestedRole == null) {
 			onHello(frame);
 		}
 		else {
-			onProof(frame, wanted);
+			onProof(frame, requestedRole);
 		}
 	}
 
 	@Override
-	void onCut(String why) {
-		this.links.settled(this);
+	void onCut(String reason) {
+		this.connections.onHandshakeEnded(this);
 	}
 
 	/**
@@ -124,34 +124,36 @@ final class InboundConnection extends Connection {
 	 * remote end does. The timeout is shorter for an unauthenticated connection.
 	 */
 	@Override
-	void close(FrameSocket connection, CloseStatus why) {
-		context().after(isEstablished() ? FAREWELL.plus(context().settings().ioTimeout()) : FAREWELL, () -> {
+	void close(FrameSocket connection, CloseStatus reason) {
+		context().after(isEstablished() ? CLOSE_TIMEOUT.plus(context().settings().ioTimeout()) : CLOSE_TIMEOUT, () -> {
 			connection.abandon();
 			context().remove(this);
 		});
-		context().thread("closer", () -> connection.close(why)).start();
+		context().thread("closer", () -> connection.close(reason)).start();
 	}
 
 	void accept() throws IOException {
-		byte[] claim = HandshakeFrames.claim(context().roster().identity());
-		wire().send(HandshakeFrames.signed(HandshakeFrames.ACCEPTED, claim, sign(HandshakeFrames.ACCEPT, claim)));
+		byte[] payload = HandshakeFrames.payload(context().addressBook().identity());
+		frameSocket()
+			.send(HandshakeFrames.signed(HandshakeFrames.ACCEPTED, payload, sign(HandshakeFrames.ACCEPT, payload)));
 	}
 
 	/**
 	 * Send the reason for the refusal to the remote end and close the connection.
 	 */
 	void refuse(Refusal refusal) throws IOException {
-		this.decided = true;
+		this.handshakeDone = true;
 		context().meter().malformed();
-		byte[] claim = HandshakeFrames.claim(refusal);
-		wire().send(HandshakeFrames.signed(HandshakeFrames.REFUSED, claim, sign(HandshakeFrames.REFUSE, claim)));
+		byte[] payload = HandshakeFrames.payload(refusal);
+		frameSocket()
+			.send(HandshakeFrames.signed(HandshakeFrames.REFUSED, payload, sign(HandshakeFrames.REFUSE, payload)));
 		cut(CloseStatus.POLICY_VIOLATION, refusal.reason().name());
 	}
 
-	private byte[] sign(String purpose, byte[] claim) {
-		byte[] proven = this.provenClaim;
-		return (proven != null) ? this.secret.sign(purpose, this.helloFrame, this.challengeFrame, proven, claim)
-				: new byte[0];
+	private byte[] sign(String purpose, byte[] payload) {
+		byte[] authenticated = this.authenticatedPayload;
+		return (authenticated != null)
+				? this.secret.sign(purpose, this.helloFrame, this.challengeFrame, authenticated, payload) : new byte[0];
 	}
 
 	private void onHello(ByteBuffer frame) throws IOException {
@@ -160,7 +162,8 @@ final class InboundConnection extends Connection {
 			throw new MalformedDataException("invalid nonce length of " + received.nonce().length + " bytes");
 		}
 		int newest = context().protocols(received.role()).newest();
-		Refusal refusal = speak(Math.max(received.version(), Math.min(received.newest(), newest)), received.role());
+		Refusal refusal = selectVersion(Math.max(received.version(), Math.min(received.newest(), newest)),
+				received.role());
 		if (refusal != null) {
 			refuse(refusal);
 			return;
@@ -170,26 +173,26 @@ final class InboundConnection extends Connection {
 		}
 		this.secret = context().secret(received.role());
 		if (received.secured() != this.secret.isSet()) {
-			refuse(Refusal.unauthorized(received.role(), context().roster().identity().describe()));
+			refuse(Refusal.unauthorized(received.role(), context().addressBook().identity().describe()));
 			return;
 		}
 		this.role = received.role();
 		this.helloFrame = HandshakeFrames.copy(frame);
 		this.challengeFrame = HandshakeFrames
 			.challenge(new Challenge(version(), this.secret.isSet(), context().nonce()));
-		wire().send(this.challengeFrame);
+		frameSocket().send(this.challengeFrame);
 	}
 
-	private void onProof(ByteBuffer frame, ConnectionRole wanted) throws IOException {
+	private void onProof(ByteBuffer frame, ConnectionRole requestedRole) throws IOException {
 		Signed<Introduction> proof = HandshakeFrames.readProof(frame);
-		this.decided = true;
-		if (!this.secret.verify(proof.signature(), HandshakeFrames.DIAL, this.helloFrame, this.challengeFrame,
-				proof.claim())) {
-			refuse(Refusal.unauthorized(wanted, context().roster().identity().describe()));
+		this.handshakeDone = true;
+		if (!this.secret.verify(proof.signature(), HandshakeFrames.CONNECT, this.helloFrame, this.challengeFrame,
+				proof.payload())) {
+			refuse(Refusal.unauthorized(requestedRole, context().addressBook().identity().describe()));
 			return;
 		}
-		this.provenClaim = proof.claim();
-		this.links.proven(this, wanted, proof.content());
+		this.authenticatedPayload = proof.payload();
+		this.connections.onAuthenticated(this, requestedRole, proof.content());
 	}
 
 }

@@ -39,11 +39,11 @@ final class InboundConnections {
 
 	private static final Log logger = LogFactory.getLog(InboundConnections.class);
 
-	private static final int MAX_UNPROVEN = 64;
+	private static final int MAX_UNAUTHENTICATED = 64;
 
 	private static final int MAX_CLIENTS = 256;
 
-	private static final int MAX_STRANGERS = 64;
+	private static final int MAX_UNKNOWN_PEERS = 64;
 
 	private final TransportContext context;
 
@@ -57,10 +57,10 @@ final class InboundConnections {
 
 	private final MessageCodec<ClientMessage> fromClients = new MessageCodec<>(typesFrom(ConnectionRole.CLIENT));
 
-	private final MessageCodec<ClientMessage> fromNewcomers = new MessageCodec<>(typesFrom(ConnectionRole.NEWCOMER));
+	private final MessageCodec<ClientMessage> fromNewcomers = new MessageCodec<>(typesFrom(ConnectionRole.JOINING));
 
 	/** Unauthenticated connections, oldest first. */
-	private final Set<Connection> unproven = new LinkedHashSet<>();
+	private final Set<Connection> unauthenticated = new LinkedHashSet<>();
 
 	private final Consumer<Member> onPeer;
 
@@ -68,7 +68,7 @@ final class InboundConnections {
 
 	private final Map<Long, ConnectionSender<ClientMessage>> clients = new ConcurrentHashMap<>();
 
-	private final AtomicLong lastClient = new AtomicLong();
+	private final AtomicLong lastClientId = new AtomicLong();
 
 	private volatile boolean open;
 
@@ -89,38 +89,39 @@ final class InboundConnections {
 	 * connections, the oldest one is aborted.
 	 * @return the connection, or {@code null} if connections are not currently accepted
 	 */
-	@Nullable Connection begin(boolean clientEndpoint) {
+	@Nullable Connection register(boolean clientEndpoint) {
 		if (!this.open || this.context.isClosed()) {
 			return null;
 		}
-		InboundConnection conversation = new InboundConnection(this.context, this, clientEndpoint);
-		Connection oldest = add(conversation);
+		InboundConnection connection = new InboundConnection(this.context, this, clientEndpoint);
+		Connection oldest = add(connection);
 		if (oldest != null) {
 			oldest.abandon("evicted by a newer connection");
 		}
-		this.context.add(conversation);
-		return conversation;
+		this.context.add(connection);
+		return connection;
 	}
 
-	private @Nullable Connection add(InboundConnection conversation) {
-		synchronized (this.unproven) {
-			Connection oldest = (this.unproven.size() >= MAX_UNPROVEN) ? this.unproven.iterator().next() : null;
-			this.unproven.remove(oldest);
-			this.unproven.add(conversation);
+	private @Nullable Connection add(InboundConnection connection) {
+		synchronized (this.unauthenticated) {
+			Connection oldest = (this.unauthenticated.size() >= MAX_UNAUTHENTICATED)
+					? this.unauthenticated.iterator().next() : null;
+			this.unauthenticated.remove(oldest);
+			this.unauthenticated.add(connection);
 			return oldest;
 		}
 	}
 
 	@Nullable ConnectionSender<PeerMessage> peer(int memberId) {
 		Peer peer = this.peers.get(memberId);
-		return (peer != null) ? peer.link() : null;
+		return (peer != null) ? peer.sender() : null;
 	}
 
 	/**
 	 * Return the connected peers that are not in the address book.
 	 */
-	List<Member> strangers() {
-		Set<Integer> expected = this.context.roster().others();
+	List<Member> unknownPeers() {
+		Set<Integer> expected = this.context.addressBook().others();
 		return this.peers.values()
 			.stream()
 			.map(Peer::member)
@@ -136,11 +137,11 @@ final class InboundConnections {
 	 * Close the connection from a member unless it comes from the process that responds
 	 * at that member's address.
 	 */
-	void endUnless(int memberId, UUID boot) {
+	void closeUnlessFrom(int memberId, UUID processId) {
 		Peer peer = this.peers.get(memberId);
-		if (peer != null && !peer.boot().equals(boot)) {
-			peer.link()
-				.conversation()
+		if (peer != null && !peer.processId().equals(processId)) {
+			peer.sender()
+				.connection()
 				.cut(CloseStatus.POLICY_VIOLATION, "a different process is now member " + memberId);
 		}
 	}
@@ -148,32 +149,33 @@ final class InboundConnections {
 	/**
 	 * Called when a connection is closed or authenticated.
 	 */
-	void settled(InboundConnection conversation) {
-		synchronized (this.unproven) {
-			this.unproven.remove(conversation);
+	void onHandshakeEnded(InboundConnection connection) {
+		synchronized (this.unauthenticated) {
+			this.unauthenticated.remove(connection);
 		}
 	}
 
 	/**
 	 * Called when the remote end has proven that it knows the secret.
 	 */
-	void proven(InboundConnection conversation, ConnectionRole role, Introduction introduction) throws IOException {
-		settled(conversation);
-		Identity own = this.context.roster().identity();
+	void onAuthenticated(InboundConnection connection, ConnectionRole role, Introduction introduction)
+			throws IOException {
+		onHandshakeEnded(connection);
+		Identity own = this.context.addressBook().identity();
 		Identity other = introduction.identity();
 		Refusal refusal = Identity.compare(own, other);
 		// A client accepts any member, and learns from the handshake which one it reached
 		if (refusal == null && role.isMember()) {
-			refusal = Identity.compare(introduction.dialled(), introduction.expectedMemberId(), own.memberId(),
+			refusal = Identity.compare(introduction.targetAddress(), introduction.expectedMemberId(), own.memberId(),
 					own.memberCount());
 		}
-		if (refusal == null && role == ConnectionRole.PEER && !hasRoomFor(other.memberId())) {
-			refusal = new Refusal(Refusal.Reason.BUSY,
-					"The limit of " + MAX_STRANGERS + " connections from replicas of other epochs has been reached");
+		if (refusal == null && role == ConnectionRole.PEER && !hasCapacityFor(other.memberId())) {
+			refusal = new Refusal(Refusal.Reason.BUSY, "The limit of " + MAX_UNKNOWN_PEERS
+					+ " connections from replicas of other epochs has been reached");
 		}
 		if (refusal != null) {
-			this.context.refusals().accepted(other.memberId(), refusal);
-			conversation.refuse(refusal);
+			this.context.refusals().inbound(other.memberId(), refusal);
+			connection.refuse(refusal);
 			if (role == ConnectionRole.PEER && refusal.reason() == Refusal.Reason.MEMBER_MISMATCH
 					&& own.memberCount() > 0 && introduction.expectedMemberId() >= own.memberCount()) {
 				// The group knows this address under a later member ID
@@ -186,47 +188,47 @@ final class InboundConnections {
 					"member ID " + other.memberId() + " is invalid for a " + role + " connection");
 		}
 		switch (role) {
-			case PROBE -> conversation.accept();
-			case CLIENT -> acceptClient(conversation, this.fromClients);
-			case NEWCOMER -> acceptClient(conversation, this.fromNewcomers);
-			case PEER -> admitPeer(conversation, other);
+			case PROBE -> connection.accept();
+			case CLIENT -> acceptClient(connection, this.fromClients);
+			case JOINING -> acceptClient(connection, this.fromNewcomers);
+			case PEER -> admitPeer(connection, other);
 		}
 	}
 
-	private boolean hasRoomFor(int memberId) {
-		return this.context.roster().contains(memberId) || this.peers.containsKey(memberId)
-				|| strangers().size() < MAX_STRANGERS;
+	private boolean hasCapacityFor(int memberId) {
+		return this.context.addressBook().contains(memberId) || this.peers.containsKey(memberId)
+				|| unknownPeers().size() < MAX_UNKNOWN_PEERS;
 	}
 
-	private void admitPeer(InboundConnection conversation, Identity other) {
-		this.fence.admit(other.memberId(), other.boot()).whenComplete((refusal, ex) -> {
+	private void admitPeer(InboundConnection connection, Identity other) {
+		this.fence.admit(other.memberId(), other.processId()).whenComplete((refusal, ex) -> {
 			try {
 				if (refusal.isPresent()) {
-					conversation.refuse(refusal.get());
+					connection.refuse(refusal.get());
 				}
 				else {
-					acceptPeer(conversation, other);
+					acceptPeer(connection, other);
 				}
 			}
 			catch (IOException sendFailure) {
-				conversation.cut(CloseStatus.SERVER_ERROR, "sending failed");
+				connection.cut(CloseStatus.SERVER_ERROR, "sending failed");
 			}
 		});
 	}
 
-	private void acceptPeer(InboundConnection conversation, Identity other) throws IOException {
+	private void acceptPeer(InboundConnection connection, Identity other) throws IOException {
 		int memberId = other.memberId();
-		ConnectionSender<PeerMessage> link = new ConnectionSender<>(conversation,
-				this.peerCodec.of(conversation.version()), this.context.settings().maxFrameBytes(),
+		ConnectionSender<PeerMessage> sender = new ConnectionSender<>(connection,
+				this.peerCodec.of(connection.version()), this.context.settings().maxFrameBytes(),
 				Integer.toString(memberId));
-		conversation.accept();
-		link.start();
-		Peer peer = new Peer(link, other.boot(), new Member(memberId, other.address()));
-		Peer before = this.peers.put(memberId, peer);
-		conversation.establish(null, () -> endPeer(memberId, peer));
-		this.context.refusals().accepted(memberId, null);
-		if (before != null) {
-			before.link().conversation().cut(CloseStatus.NORMAL, "replaced by a newer connection");
+		connection.accept();
+		sender.start();
+		Peer peer = new Peer(sender, other.processId(), new Member(memberId, other.address()));
+		Peer previous = this.peers.put(memberId, peer);
+		connection.establish(null, () -> removePeer(memberId, peer));
+		this.context.refusals().inbound(memberId, null);
+		if (previous != null) {
+			previous.sender().connection().cut(CloseStatus.NORMAL, "replaced by a newer connection");
 		}
 		else {
 			logger.debug("Started sending to member " + memberId);
@@ -234,30 +236,31 @@ final class InboundConnections {
 		this.onPeer.accept(peer.member());
 	}
 
-	private void endPeer(int memberId, Peer peer) {
-		peer.link().close();
+	private void removePeer(int memberId, Peer peer) {
+		peer.sender().close();
 		if (this.peers.remove(memberId, peer)) {
 			logger.debug("Stopped sending to member " + memberId);
 		}
 	}
 
-	private void acceptClient(InboundConnection conversation, MessageCodec<ClientMessage> taken) throws IOException {
+	private void acceptClient(InboundConnection connection, MessageCodec<ClientMessage> inboundCodec)
+			throws IOException {
 		if (this.clients.size() >= MAX_CLIENTS) {
-			conversation.refuse(new Refusal(Refusal.Reason.BUSY,
+			connection.refuse(new Refusal(Refusal.Reason.BUSY,
 					"The limit of " + MAX_CLIENTS + " client connections has been reached"));
 			return;
 		}
-		long id = this.lastClient.incrementAndGet();
-		ConnectionSender<ClientMessage> link = new ConnectionSender<>(conversation,
-				this.clientCodec.of(conversation.version()), this.context.settings().maxFrameBytes(), "client-" + id);
-		this.clients.put(id, link);
-		MessageCodec<ClientMessage> received = taken.of(conversation.version());
-		conversation.establish((frame) -> {
+		long id = this.lastClientId.incrementAndGet();
+		ConnectionSender<ClientMessage> sender = new ConnectionSender<>(connection,
+				this.clientCodec.of(connection.version()), this.context.settings().maxFrameBytes(), "client-" + id);
+		this.clients.put(id, sender);
+		MessageCodec<ClientMessage> received = inboundCodec.of(connection.version());
+		connection.establish((frame) -> {
 			List<ClientMessage> messages = received.read(frame);
-			conversation.deliver(messages, (message) -> this.listener.onClientMessage(id, message));
-		}, () -> endClient(id, link));
-		conversation.accept();
-		link.start();
+			connection.deliver(messages, (message) -> this.listener.onClientMessage(id, message));
+		}, () -> removeClient(id, sender));
+		connection.accept();
+		sender.start();
 	}
 
 	/**
@@ -265,20 +268,20 @@ final class InboundConnections {
 	 * a joining replica may ask to join, and operator requests come only from members.
 	 */
 	private static List<WireFormat<? extends ClientMessage>> typesFrom(ConnectionRole role) {
-		Set<Class<? extends ClientMessage>> taken = (role == ConnectionRole.NEWCOMER)
+		Set<Class<? extends ClientMessage>> inboundCodec = (role == ConnectionRole.JOINING)
 				? Set.of(LocateGroup.class, Join.class)
 				: Set.of(Request.class, QueryRequest.class, LocatePrimary.class, LocateGroup.class);
-		return ClientMessageCodec.types().stream().filter((type) -> taken.contains(type.type())).toList();
+		return ClientMessageCodec.types().stream().filter((type) -> inboundCodec.contains(type.type())).toList();
 	}
 
-	private void endClient(long id, ConnectionSender<ClientMessage> link) {
-		link.close();
-		if (this.clients.remove(id, link)) {
+	private void removeClient(long id, ConnectionSender<ClientMessage> sender) {
+		sender.close();
+		if (this.clients.remove(id, sender)) {
 			this.listener.onClientClosed(id);
 		}
 	}
 
-	private record Peer(ConnectionSender<PeerMessage> link, UUID boot, Member member) {
+	private record Peer(ConnectionSender<PeerMessage> sender, UUID processId, Member member) {
 
 	}
 

@@ -43,8 +43,8 @@ public interface MemberAddresses {
 			return URI.create(address);
 		}
 		List<URI> peers = peers();
-		URI model = peers.isEmpty() ? URI.create("ws://localhost/vr") : peers.get(0);
-		return URI.create(model.getScheme() + "://" + address + model.getRawPath());
+		URI template = peers.isEmpty() ? URI.create("ws://localhost/vr") : peers.get(0);
+		return URI.create(template.getScheme() + "://" + address + template.getRawPath());
 	}
 
 	/**

@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
  */
 final class MemberFence {
 
-	private final AddressBook roster;
+	private final AddressBook addressBook;
 
 	private final IntFunction<CompletableFuture<Identity>> prober;
 
@@ -25,48 +25,49 @@ final class MemberFence {
 
 	private final Map<Integer, UUID> known = new ConcurrentHashMap<>();
 
-	MemberFence(AddressBook roster, IntFunction<CompletableFuture<Identity>> prober,
+	MemberFence(AddressBook addressBook, IntFunction<CompletableFuture<Identity>> prober,
 			BiConsumer<Integer, UUID> listener) {
-		this.roster = roster;
+		this.addressBook = addressBook;
 		this.prober = prober;
 		this.listener = listener;
 	}
 
-	void answered(int memberId, UUID boot) {
-		UUID before = this.known.put(memberId, boot);
-		if (!boot.equals(before)) {
-			this.listener.accept(memberId, boot);
+	void recordProcess(int memberId, UUID processId) {
+		UUID previous = this.known.put(memberId, processId);
+		if (!processId.equals(previous)) {
+			this.listener.accept(memberId, processId);
 		}
 	}
 
 	void forgetOthers() {
-		this.known.keySet().removeIf((memberId) -> !this.roster.contains(memberId));
+		this.known.keySet().removeIf((memberId) -> !this.addressBook.contains(memberId));
 	}
 
 	/**
 	 * Decide whether to admit a process that connects as a member. Does not block.
 	 * @return the reason for refusing the process, or empty if it is admitted
 	 */
-	CompletableFuture<Optional<Refusal>> admit(int memberId, UUID boot) {
-		if (memberId == this.roster.memberId()) {
-			return CompletableFuture.completedFuture(Optional.of(inUse(memberId, this.roster.boot())));
+	CompletableFuture<Optional<Refusal>> admit(int memberId, UUID processId) {
+		if (memberId == this.addressBook.memberId()) {
+			return CompletableFuture.completedFuture(Optional.of(inUse(memberId, this.addressBook.processId())));
 		}
-		if (boot.equals(this.known.get(memberId)) || this.roster.address(memberId) == null) {
+		if (processId.equals(this.known.get(memberId)) || this.addressBook.address(memberId) == null) {
 			return CompletableFuture.completedFuture(Optional.empty());
 		}
 		return this.prober.apply(memberId).handle((identity, failure) -> {
 			if (failure != null) {
 				return Optional.empty();
 			}
-			answered(memberId, identity.boot());
-			return boot.equals(identity.boot()) ? Optional.empty() : Optional.of(inUse(memberId, identity.boot()));
+			recordProcess(memberId, identity.processId());
+			return processId.equals(identity.processId()) ? Optional.empty()
+					: Optional.of(inUse(memberId, identity.processId()));
 		});
 	}
 
-	private Refusal inUse(int memberId, UUID boot) {
+	private Refusal inUse(int memberId, UUID processId) {
 		return new Refusal(Refusal.Reason.DUPLICATE_MEMBER,
-				"Member ID " + memberId + " is in use by the process at " + this.roster.describeAddress(memberId)
-						+ " (process ID " + boot
+				"Member ID " + memberId + " is in use by the process at " + this.addressBook.describeAddress(memberId)
+						+ " (process ID " + processId
 						+ "). Give this process a different vr.member-id, or stop the other process");
 	}
 

@@ -27,9 +27,9 @@ final class OutboundConnection extends Connection {
 
 	private final int memberId;
 
-	private final String dialled;
+	private final String targetAddress;
 
-	private final BiConsumer<OutboundConnection, Identity> opening;
+	private final BiConsumer<OutboundConnection, Identity> onEstablished;
 
 	private final SharedSecret secret;
 
@@ -42,41 +42,41 @@ final class OutboundConnection extends Connection {
 
 	private byte[] challengeFrame = new byte[0];
 
-	private byte[] claim = new byte[0];
+	private byte[] payload = new byte[0];
 
-	private volatile @Nullable ConnectAttempt dialling;
+	private volatile @Nullable ConnectAttempt connectAttempt;
 
-	private volatile long heardNanos;
+	private volatile long lastReceivedNanos;
 
-	private volatile String end = "closed";
+	private volatile String closeReason = "closed";
 
 	/**
 	 * Create a connection that is not connected yet.
 	 * @param memberId the ID of the member that must respond. A client accepts any
 	 * member, and passes the index in its address list instead
-	 * @param opening called when both ends are authenticated
+	 * @param onEstablished called when both ends are authenticated
 	 */
-	OutboundConnection(TransportContext context, ConnectionRole role, int memberId, String dialled,
-			BiConsumer<OutboundConnection, Identity> opening) {
+	OutboundConnection(TransportContext context, ConnectionRole role, int memberId, String targetAddress,
+			BiConsumer<OutboundConnection, Identity> onEstablished) {
 		super(context, context.settings().maxFrameBytes());
 		this.role = role;
 		this.memberId = memberId;
-		this.dialled = dialled;
-		this.opening = opening;
+		this.targetAddress = targetAddress;
+		this.onEstablished = onEstablished;
 		this.secret = context.secret(role);
-		this.heardNanos = context.nanoTime();
+		this.lastReceivedNanos = context.nanoTime();
 	}
 
 	/**
 	 * Connect to the remote end and read until the connection closes.
 	 * @param timeout the time allowed for connecting and completing the handshake
 	 */
-	void dial(URI base, Duration timeout) {
+	void connect(URI base, Duration timeout) {
 		context().add(this);
-		context().after(timeout, () -> fail(ConnectFailedException.noAnswer()));
+		context().after(timeout, () -> fail(ConnectFailedException.timedOut()));
 		try {
 			ConnectAttempt attempt = new ConnectAttempt(context(), this, base);
-			this.dialling = attempt;
+			this.connectAttempt = attempt;
 			if (isCut()) {
 				attempt.abandon();
 			}
@@ -106,12 +106,12 @@ final class OutboundConnection extends Connection {
 		return this.outcome;
 	}
 
-	String end() {
-		return this.end;
+	String closeReason() {
+		return this.closeReason;
 	}
 
-	long heardNanos() {
-		return this.heardNanos;
+	long lastReceivedNanos() {
+		return this.lastReceivedNanos;
 	}
 
 	/**
@@ -130,7 +130,7 @@ final class OutboundConnection extends Connection {
 	 */
 	@Override
 	void cutIfStuck() {
-		long silence = context().nanoTime() - this.heardNanos;
+		long silence = context().nanoTime() - this.lastReceivedNanos;
 		if (this.role == ConnectionRole.PEER && isEstablished()
 				&& silence > context().settings().silenceTimeout().toNanos()) {
 			cut(CloseStatus.GOING_AWAY, "nothing received for " + TimeUnit.NANOSECONDS.toSeconds(silence) + " s");
@@ -142,12 +142,12 @@ final class OutboundConnection extends Connection {
 		int newest = context().protocols(this.role).newest();
 		this.helloFrame = HandshakeFrames
 			.hello(Hello.of(this.selected, newest, this.role, this.secret.isSet(), context().nonce()));
-		wire().send(this.helloFrame);
+		frameSocket().send(this.helloFrame);
 	}
 
 	@Override
-	void heard() {
-		this.heardNanos = context().nanoTime();
+	void onFrameReceived() {
+		this.lastReceivedNanos = context().nanoTime();
 	}
 
 	@Override
@@ -164,29 +164,29 @@ final class OutboundConnection extends Connection {
 	}
 
 	@Override
-	void onCut(String why) {
-		this.end = why;
-		ConnectAttempt attempt = this.dialling;
+	void onCut(String reason) {
+		this.closeReason = reason;
+		ConnectAttempt attempt = this.connectAttempt;
 		if (attempt != null) {
 			attempt.abandon();
 		}
-		this.outcome.completeExceptionally(ConnectFailedException.of(why));
+		this.outcome.completeExceptionally(ConnectFailedException.of(reason));
 	}
 
 	/**
 	 * Abort without a close frame, since the remote end does not need the reason.
 	 */
 	@Override
-	void close(FrameSocket connection, CloseStatus why) {
+	void close(FrameSocket connection, CloseStatus reason) {
 		connection.abandon();
 	}
 
 	private void onChallenge(ByteBuffer frame) throws IOException {
 		Challenge challenge = HandshakeFrames.readChallenge(frame);
-		Refusal refusal = speak(challenge.version(), this.role);
+		Refusal refusal = selectVersion(challenge.version(), this.role);
 		if (refusal != null) {
 			// It is the remote end that is too old, not this one
-			fail(ConnectFailedException.of("handshake refused: ", refusal.text()));
+			fail(ConnectFailedException.of("handshake refused: ", refusal.message()));
 			return;
 		}
 		if (challenge.secured() != this.secret.isSet() || challenge.nonce().length != HandshakeFrames.NONCE_BYTES) {
@@ -194,46 +194,46 @@ final class OutboundConnection extends Connection {
 			return;
 		}
 		this.challengeFrame = HandshakeFrames.copy(frame);
-		this.claim = HandshakeFrames
-			.claim(new Introduction(context().roster().identity(), this.memberId, this.dialled));
-		wire().send(HandshakeFrames.signed(HandshakeFrames.PROOF, this.claim,
-				this.secret.sign(HandshakeFrames.DIAL, this.helloFrame, this.challengeFrame, this.claim)));
+		this.payload = HandshakeFrames
+			.payload(new Introduction(context().addressBook().identity(), this.memberId, this.targetAddress));
+		frameSocket().send(HandshakeFrames.signed(HandshakeFrames.PROOF, this.payload,
+				this.secret.sign(HandshakeFrames.CONNECT, this.helloFrame, this.challengeFrame, this.payload)));
 	}
 
 	private void onAccepted(Signed<Identity> accepted) {
-		if (!isProven(accepted, HandshakeFrames.ACCEPT)) {
+		if (!isAuthentic(accepted, HandshakeFrames.ACCEPT)) {
 			fail(unauthorized());
 			return;
 		}
 		Identity other = accepted.content();
-		Refusal refusal = Identity.compare(context().roster().identity(), other);
+		Refusal refusal = Identity.compare(context().addressBook().identity(), other);
 		if (refusal == null && this.role.isMember()) {
-			refusal = Identity.compare(this.dialled, this.memberId, other.memberId(),
+			refusal = Identity.compare(this.targetAddress, this.memberId, other.memberId(),
 					context().settings().memberCount());
 		}
 		if (refusal != null) {
 			fail(ConnectFailedException.refused(refusal));
 		}
 		else if (this.outcome.complete(other)) {
-			this.opening.accept(this, other);
+			this.onEstablished.accept(this, other);
 		}
 	}
 
 	private void onRefused(Signed<Refusal> refused) {
 		Refusal refusal = refused.content();
-		boolean unproven = refusal.reason().needsProof() && !isProven(refused, HandshakeFrames.REFUSE);
-		fail((unproven || refusal.reason() == Refusal.Reason.UNAUTHORIZED) ? unauthorized()
+		boolean unauthenticated = refusal.reason().needsProof() && !isAuthentic(refused, HandshakeFrames.REFUSE);
+		fail((unauthenticated || refusal.reason() == Refusal.Reason.UNAUTHORIZED) ? unauthorized()
 				: ConnectFailedException.refused(refusal));
 	}
 
-	private boolean isProven(Signed<?> said, String purpose) {
-		return this.secret.verify(said.signature(), purpose, this.helloFrame, this.challengeFrame, this.claim,
-				said.claim());
+	private boolean isAuthentic(Signed<?> signed, String purpose) {
+		return this.secret.verify(signed.signature(), purpose, this.helloFrame, this.challengeFrame, this.payload,
+				signed.payload());
 	}
 
 	private ConnectFailedException unauthorized() {
-		return ConnectFailedException.refused(Refusal.unauthorized(this.role,
-				"The process at " + this.dialled + (this.role.isMember() ? " (member " + this.memberId + ")" : "")));
+		return ConnectFailedException.refused(Refusal.unauthorized(this.role, "The process at " + this.targetAddress
+				+ (this.role.isMember() ? " (member " + this.memberId + ")" : "")));
 	}
 
 }

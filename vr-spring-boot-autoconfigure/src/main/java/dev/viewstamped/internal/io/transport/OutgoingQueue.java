@@ -26,7 +26,7 @@ final class OutgoingQueue<M extends Message> {
 
 	private FrameBatch<M> sending;
 
-	private Turn turn = Turn.NOBODY;
+	private Owner owner = Owner.NONE;
 
 	private boolean flushed;
 
@@ -45,14 +45,14 @@ final class OutgoingQueue<M extends Message> {
 	 * Release the queued messages for sending, either by the caller or, if a send is in
 	 * progress, by the writer thread.
 	 * @return the batch that the caller must send before calling {@link #sent()} or
-	 * {@link #passOn()}, or {@code null} if there is none
+	 * {@link #delegateToWriter()}, or {@code null} if there is none
 	 */
 	synchronized @Nullable FrameBatch<M> flush() {
-		if (this.turn != Turn.NOBODY) {
+		if (this.owner != Owner.NONE) {
 			this.flushed = true;
 			return null;
 		}
-		return (this.closed || this.filling.isEmpty()) ? null : next(Turn.LOOP);
+		return (this.closed || this.filling.isEmpty()) ? null : next(Owner.LOOP);
 	}
 
 	/**
@@ -60,15 +60,15 @@ final class OutgoingQueue<M extends Message> {
 	 */
 	synchronized void sent() {
 		this.sending.clear();
-		this.turn = Turn.NOBODY;
+		this.owner = Owner.NONE;
 	}
 
 	/**
 	 * Delegate the batch returned by {@link #flush()} to the writer thread.
 	 * @return {@code false} if the queue is closed and there is no writer any more
 	 */
-	synchronized boolean passOn() {
-		this.turn = Turn.PASSED_ON;
+	synchronized boolean delegateToWriter() {
+		this.owner = Owner.DELEGATED;
 		notifyAll();
 		return !this.closed;
 	}
@@ -84,22 +84,22 @@ final class OutgoingQueue<M extends Message> {
 			if (this.closed) {
 				return null;
 			}
-			if (this.turn == Turn.PASSED_ON) {
-				this.turn = Turn.WRITER;
+			if (this.owner == Owner.DELEGATED) {
+				this.owner = Owner.WRITER;
 				return this.sending;
 			}
-			if (this.turn == Turn.NOBODY && this.flushed && !this.filling.isEmpty()) {
-				return next(Turn.WRITER);
+			if (this.owner == Owner.NONE && this.flushed && !this.filling.isEmpty()) {
+				return next(Owner.WRITER);
 			}
 			wait();
 		}
 	}
 
-	private FrameBatch<M> next(Turn next) {
+	private FrameBatch<M> next(Owner next) {
 		FrameBatch<M> batch = this.filling;
 		this.filling = this.sending;
 		this.sending = batch;
-		this.turn = next;
+		this.owner = next;
 		this.flushed = false;
 		return batch;
 	}
@@ -110,20 +110,20 @@ final class OutgoingQueue<M extends Message> {
 		}
 		this.closed = true;
 		notifyAll();
-		int forgotten = this.filling.messages() + ((this.turn == Turn.PASSED_ON) ? this.sending.messages() : 0);
+		int dropped = this.filling.messages() + ((this.owner == Owner.DELEGATED) ? this.sending.messages() : 0);
 		this.filling.clear();
-		return forgotten;
+		return dropped;
 	}
 
 	/**
 	 * The thread that is responsible for sending the current batch.
 	 */
-	private enum Turn {
+	private enum Owner {
 
-		NOBODY, LOOP,
+		NONE, LOOP,
 
 		/** The writer thread, which has not taken the batch yet. */
-		PASSED_ON, WRITER
+		DELEGATED, WRITER
 
 	}
 
@@ -214,7 +214,7 @@ final class OutgoingQueue<M extends Message> {
 			ByteWriter frame = this.frames.isEmpty() ? this.first : newBuffer();
 			frame.rewindTo(0);
 			frame.skip(FrameSocket.HEADER_BYTES);
-			this.codec.begin(frame);
+			this.codec.writeHeader(frame);
 			write(frame, message);
 			this.frames.add(frame);
 		}
@@ -264,7 +264,7 @@ final class OutgoingQueue<M extends Message> {
 
 		void clear() {
 			int capacity = this.first.buffer().length;
-			int size = this.firstSize.after(this.first.position(), capacity);
+			int size = this.firstSize.nextSize(this.first.position(), capacity);
 			if (size < capacity) {
 				this.first.clear(size);
 			}

@@ -19,62 +19,63 @@ import dev.viewstamped.internal.protocol.model.Member;
 final class PeerConnectors {
 
 	/** A few suffice, since any of them can report the group's location. */
-	private static final int MAX_STRANGERS = 8;
+	private static final int MAX_UNKNOWN_PEERS = 8;
 
-	private static final long MAX_STRANGER_NANOS = Duration.ofSeconds(12).toNanos();
+	private static final long UNKNOWN_PEER_TTL_NANOS = Duration.ofSeconds(12).toNanos();
 
 	private final TransportContext context;
 
 	private final IntFunction<Connector> factory;
 
-	private final Function<Member, Connector> strangerFactory;
+	private final Function<Member, Connector> unknownPeerFactory;
 
-	private final Map<Integer, Connector> dialers = new ConcurrentSkipListMap<>();
+	private final Map<Integer, Connector> connectors = new ConcurrentSkipListMap<>();
 
-	private final Map<Member, Heard> strangers = new HashMap<>();
+	private final Map<Member, TemporaryConnector> unknownPeers = new HashMap<>();
 
 	private boolean started;
 
 	private boolean closed;
 
 	PeerConnectors(TransportContext context, IntFunction<Connector> factory,
-			Function<Member, Connector> strangerFactory) {
+			Function<Member, Connector> unknownPeerFactory) {
 		this.context = context;
 		this.factory = factory;
-		this.strangerFactory = strangerFactory;
-		follow();
+		this.unknownPeerFactory = unknownPeerFactory;
+		reconcile();
 	}
 
 	synchronized void start() {
 		this.started = true;
-		this.dialers.values().forEach(Connector::start);
+		this.connectors.values().forEach(Connector::start);
 	}
 
 	/**
 	 * Connect to exactly the peers that are currently in the address book. Does not
 	 * block.
 	 */
-	synchronized void follow() {
-		AddressBook roster = this.context.roster();
-		boolean dials = roster.memberId() != TransportSettings.NO_MEMBER && !this.closed;
-		this.dialers.values().removeIf((dialer) -> close(dialer, !dials || !roster.contains(dialer.memberId())));
-		this.strangers.values().removeIf((heard) -> close(heard.dialer(), true));
-		for (int memberId : roster.others()) {
-			if (dials && !this.dialers.containsKey(memberId)) {
-				Connector dialer = this.factory.apply(memberId);
-				this.dialers.put(memberId, dialer);
+	synchronized void reconcile() {
+		AddressBook addressBook = this.context.addressBook();
+		boolean connects = addressBook.memberId() != TransportSettings.NO_MEMBER && !this.closed;
+		this.connectors.values()
+			.removeIf((connector) -> close(connector, !connects || !addressBook.contains(connector.memberId())));
+		this.unknownPeers.values().removeIf((temporary) -> close(temporary.connector(), true));
+		for (int memberId : addressBook.others()) {
+			if (connects && !this.connectors.containsKey(memberId)) {
+				Connector connector = this.factory.apply(memberId);
+				this.connectors.put(memberId, connector);
 				if (this.started) {
-					dialer.start();
+					connector.start();
 				}
 			}
 		}
 	}
 
-	private static boolean close(Connector dialer, boolean gone) {
-		if (gone) {
-			dialer.close();
+	private static boolean close(Connector connector, boolean obsolete) {
+		if (obsolete) {
+			connector.close();
 		}
-		return gone;
+		return obsolete;
 	}
 
 	/**
@@ -82,39 +83,40 @@ final class PeerConnectors {
 	 * the address book changes or this method has not been called for that peer for
 	 * several seconds.
 	 */
-	synchronized void listenTo(Member stranger) {
-		Heard known = this.strangers.get(stranger);
+	synchronized void listenTo(Member unknownPeer) {
+		TemporaryConnector known = this.unknownPeers.get(unknownPeer);
 		if (known != null) {
-			this.strangers.put(stranger, new Heard(known.dialer(), this.context.nanoTime()));
+			this.unknownPeers.put(unknownPeer, new TemporaryConnector(known.connector(), this.context.nanoTime()));
 		}
-		else if (!stranger.address().isEmpty() && this.strangers.size() < MAX_STRANGERS && !this.closed) {
-			Connector dialer = this.strangerFactory.apply(stranger);
-			this.strangers.put(stranger, new Heard(dialer, this.context.nanoTime()));
-			dialer.start();
+		else if (!unknownPeer.address().isEmpty() && this.unknownPeers.size() < MAX_UNKNOWN_PEERS && !this.closed) {
+			Connector connector = this.unknownPeerFactory.apply(unknownPeer);
+			this.unknownPeers.put(unknownPeer, new TemporaryConnector(connector, this.context.nanoTime()));
+			connector.start();
 		}
 	}
 
 	synchronized void expire() {
 		long now = this.context.nanoTime();
-		this.strangers.values()
-			.removeIf((heard) -> close(heard.dialer(), now - heard.sinceNanos() > MAX_STRANGER_NANOS));
+		this.unknownPeers.values()
+			.removeIf(
+					(temporary) -> close(temporary.connector(), now - temporary.sinceNanos() > UNKNOWN_PEER_TTL_NANOS));
 	}
 
 	List<Connector> all() {
-		return List.copyOf(this.dialers.values());
+		return List.copyOf(this.connectors.values());
 	}
 
 	Optional<Connector> of(int memberId) {
-		return Optional.ofNullable(this.dialers.get(memberId));
+		return Optional.ofNullable(this.connectors.get(memberId));
 	}
 
 	synchronized void close() {
 		this.closed = true;
-		this.dialers.values().forEach(Connector::close);
-		this.strangers.values().forEach((heard) -> heard.dialer().close());
+		this.connectors.values().forEach(Connector::close);
+		this.unknownPeers.values().forEach((temporary) -> temporary.connector().close());
 	}
 
-	private record Heard(Connector dialer, long sinceNanos) {
+	private record TemporaryConnector(Connector connector, long sinceNanos) {
 
 	}
 

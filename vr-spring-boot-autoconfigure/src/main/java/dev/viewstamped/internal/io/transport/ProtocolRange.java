@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record ProtocolRange(int oldest, int newest) {
 
 	/** All versions that this build supports. */
-	static final ProtocolRange SPOKEN = new ProtocolRange(Versions.OLDEST_PROTOCOL, Versions.NEWEST_PROTOCOL);
+	static final ProtocolRange SUPPORTED = new ProtocolRange(Versions.OLDEST_PROTOCOL, Versions.NEWEST_PROTOCOL);
 
 	/** The protocol version of builds that do not negotiate a subprotocol. */
 	private static final int WITHOUT_SUBPROTOCOL = 9;
@@ -52,12 +52,12 @@ record ProtocolRange(int oldest, int newest) {
 		if (subprotocol == null) {
 			return WITHOUT_SUBPROTOCOL;
 		}
-		int place = subprotocols().indexOf(subprotocol);
-		if (place < 0) {
+		int index = subprotocols().indexOf(subprotocol);
+		if (index < 0) {
 			throw ConnectFailedException.of("WebSocket upgrade failed: the server selected the subprotocol '"
 					+ subprotocol + "', which was not requested");
 		}
-		return this.newest - place;
+		return this.newest - index;
 	}
 
 	/**

@@ -9,26 +9,26 @@ import org.springframework.util.StringUtils;
  * The reason why a connection was rejected in the handshake, with a message for the
  * operators of both ends.
  *
- * @param text a description of the problem and its remedy
+ * @param message a description of the problem and its remedy
  */
-record Refusal(Reason reason, String text) {
+record Refusal(Reason reason, String message) {
 
 	/**
 	 * Create a refusal for an unsupported protocol version.
-	 * @param spoken the supported versions
+	 * @param supported the supported versions
 	 */
-	static Refusal version(int version, ProtocolRange spoken) {
+	static Refusal version(int version, ProtocolRange supported) {
 		return new Refusal(Reason.VERSION,
-				"Protocol version " + version + " is not compatible with this group, which uses " + spoken.describe()
+				"Protocol version " + version + " is not compatible with this group, which uses " + supported.describe()
 						+ ". Run the same release as the other members, or a later one");
 	}
 
 	static Refusal unauthorized(ConnectionRole role, String who) {
-		String cure = (role == ConnectionRole.CLIENT)
+		String remedy = (role == ConnectionRole.CLIENT)
 				? "vr.client.secret. Set the same vr.client.secret on all "
 						+ "members and clients, or remove it everywhere to use vr.transport.secret instead"
 				: "vr.transport.secret. Set the same vr.transport.secret on all members";
-		return new Refusal(Reason.UNAUTHORIZED, StringUtils.capitalize(who) + " does not have the same " + cure);
+		return new Refusal(Reason.UNAUTHORIZED, StringUtils.capitalize(who) + " does not have the same " + remedy);
 	}
 
 	/**

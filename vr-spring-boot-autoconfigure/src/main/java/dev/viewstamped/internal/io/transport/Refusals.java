@@ -16,44 +16,45 @@ import org.jspecify.annotations.Nullable;
  */
 final class Refusals {
 
-	private static final long MEMORY_NANOS = Duration.ofSeconds(10).toNanos();
+	private static final long RETENTION_NANOS = Duration.ofSeconds(10).toNanos();
 
 	private final TransportContext context;
 
-	private final Map<Integer, Refusal> dialled = new ConcurrentSkipListMap<>();
+	private final Map<Integer, Refusal> outbound = new ConcurrentSkipListMap<>();
 
-	private final Map<Integer, Noted> accepted = new ConcurrentSkipListMap<>();
+	private final Map<Integer, TimedRefusal> inbound = new ConcurrentSkipListMap<>();
 
 	Refusals(TransportContext context) {
 		this.context = context;
 	}
 
-	void dialled(int memberId, @Nullable Refusal refusal) {
-		put(this.dialled, memberId, refusal);
+	void outbound(int memberId, @Nullable Refusal refusal) {
+		put(this.outbound, memberId, refusal);
 	}
 
 	/**
 	 * Record the outcome of an inbound connection from a member.
 	 * @param refusal the reason why it was refused, or {@code null} if it was accepted
 	 */
-	void accepted(int memberId, @Nullable Refusal refusal) {
-		if (this.context.roster().contains(memberId)) {
-			put(this.accepted, memberId, (refusal != null) ? new Noted(refusal, this.context.nanoTime()) : null);
+	void inbound(int memberId, @Nullable Refusal refusal) {
+		if (this.context.addressBook().contains(memberId)) {
+			put(this.inbound, memberId, (refusal != null) ? new TimedRefusal(refusal, this.context.nanoTime()) : null);
 		}
 	}
 
 	@Nullable Condition current() {
 		long now = this.context.nanoTime();
-		Stream<Refusal> refusals = Stream.concat(concerned(this.dialled),
-				concerned(this.accepted).filter((noted) -> now - noted.nanoTime() < MEMORY_NANOS).map(Noted::refusal));
+		Stream<Refusal> refusals = Stream.concat(ofCurrentMembers(this.outbound),
+				ofCurrentMembers(this.inbound).filter((recorded) -> now - recorded.nanoTime() < RETENTION_NANOS)
+					.map(TimedRefusal::refusal));
 		return refusals.map(Refusals::condition).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
-	private <T> Stream<T> concerned(Map<Integer, T> noted) {
-		AddressBook roster = this.context.roster();
-		return noted.entrySet()
+	private <T> Stream<T> ofCurrentMembers(Map<Integer, T> recorded) {
+		AddressBook addressBook = this.context.addressBook();
+		return recorded.entrySet()
 			.stream()
-			.filter((entry) -> roster.contains(entry.getKey()) && !roster.isFormer(entry.getKey()))
+			.filter((entry) -> addressBook.contains(entry.getKey()) && !addressBook.isFormer(entry.getKey()))
 			.map(Map.Entry::getValue);
 	}
 
@@ -68,10 +69,10 @@ final class Refusals {
 
 	private static @Nullable Condition condition(Refusal refusal) {
 		Code code = refusal.reason().conditionCode();
-		return (code != null) ? new Condition.ConnectionRefused(code, refusal.text()) : null;
+		return (code != null) ? new Condition.ConnectionRefused(code, refusal.message()) : null;
 	}
 
-	private record Noted(Refusal refusal, long nanoTime) {
+	private record TimedRefusal(Refusal refusal, long nanoTime) {
 
 	}
 

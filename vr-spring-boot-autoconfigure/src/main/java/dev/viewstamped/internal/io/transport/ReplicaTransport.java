@@ -37,7 +37,7 @@ import org.springframework.web.socket.WebSocketHandler;
  */
 public final class ReplicaTransport implements AutoCloseable {
 
-	private static final Duration STRANGER_PERIOD = Duration.ofSeconds(5);
+	private static final Duration UNKNOWN_PEER_PERIOD = Duration.ofSeconds(5);
 
 	private final TransportContext context;
 
@@ -45,14 +45,14 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	private final MemberFence fence;
 
-	private final InboundConnections accepted;
+	private final InboundConnections inbound;
 
 	/** Whether peers most recently accepted this process as the member. */
 	private final AtomicBoolean member = new AtomicBoolean();
 
 	private final MessageCodec<PeerMessage> codec = new MessageCodec<>(PeerMessageCodec.types());
 
-	private final PeerConnectors dialers;
+	private final PeerConnectors connectors;
 
 	/**
 	 * A transport that has not been started.
@@ -66,7 +66,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	 */
 	public ReplicaTransport(TransportSettings settings, MemberAddresses addresses, TransportListener listener,
 			RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
-		this(settings, ProtocolRange.SPOKEN, addresses, listener, random, nanoTime, threads);
+		this(settings, ProtocolRange.SUPPORTED, addresses, listener, random, nanoTime, threads);
 	}
 
 	/**
@@ -77,14 +77,14 @@ public final class ReplicaTransport implements AutoCloseable {
 		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, listener::onReadIdle,
 				threads);
 		this.listener = listener;
-		MemberFence fence = new MemberFence(this.context.roster(), this::probe, this::onProcess);
+		MemberFence fence = new MemberFence(this.context.addressBook(), this::probe, this::onProcess);
 		this.fence = fence;
-		this.accepted = new InboundConnections(this.context, fence, listener, this::onPeer);
-		DialListener dialListener = new DialListener();
-		this.dialers = new PeerConnectors(this.context,
-				(memberId) -> dialer(memberId, () -> this.context.roster().address(memberId), dialListener),
-				(stranger) -> dialer(stranger.memberId(), () -> addresses.base(stranger.address()),
-						Connector.Listener.NOBODY));
+		this.inbound = new InboundConnections(this.context, fence, listener, this::onPeer);
+		ConnectListener connectListener = new ConnectListener();
+		this.connectors = new PeerConnectors(this.context,
+				(memberId) -> connector(memberId, () -> this.context.addressBook().address(memberId), connectListener),
+				(unknownPeer) -> connector(unknownPeer.memberId(), () -> addresses.base(unknownPeer.address()),
+						Connector.Listener.NONE));
 	}
 
 	/**
@@ -92,7 +92,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @return the handler
 	 */
 	public WebSocketHandler peerHandler() {
-		return new ConnectionHandler(this.context, () -> this.accepted.begin(false));
+		return new ConnectionHandler(this.context, () -> this.inbound.register(false));
 	}
 
 	/**
@@ -100,18 +100,18 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @return the handler
 	 */
 	public WebSocketHandler clientHandler() {
-		return new ConnectionHandler(this.context, () -> this.accepted.begin(true));
+		return new ConnectionHandler(this.context, () -> this.inbound.register(true));
 	}
 
 	/**
 	 * Start connecting to peers and accepting connections.
 	 */
 	public void start() {
-		this.accepted.open();
-		this.dialers.start();
-		this.context.every(STRANGER_PERIOD, () -> {
-			this.accepted.strangers().forEach(this.listener::onStranger);
-			this.dialers.expire();
+		this.inbound.open();
+		this.connectors.start();
+		this.context.every(UNKNOWN_PEER_PERIOD, () -> {
+			this.inbound.unknownPeers().forEach(this.listener::onUnknownPeer);
+			this.connectors.expire();
 		});
 	}
 
@@ -122,12 +122,12 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * not block.
 	 * @param memberId the member ID
 	 * @param address the address of this process as known to the group
-	 * @param boot a random, unique ID of the incarnation
+	 * @param processId a random, unique ID of the incarnation
 	 */
-	public void become(int memberId, String address, UUID boot) {
-		this.context.roster().become(memberId, address, boot);
+	public void assumeIdentity(int memberId, String address, UUID processId) {
+		this.context.addressBook().assumeIdentity(memberId, address, processId);
 		this.member.set(false);
-		this.dialers.follow();
+		this.connectors.reconcile();
 		reset();
 	}
 
@@ -139,29 +139,29 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @param former the IDs of those replicas that no longer take part in the group. Once
 	 * their connections are lost, they are retried only rarely
 	 */
-	public void exchangeWith(List<Member> others, Set<Integer> former) {
-		this.context.roster().others(others, former);
+	public void setPeers(List<Member> others, Set<Integer> former) {
+		this.context.addressBook().others(others, former);
 		this.fence.forgetOthers();
-		this.dialers.follow();
+		this.connectors.reconcile();
 	}
 
 	/**
 	 * Replace the set of peers with replicas that all take part in the group.
 	 * @param others the other replicas
 	 */
-	public void exchangeWith(List<Member> others) {
-		exchangeWith(others, Set.of());
+	public void setPeers(List<Member> others) {
+		setPeers(others, Set.of());
 	}
 
 	/**
 	 * Temporarily also receive from a replica that is not a known peer. This lasts until
 	 * the set of peers changes, or for several seconds after the last call. Does not
 	 * block.
-	 * @param stranger the replica; ignored if it has no address
+	 * @param unknownPeer the replica; ignored if it has no address
 	 */
-	public void listenTo(Member stranger) {
-		if (!this.context.roster().contains(stranger.memberId())) {
-			this.dialers.listenTo(stranger);
+	public void listenTo(Member unknownPeer) {
+		if (!this.context.addressBook().contains(unknownPeer.memberId())) {
+			this.connectors.listenTo(unknownPeer);
 		}
 	}
 
@@ -171,8 +171,8 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * clients are not affected. Does not block.
 	 * @param protocol the minimum version
 	 */
-	public void require(int protocol) {
-		this.context.require(protocol);
+	public void requireProtocol(int protocol) {
+		this.context.requireProtocol(protocol);
 	}
 
 	/**
@@ -181,16 +181,16 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @param message the message
 	 */
 	public void send(int memberId, PeerMessage message) {
-		offer(this.accepted.peer(memberId), message);
+		offer(this.inbound.peer(memberId), message);
 	}
 
 	/**
 	 * Queue a message for a client, or drop it. Never blocks or throws.
-	 * @param link the ID of the connection on which the client's message arrived
+	 * @param connection the ID of the connection on which the client's message arrived
 	 * @param message the message
 	 */
-	public void reply(long link, ClientMessage message) {
-		offer(this.accepted.client(link), message);
+	public void reply(long connection, ClientMessage message) {
+		offer(this.inbound.client(connection), message);
 	}
 
 	/**
@@ -207,15 +207,15 @@ public final class ReplicaTransport implements AutoCloseable {
 	 */
 	public void reset() {
 		this.context.cutAll("reset");
-		this.dialers.all().forEach((dialer) -> dialer.redial("reset"));
+		this.connectors.all().forEach((connector) -> connector.reconnect("reset"));
 	}
 
 	/**
 	 * Return the state of the connections to the other members, ordered by member ID.
 	 * @return one report per member
 	 */
-	public List<ConnectionReport> links() {
-		return this.dialers.all().stream().map(this::report).toList();
+	public List<ConnectionReport> connections() {
+		return this.connectors.all().stream().map(this::report).toList();
 	}
 
 	/**
@@ -240,42 +240,42 @@ public final class ReplicaTransport implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.dialers.close();
+		this.connectors.close();
 		this.context.close();
 	}
 
-	private <M extends Message> void offer(@Nullable ConnectionSender<M> link, M message) {
-		if (link == null) {
+	private <M extends Message> void offer(@Nullable ConnectionSender<M> connection, M message) {
+		if (connection == null) {
 			this.context.meter().dropped(1);
 		}
 		else {
-			link.offer(message);
+			connection.offer(message);
 		}
 	}
 
-	private Connector dialer(int memberId, Supplier<@Nullable URI> base, Connector.Listener dialListener) {
-		return new Connector(this.context, ConnectionRole.PEER, memberId, base, this::receive, dialListener);
+	private Connector connector(int memberId, Supplier<@Nullable URI> base, Connector.Listener connectListener) {
+		return new Connector(this.context, ConnectionRole.PEER, memberId, base, this::receive, connectListener);
 	}
 
-	private void receive(OutboundConnection conversation, Identity other) {
+	private void receive(OutboundConnection connection, Identity other) {
 		int memberId = other.memberId();
-		MessageCodec<PeerMessage> spoken = this.codec.of(conversation.version());
-		conversation.establish((frame) -> {
-			List<PeerMessage> messages = spoken.read(frame);
+		MessageCodec<PeerMessage> versionedCodec = this.codec.of(connection.version());
+		connection.establish((frame) -> {
+			List<PeerMessage> messages = versionedCodec.read(frame);
 			for (PeerMessage message : messages) {
 				if (message.header().from() != memberId) {
 					throw new MalformedDataException("member " + memberId + " sent a message that names member "
 							+ message.header().from() + " as its sender");
 				}
 			}
-			conversation.deliver(messages, this.listener::onPeerMessage);
+			connection.deliver(messages, this.listener::onPeerMessage);
 		}, () -> {
 		});
 	}
 
-	private ConnectionReport report(Connector dialer) {
-		boolean connected = this.accepted.peer(dialer.memberId()) != null;
-		ConnectionReport report = dialer.report(dialer.memberId(), connected);
+	private ConnectionReport report(Connector connector) {
+		boolean connected = this.inbound.peer(connector.memberId()) != null;
+		ConnectionReport report = connector.report(connector.memberId(), connected);
 		return (connected || report.problem() != null) ? report : new ConnectionReport(report.memberId(),
 				report.address(), false, "has not connected to this member yet");
 	}
@@ -284,41 +284,41 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * Find out which process currently responds at a member's address.
 	 */
 	private CompletableFuture<Identity> probe(int memberId) {
-		URI base = this.context.roster().address(memberId);
+		URI base = this.context.addressBook().address(memberId);
 		if (base == null) {
 			return CompletableFuture.failedFuture(ConnectFailedException.of("address not known yet"));
 		}
-		OutboundConnection conversation = new OutboundConnection(this.context, ConnectionRole.PROBE, memberId,
+		OutboundConnection connection = new OutboundConnection(this.context, ConnectionRole.PROBE, memberId,
 				MemberAddresses.hostAndPort(base), (self, other) -> self.cut(CloseStatus.NORMAL, "probe"));
-		Duration timeout = this.context.settings().dialTimeout().dividedBy(2);
-		this.context.thread("probe-" + memberId, () -> conversation.dial(base, timeout)).start();
-		return conversation.outcome();
+		Duration timeout = this.context.settings().connectTimeout().dividedBy(2);
+		this.context.thread("probe-" + memberId, () -> connection.connect(base, timeout)).start();
+		return connection.outcome();
 	}
 
-	private void onProcess(int memberId, UUID boot) {
-		this.accepted.endUnless(memberId, boot);
-		this.dialers.of(memberId).ifPresent((dialer) -> dialer.redialUnless(boot));
+	private void onProcess(int memberId, UUID processId) {
+		this.inbound.closeUnlessFrom(memberId, processId);
+		this.connectors.of(memberId).ifPresent((connector) -> connector.ensureConnectedTo(processId));
 	}
 
 	private void onPeer(Member member) {
-		if (this.context.roster().contains(member.memberId())) {
+		if (this.context.addressBook().contains(member.memberId())) {
 			// The peer is alive, so connect to it without delay
-			this.dialers.of(member.memberId()).ifPresent(Connector::hurry);
+			this.connectors.of(member.memberId()).ifPresent(Connector::expedite);
 		}
 		else {
-			this.listener.onStranger(member);
+			this.listener.onUnknownPeer(member);
 		}
 	}
 
 	/**
 	 * Handles the outcome of connect attempts to peers.
 	 */
-	private final class DialListener implements Connector.Listener {
+	private final class ConnectListener implements Connector.Listener {
 
 		@Override
-		public void onAnswer(int memberId, UUID boot) {
+		public void onConnected(int memberId, UUID processId) {
 			ReplicaTransport.this.member.set(true);
-			ReplicaTransport.this.fence.answered(memberId, boot);
+			ReplicaTransport.this.fence.recordProcess(memberId, processId);
 		}
 
 		@Override
@@ -328,7 +328,7 @@ public final class ReplicaTransport implements AutoCloseable {
 			if (refusal != null && refusal.reason() == Refusal.Reason.DUPLICATE_MEMBER
 					&& ReplicaTransport.this.member.getAndSet(false)) {
 				ReplicaTransport.this.listener
-					.onSuperseded("A newer process has replaced this member. " + refusal.text());
+					.onSuperseded("A newer process has replaced this member. " + refusal.message());
 			}
 		}
 

@@ -31,7 +31,7 @@ final class TransportContext {
 
 	private final ProtocolRange protocols;
 
-	private final AddressBook roster;
+	private final AddressBook addressBook;
 
 	private final SharedSecret secret;
 
@@ -48,12 +48,12 @@ final class TransportContext {
 	private final Refusals refusals = new Refusals(this);
 
 	/** The connections whose sockets are still open. */
-	private final Set<Connection> conversations = ConcurrentHashMap.newKeySet();
+	private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
 	/** The senders with messages to flush at the end of the event loop's batch. */
 	private final List<ConnectionSender<?>> unflushed = new ArrayList<>();
 
-	private final Semaphore frames;
+	private final Semaphore frameBudget;
 
 	private final GroupThreads threads;
 
@@ -66,22 +66,22 @@ final class TransportContext {
 
 	TransportContext(TransportSettings settings, MemberAddresses addresses, RandomGenerator random,
 			LongSupplier nanoTime, Runnable readIdleListener, GroupThreads threads) {
-		this(settings, ProtocolRange.SPOKEN, addresses, random, nanoTime, readIdleListener, threads);
+		this(settings, ProtocolRange.SUPPORTED, addresses, random, nanoTime, readIdleListener, threads);
 	}
 
 	TransportContext(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
 			RandomGenerator random, LongSupplier nanoTime, Runnable readIdleListener, GroupThreads threads) {
 		this.settings = settings;
 		this.protocols = protocols;
-		this.roster = new AddressBook(settings, addresses);
+		this.addressBook = new AddressBook(settings, addresses);
 		this.secret = new SharedSecret(settings.secret());
 		this.clientSecret = new SharedSecret(settings.clientSecret());
 		this.random = random;
 		this.nanoTime = nanoTime;
 		this.readIdleListener = readIdleListener;
-		this.frames = new Semaphore(settings.maxUnfinishedBytes());
+		this.frameBudget = new Semaphore(settings.maxUnfinishedBytes());
 		this.threads = threads;
-		every(settings.ioTimeout().dividedBy(2), () -> this.conversations.forEach(Connection::endIfStuck));
+		every(settings.ioTimeout().dividedBy(2), () -> this.connections.forEach(Connection::closeIfStuck));
 	}
 
 	TransportSettings settings() {
@@ -100,9 +100,9 @@ final class TransportContext {
 	 * Require members to use at least the given protocol version, and close connections
 	 * that use an older one.
 	 */
-	void require(int protocol) {
+	void requireProtocol(int protocol) {
 		this.groupProtocol = protocol;
-		this.conversations.forEach(Connection::cutIfOutdated);
+		this.connections.forEach(Connection::cutIfOutdated);
 	}
 
 	SharedSecret secret(ConnectionRole role) {
@@ -117,12 +117,12 @@ final class TransportContext {
 		return this.refusals;
 	}
 
-	Semaphore frames() {
-		return this.frames;
+	Semaphore frameBudget() {
+		return this.frameBudget;
 	}
 
-	AddressBook roster() {
-		return this.roster;
+	AddressBook addressBook() {
+		return this.addressBook;
 	}
 
 	RandomGenerator random() {
@@ -169,19 +169,19 @@ final class TransportContext {
 		return this.threads.newThread(name, task);
 	}
 
-	void add(Connection conversation) {
-		this.conversations.add(conversation);
+	void add(Connection connection) {
+		this.connections.add(connection);
 		if (this.closed) {
-			conversation.cut(CloseStatus.GOING_AWAY, "closed");
+			connection.cut(CloseStatus.GOING_AWAY, "closed");
 		}
 	}
 
-	void remove(Connection conversation) {
-		this.conversations.remove(conversation);
+	void remove(Connection connection) {
+		this.connections.remove(connection);
 	}
 
-	void flushLater(ConnectionSender<?> link) {
-		this.unflushed.add(link);
+	void flushLater(ConnectionSender<?> sender) {
+		this.unflushed.add(sender);
 	}
 
 	void flush() {
@@ -190,11 +190,11 @@ final class TransportContext {
 	}
 
 	boolean isFull() {
-		return this.conversations.size() >= MAX_CONNECTIONS;
+		return this.connections.size() >= MAX_CONNECTIONS;
 	}
 
-	void cutAll(String why) {
-		this.conversations.forEach((conversation) -> conversation.cut(CloseStatus.GOING_AWAY, why));
+	void cutAll(String reason) {
+		this.connections.forEach((connection) -> connection.cut(CloseStatus.GOING_AWAY, reason));
 	}
 
 	boolean isClosed() {
@@ -209,8 +209,8 @@ final class TransportContext {
 		this.periodicTasks.forEach((task) -> task.cancel(false));
 		cutAll("closed");
 		try {
-			for (long left = Connection.FAREWELL.toMillis(); left > 0
-					&& !this.conversations.isEmpty(); left -= POLL_MILLIS) {
+			for (long remainingMillis = Connection.CLOSE_TIMEOUT.toMillis(); remainingMillis > 0
+					&& !this.connections.isEmpty(); remainingMillis -= POLL_MILLIS) {
 				Thread.sleep(POLL_MILLIS);
 			}
 		}
@@ -218,7 +218,7 @@ final class TransportContext {
 			Thread.currentThread().interrupt();
 		}
 		finally {
-			this.conversations.forEach((conversation) -> conversation.abandon("closed"));
+			this.connections.forEach((connection) -> connection.abandon("closed"));
 		}
 	}
 

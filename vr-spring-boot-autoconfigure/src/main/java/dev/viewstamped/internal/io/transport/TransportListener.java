@@ -21,17 +21,17 @@ public interface TransportListener {
 
 	/**
 	 * Called with a message from a client.
-	 * @param link the ID of the connection on which to respond
+	 * @param connectionId the ID of the connection on which to respond
 	 * @param message the message
 	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
-	boolean onClientMessage(long link, ClientMessage message);
+	boolean onClientMessage(long connectionId, ClientMessage message);
 
 	/**
 	 * Called when a client's connection closes.
-	 * @param link the ID of the connection
+	 * @param connectionId the ID of the connection
 	 */
-	void onClientClosed(long link);
+	void onClientClosed(long connectionId);
 
 	/**
 	 * Called when the connection to a member was lost and no process listens at its
@@ -45,16 +45,16 @@ public interface TransportListener {
 	 * while it stays connected. That replica is in a different epoch, and one of the two
 	 * replicas has not learned of the later epoch yet. Messages can be sent to it, but
 	 * none are received from it, because there is no outbound connection to it.
-	 * @param stranger the replica, with an empty address if it did not announce one
+	 * @param unknownPeer the replica, with an empty address if it did not announce one
 	 */
-	default void onStranger(Member stranger) {
+	default void onUnknownPeer(Member unknownPeer) {
 	}
 
 	/**
 	 * Called when a newer process has replaced this one as the member.
-	 * @param why a description of the problem and its remedy
+	 * @param reason a description of the problem and its remedy
 	 */
-	void onSuperseded(String why);
+	void onSuperseded(String reason);
 
 	/**
 	 * Called when a reader has delivered all the messages that it has received so far.

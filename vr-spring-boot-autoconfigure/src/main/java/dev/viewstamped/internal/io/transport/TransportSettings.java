@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param group the name of the group; peers from another group are refused
  * @param memberId the initial member ID, or {@link #NO_MEMBER} for a client or a process
  * that joins a running group
- * @param boot a random, unique ID of this process
+ * @param processId a random, unique ID of this process
  * @param memberCount the number of members in the initial configuration, or 0 for a
  * process that joins a running group and was not given that list
  * @param secret the shared secret that authenticates connections between members, or
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxQueueBytes the maximum size of a connection's send queue, in bytes
  * @param ioTimeout how long a send may block before the connection is aborted
  */
-public record TransportSettings(String group, int memberId, UUID boot, int memberCount, @Nullable String secret,
+public record TransportSettings(String group, int memberId, UUID processId, int memberCount, @Nullable String secret,
 		@Nullable String clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes,
 		int maxQueueBytes, Duration ioTimeout) {
 
@@ -45,7 +45,7 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 
 	private static final int SMALLEST_MAX_REQUEST_FRAME_BYTES = 1 << 20;
 
-	private static final Duration SHORTEST_DIAL_TIMEOUT = Duration.ofSeconds(5);
+	private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
 	public TransportSettings {
 		if (memberCount < 0 || memberId < NO_MEMBER || memberId >= Member.MAX_ID) {
@@ -93,8 +93,8 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	 * handshake.
 	 * @return the timeout
 	 */
-	Duration dialTimeout() {
-		return (this.ioTimeout.compareTo(SHORTEST_DIAL_TIMEOUT) > 0) ? this.ioTimeout : SHORTEST_DIAL_TIMEOUT;
+	Duration connectTimeout() {
+		return (this.ioTimeout.compareTo(MIN_CONNECT_TIMEOUT) > 0) ? this.ioTimeout : MIN_CONNECT_TIMEOUT;
 	}
 
 	/**
@@ -104,12 +104,12 @@ public record TransportSettings(String group, int memberId, UUID boot, int membe
 	 * @return the timeout
 	 */
 	Duration silenceTimeout() {
-		return dialTimeout().multipliedBy(2);
+		return connectTimeout().multipliedBy(2);
 	}
 
 	@Override
 	public String toString() {
-		return "TransportSettings[group=" + this.group + ", memberId=" + this.memberId + ", boot=" + this.boot
+		return "TransportSettings[group=" + this.group + ", memberId=" + this.memberId + ", boot=" + this.processId
 				+ ", memberCount=" + this.memberCount + "]";
 	}
 

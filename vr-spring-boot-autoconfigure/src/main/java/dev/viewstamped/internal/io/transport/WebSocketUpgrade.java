@@ -79,7 +79,7 @@ final class WebSocketUpgrade {
 	 * Read the server's response.
 	 * @return the protocol version that the server selected
 	 */
-	int readAnswer(WebSocketInput in) throws IOException, ConnectFailedException {
+	int readResponse(WebSocketInput in) throws IOException, ConnectFailedException {
 		String[] status = in.readLine(MAX_LINE_BYTES).split(" ", 3);
 		if (status.length < 2 || !status[0].startsWith("HTTP/1.")) {
 			throw ConnectFailedException.of("WebSocket upgrade failed: the response is not HTTP");

@@ -9,14 +9,14 @@ public final class BufferSize {
 
 	private static final int LARGE_BYTES = 1 << 18;
 
-	private static final int USES = 64;
+	private static final int USES_PER_CHECK = 64;
 
-	private static final int USES_OF_A_LARGE_BUFFER = 4;
+	private static final int LARGE_BUFFER_USES_PER_CHECK = 4;
 
 	private final int minBytes;
 
 	/** The peak usage over the current series of uses. */
-	private int largest;
+	private int peakBytes;
 
 	private int uses;
 
@@ -27,14 +27,14 @@ public final class BufferSize {
 	/**
 	 * Record one use of the buffer, and return the size that it should have from now on.
 	 */
-	public int after(int usedBytes, int bytes) {
-		this.largest = Math.max(this.largest, usedBytes);
-		if (++this.uses < ((bytes > LARGE_BYTES) ? USES_OF_A_LARGE_BUFFER : USES)) {
+	public int nextSize(int usedBytes, int bytes) {
+		this.peakBytes = Math.max(this.peakBytes, usedBytes);
+		if (++this.uses < ((bytes > LARGE_BYTES) ? LARGE_BUFFER_USES_PER_CHECK : USES_PER_CHECK)) {
 			return bytes;
 		}
-		boolean tooLarge = this.largest < bytes / 4;
+		boolean tooLarge = this.peakBytes < bytes / 4;
 		this.uses = 0;
-		this.largest = 0;
+		this.peakBytes = 0;
 		return tooLarge ? Math.max(this.minBytes, bytes / 2) : bytes;
 	}
 

@@ -28,7 +28,7 @@ public final class ChannelSocket implements ByteSocket {
 	 * The interval at which a waiting thread checks whether another thread has closed the
 	 * channel.
 	 */
-	private static final long LOOK_MILLIS = 1000;
+	private static final long POLL_MILLIS = 1000;
 
 	/**
 	 * Limits each write, because the JDK caches an off-heap buffer of the same size for
@@ -37,13 +37,13 @@ public final class ChannelSocket implements ByteSocket {
 	private static final int WRITE_BYTES = 1 << 16;
 
 	/** An empty buffer, for a channel from which nothing has been read yet. */
-	public static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+	public static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
 	private final SocketChannel channel;
 
-	private ByteBuffer first;
+	private ByteBuffer prefetched;
 
-	private final Runnable closing;
+	private final Runnable onClose;
 
 	private final Selector readable;
 
@@ -58,12 +58,12 @@ public final class ChannelSocket implements ByteSocket {
 	/**
 	 * Take ownership of a channel. The channel stays open if this fails.
 	 * @param channel a connected, non-blocking channel
-	 * @param first the bytes that were already read from the channel
+	 * @param prefetched the bytes that were already read from the channel
 	 */
-	public ChannelSocket(SocketChannel channel, ByteBuffer first, Runnable closing) throws IOException {
+	public ChannelSocket(SocketChannel channel, ByteBuffer prefetched, Runnable onClose) throws IOException {
 		this.channel = channel;
-		this.first = first;
-		this.closing = closing;
+		this.prefetched = prefetched;
+		this.onClose = onClose;
 		this.readable = selector(SelectionKey.OP_READ);
 	}
 
@@ -93,12 +93,12 @@ public final class ChannelSocket implements ByteSocket {
 
 	@Override
 	public int read(ByteBuffer buffer) throws IOException {
-		if (this.first.hasRemaining()) {
-			int length = Math.min(this.first.remaining(), buffer.remaining());
-			buffer.put(this.first.slice(this.first.position(), length));
-			this.first.position(this.first.position() + length);
-			if (!this.first.hasRemaining()) {
-				this.first = NOTHING;
+		if (this.prefetched.hasRemaining()) {
+			int length = Math.min(this.prefetched.remaining(), buffer.remaining());
+			buffer.put(this.prefetched.slice(this.prefetched.position(), length));
+			this.prefetched.position(this.prefetched.position() + length);
+			if (!this.prefetched.hasRemaining()) {
+				this.prefetched = EMPTY;
 			}
 			return length;
 		}
@@ -147,7 +147,7 @@ public final class ChannelSocket implements ByteSocket {
 					throw new InterruptedIOException("Interrupted while waiting for the connection");
 				}
 				ready = selector.select((key) -> {
-				}, LOOK_MILLIS);
+				}, POLL_MILLIS);
 			}
 		}
 		catch (ClosedSelectorException | CancelledKeyException ex) {
@@ -164,7 +164,7 @@ public final class ChannelSocket implements ByteSocket {
 		if (this.writable != null) {
 			closeQuietly(this.writable);
 		}
-		this.closing.run();
+		this.onClose.run();
 	}
 
 	private static void closeQuietly(AutoCloseable resource) {

@@ -25,14 +25,14 @@ public interface FrameSocket {
 	void send(ByteBuffer frame) throws IOException;
 
 	default void send(byte[] frame) throws IOException {
-		send(withRoom(ByteBuffer.wrap(frame)));
+		send(withHeadroom(ByteBuffer.wrap(frame)));
 	}
 
 	/**
 	 * Copy the given content into a buffer that can be sent in place.
 	 * @return a copy, preceded by {@link #HEADER_BYTES} of headroom
 	 */
-	static ByteBuffer withRoom(ByteBuffer content) {
+	static ByteBuffer withHeadroom(ByteBuffer content) {
 		return ByteBuffer.allocate(HEADER_BYTES + content.remaining())
 			.position(HEADER_BYTES)
 			.put(content)
@@ -87,7 +87,7 @@ public interface FrameSocket {
 		SENT,
 
 		/** The frame was accepted, but part of it has yet to be sent. */
-		TAKEN,
+		PARTIAL,
 
 		/** The frame was not accepted and is unchanged. */
 		REFUSED

@@ -70,7 +70,7 @@ public final class WebSocketInput {
 		boolean last = (first & 0x80) != 0;
 		int code = first & 0x0f;
 		if (code < CLOSE) {
-			receiver.begun();
+			receiver.onFrameStarted();
 		}
 		int second = this.in.readByte();
 		if ((first & 0x70) != 0 || ((second & 0x80) != 0) != this.masked) {
@@ -107,10 +107,10 @@ public final class WebSocketInput {
 		}
 		ByteBuffer content = this.in.readBytes((int) length, key);
 		if (code == CLOSE) {
-			receiver.closed(readCode(content));
+			receiver.onClose(readCode(content));
 		}
 		else if (code == PING) {
-			receiver.pinged(content);
+			receiver.onPing(content);
 		}
 	}
 
@@ -136,13 +136,13 @@ public final class WebSocketInput {
 		// Deliver a long frame in chunks. The chunk size is a multiple of four, so each
 		// chunk starts at the first byte of the key
 		long partBytes = (length <= receiver.maxFrameBytes()) ? length : PART_BYTES;
-		long left = length;
+		long remaining = length;
 		do {
-			int part = (int) Math.min(left, partBytes);
-			left -= part;
-			receiver.received(this.in.readBytes(part, key), last && left == 0);
+			int part = (int) Math.min(remaining, partBytes);
+			remaining -= part;
+			receiver.onData(this.in.readBytes(part, key), last && remaining == 0);
 		}
-		while (left > 0);
+		while (remaining > 0);
 	}
 
 	/**
@@ -158,25 +158,25 @@ public final class WebSocketInput {
 		/**
 		 * Called when the first byte of a binary message fragment arrives.
 		 */
-		default void begun() {
+		default void onFrameStarted() {
 		}
 
 		/**
 		 * Called with a part of a binary message, which is usually the whole message.
 		 * @param part the part, valid only during the call
 		 */
-		void received(ByteBuffer part, boolean last);
+		void onData(ByteBuffer part, boolean last);
 
 		/**
 		 * Called when a ping frame arrives.
 		 * @param content the payload to return in the pong
 		 */
-		void pinged(ByteBuffer content) throws IOException;
+		void onPing(ByteBuffer content) throws IOException;
 
 		/**
 		 * Called when a close frame arrives.
 		 */
-		void closed(int code);
+		void onClose(int code);
 
 	}
 
@@ -263,7 +263,7 @@ public final class WebSocketInput {
 				return;
 			}
 			if (this.position == this.limit) {
-				moveTo(Math.min(MAX_IDLE_BYTES, this.size.after(this.limit, this.buffer.length)));
+				moveTo(Math.min(MAX_IDLE_BYTES, this.size.nextSize(this.limit, this.buffer.length)));
 			}
 			else if (this.position + length > this.buffer.length) {
 				moveTo(this.buffer.length);

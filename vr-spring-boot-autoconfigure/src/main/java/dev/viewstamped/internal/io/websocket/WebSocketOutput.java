@@ -31,7 +31,7 @@ public final class WebSocketOutput {
 	/** Limits how much data a thread that must not block copies to the kernel. */
 	private static final int MAX_OFFERED_BYTES = (1 << 16) - FrameSocket.HEADER_BYTES;
 
-	private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+	private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
 	private final ByteSocket socket;
 
@@ -46,7 +46,7 @@ public final class WebSocketOutput {
 	private int nextKey = this.keys.length;
 
 	/** The unsent remainder of the last frame. */
-	private ByteBuffer rest = NOTHING;
+	private ByteBuffer pending = EMPTY;
 
 	/**
 	 * Create an output.
@@ -66,21 +66,21 @@ public final class WebSocketOutput {
 	 * still pending
 	 */
 	public FrameSocket.Offer offerBinary(ByteBuffer message) throws IOException {
-		if (!offerRest() || message.remaining() > MAX_OFFERED_BYTES) {
+		if (!offerPending() || message.remaining() > MAX_OFFERED_BYTES) {
 			return FrameSocket.Offer.REFUSED;
 		}
-		this.rest = frame(BINARY, message);
-		return offerRest() ? FrameSocket.Offer.SENT : FrameSocket.Offer.TAKEN;
+		this.pending = frame(BINARY, message);
+		return offerPending() ? FrameSocket.Offer.SENT : FrameSocket.Offer.PARTIAL;
 	}
 
-	private boolean offerRest() throws IOException {
-		if (this.rest.hasRemaining()) {
-			this.socket.offer(this.rest);
+	private boolean offerPending() throws IOException {
+		if (this.pending.hasRemaining()) {
+			this.socket.offer(this.pending);
 		}
-		if (this.rest.hasRemaining()) {
+		if (this.pending.hasRemaining()) {
 			return false;
 		}
-		this.rest = NOTHING;
+		this.pending = EMPTY;
 		return true;
 	}
 
@@ -88,10 +88,10 @@ public final class WebSocketOutput {
 	 * Send any pending data, blocking for as long as necessary.
 	 */
 	public void flush() throws IOException {
-		if (this.rest.hasRemaining()) {
-			this.socket.write(this.rest);
+		if (this.pending.hasRemaining()) {
+			this.socket.write(this.pending);
 		}
-		this.rest = NOTHING;
+		this.pending = EMPTY;
 	}
 
 	/**
@@ -104,18 +104,19 @@ public final class WebSocketOutput {
 	}
 
 	public void writePong(ByteBuffer content) throws IOException {
-		write(PONG, FrameSocket.withRoom(content));
+		write(PONG, FrameSocket.withHeadroom(content));
 	}
 
 	public void writeClose(int code, String reason) throws IOException {
-		byte[] text = reason.getBytes(StandardCharsets.UTF_8);
-		ByteBuffer content = ByteBuffer.allocate(Short.BYTES + Math.min(text.length, MAX_REASON_BYTES));
-		write(CLOSE, FrameSocket.withRoom(content.putShort((short) code).put(text, 0, content.remaining()).flip()));
+		byte[] reasonBytes = reason.getBytes(StandardCharsets.UTF_8);
+		ByteBuffer content = ByteBuffer.allocate(Short.BYTES + Math.min(reasonBytes.length, MAX_REASON_BYTES));
+		write(CLOSE, FrameSocket
+			.withHeadroom(content.putShort((short) code).put(reasonBytes, 0, content.remaining()).flip()));
 	}
 
 	private void write(int code, ByteBuffer message) throws IOException {
 		flush();
-		this.rest = frame(code, message);
+		this.pending = frame(code, message);
 		flush();
 	}
 

@@ -138,7 +138,7 @@ public final class ClientMessageCodec {
 				new WireFormat<>(75, Join.class, (out, join) -> {
 					out.writeUuid(join.client());
 					out.writeString(join.address());
-					out.writeUuid(join.boot());
+					out.writeUuid(join.processId());
 					out.writeUuid(join.replaced());
 				}, (in) -> new Join(in.readUuid(), ModelCodec.readAddress(in), in.readUuid(), in.readUuid())),
 				new WireFormat<>(76, OperatorRequest.class, (out, request) -> {

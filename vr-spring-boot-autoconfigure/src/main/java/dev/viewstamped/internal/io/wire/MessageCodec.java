@@ -29,7 +29,7 @@ public final class MessageCodec<M extends Message> {
 
 	public static final int INITIAL_BUFFER_BYTES = 1 << 13;
 
-	private static final int CHECKSUM_AT = 2;
+	private static final int CHECKSUM_OFFSET = 2;
 
 	private static final int MIN_MESSAGE_BYTES = 5;
 
@@ -61,15 +61,15 @@ public final class MessageCodec<M extends Message> {
 	/**
 	 * Return a codec for the same message types in the given protocol version.
 	 */
-	public MessageCodec<M> of(int linkVersion) {
-		return new MessageCodec<>(this.byClass, this.byCode, linkVersion);
+	public MessageCodec<M> of(int protocolVersion) {
+		return new MessageCodec<>(this.byClass, this.byCode, protocolVersion);
 	}
 
 	public ByteWriter writer(int maxBytes) {
 		return new ByteWriter(new byte[Math.min(INITIAL_BUFFER_BYTES, maxBytes)], maxBytes, this.version);
 	}
 
-	public void begin(ByteWriter out) {
+	public void writeHeader(ByteWriter out) {
 		out.writeByte(VERSION);
 		out.writeByte(0);
 		out.writeInt(0);
@@ -105,9 +105,9 @@ public final class MessageCodec<M extends Message> {
 
 	public void seal(ByteWriter out, int start, int end) {
 		CRC32C checksum = new CRC32C();
-		checksum.update(out.buffer(), start, CHECKSUM_AT);
+		checksum.update(out.buffer(), start, CHECKSUM_OFFSET);
 		checksum.update(out.buffer(), start + FRAME_HEADER_BYTES, end - start - FRAME_HEADER_BYTES);
-		out.putInt(start + CHECKSUM_AT, (int) checksum.getValue());
+		out.putInt(start + CHECKSUM_OFFSET, (int) checksum.getValue());
 	}
 
 	public List<M> read(ByteBuffer frame) throws MalformedDataException {
@@ -138,9 +138,9 @@ public final class MessageCodec<M extends Message> {
 					"Unsupported frame version " + frame.get(start) + " or flags " + frame.get(start + 1));
 		}
 		CRC32C checksum = new CRC32C();
-		checksum.update(frame.slice(start, CHECKSUM_AT));
+		checksum.update(frame.slice(start, CHECKSUM_OFFSET));
 		checksum.update(frame.slice(start + FRAME_HEADER_BYTES, frame.remaining() - FRAME_HEADER_BYTES));
-		if ((int) checksum.getValue() != frame.getInt(start + CHECKSUM_AT)) {
+		if ((int) checksum.getValue() != frame.getInt(start + CHECKSUM_OFFSET)) {
 			throw new MalformedDataException("The frame checksum does not match");
 		}
 	}

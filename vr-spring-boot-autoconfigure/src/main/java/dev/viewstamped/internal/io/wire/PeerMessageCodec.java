@@ -64,7 +64,7 @@ public final class PeerMessageCodec {
 	/** Exceeds the number of page ranges in any request. */
 	static final int MAX_RANGES = 4096;
 
-	private static final EnumFormat<BootstrapStatus> STANDINGS = EnumFormat.of(BootstrapStatus.class);
+	private static final EnumFormat<BootstrapStatus> BOOTSTRAP_STATUSES = EnumFormat.of(BootstrapStatus.class);
 
 	private PeerMessageCodec() {
 	}
@@ -144,20 +144,20 @@ public final class PeerMessageCodec {
 				}, (in) -> new RecoveryResponse(readHeader(in), in.readUuid(), readCrashVector(in),
 						in.readOptional(ModelCodec::readHistory), in.readNumber())),
 				type(16, Hello.class, (out, hello) -> {
-					out.writeUuid(hello.boot());
+					out.writeUuid(hello.processId());
 					out.writeUuid(hello.nonce());
 				}, (in) -> new Hello(readHeader(in), in.readUuid(), in.readUuid())),
 				type(17, HelloResponse.class, (out, response) -> {
 					out.writeUuid(response.nonce());
-					out.writeUuid(response.boot());
+					out.writeUuid(response.processId());
 					out.writeUuid(response.token());
-					STANDINGS.write(out, response.standing());
-					out.writeBoolean(response.mayForm());
+					BOOTSTRAP_STATUSES.write(out, response.status());
+					out.writeBoolean(response.mayBootstrap());
 					out.writeSince(11, response.newest(), ModelCodec::write);
 				}, (in) -> new HelloResponse(readHeader(in), in.readUuid(), in.readUuid(), in.readUuid(),
-						STANDINGS.read(in), in.readBoolean(), readFounderVersions(in))),
+						BOOTSTRAP_STATUSES.read(in), in.readBoolean(), readBootstrapVersions(in))),
 				type(18, Propose.class, (out, propose) -> {
-					out.writeList(propose.boots(), ByteWriter::writeUuid);
+					out.writeList(propose.processIds(), ByteWriter::writeUuid);
 					out.writeList(propose.tokens(), ByteWriter::writeUuid);
 					out.writeSince(11, propose.versions(), ModelCodec::write);
 				}, (in) -> new Propose(readHeader(in), readUuids(in), readUuids(in),
@@ -175,7 +175,7 @@ public final class PeerMessageCodec {
 				}, (in) -> new ConfirmViewOk(readHeader(in), in.readNumber(), in.readBoolean())),
 				type(23, Forward.class, (out, forward) -> {
 					ClientMessageCodec.write(out, forward.message());
-					out.writeBoolean(forward.answered());
+					out.writeBoolean(forward.senderReplies());
 				}, (in) -> new Forward(readHeader(in), ClientMessageCodec.read(in), in.readBoolean())),
 				type(28, StartEpoch.class, (out, start) -> {
 					ModelCodec.write(out, start.membership());
@@ -198,16 +198,16 @@ public final class PeerMessageCodec {
 	private static List<WireFormat<? extends PeerMessage>> checkpointTypes() {
 		return List.of(type(24, GetPages.class, (out, get) -> {
 			ModelCodec.write(out, get.checkpoint());
-			out.writeNumber(get.question());
+			out.writeNumber(get.requestNumber());
 			out.writeNumber(get.offset());
 			out.writeList(get.pages(), ModelCodec::write);
 		}, (in) -> new GetPages(readHeader(in), ModelCodec.readCheckpointId(in), in.readNumber(),
 				in.readNumber(Integer.MAX_VALUE), in.readList(MAX_RANGES, ModelCodec::readRange))),
 				type(25, NewPages.class, (out, pages) -> {
 					ModelCodec.write(out, pages.checkpoint());
-					out.writeNumber(pages.question());
+					out.writeNumber(pages.requestNumber());
 					out.writeList(pages.pages(), ByteWriter::writeBytes);
-					out.writeNumber(pages.rest());
+					out.writeNumber(pages.remainingBytes());
 				}, (in) -> new NewPages(readHeader(in), ModelCodec.readCheckpointId(in), in.readNumber(),
 						in.readList(Integer.MAX_VALUE, ByteReader::readBytes), in.readNumber(Integer.MAX_VALUE))),
 				type(26, NewCheckpoint.class, (out, checkpoint) -> ModelCodec.write(out, checkpoint.checkpoint()),
@@ -245,7 +245,7 @@ public final class PeerMessageCodec {
 	 * Read the versions that a bootstrapping member supports. An older release does not
 	 * send them, but is known to support the protocol version of its connection.
 	 */
-	private static Versions readFounderVersions(ByteReader in) throws MalformedDataException {
+	private static Versions readBootstrapVersions(ByteReader in) throws MalformedDataException {
 		return in.readSince(11, ModelCodec::readVersions, new Versions(in.version(), 0));
 	}
 

@@ -11,25 +11,25 @@ final class Backoff {
 
 	private static final long MIN_REFUSED_NANOS = 5_000_000;
 
-	private final long silentNanos;
+	private final long timeoutBaseNanos;
 
-	private final long refusedNanos;
+	private final long refusalBaseNanos;
 
 	private final RandomGenerator random;
 
 	Backoff(long retryNanos, RandomGenerator random) {
-		this.silentNanos = Math.min(retryNanos, PendingOperation.MAX_TIMEOUT_NANOS >> (MAX_DOUBLINGS + 1));
-		this.refusedNanos = Math.max(this.silentNanos / 4, MIN_REFUSED_NANOS);
+		this.timeoutBaseNanos = Math.min(retryNanos, PendingOperation.MAX_TIMEOUT_NANOS >> (MAX_DOUBLINGS + 1));
+		this.refusalBaseNanos = Math.max(this.timeoutBaseNanos / 4, MIN_REFUSED_NANOS);
 		this.random = random;
 	}
 
 	/**
 	 * Return the delay before retrying a transmission that got no response.
-	 * @param silences the number of earlier transmissions that got no response either
+	 * @param timeouts the number of earlier transmissions that got no response either
 	 * @return the delay in nanoseconds
 	 */
-	long afterSilence(int silences) {
-		return delay(this.silentNanos, silences);
+	long afterTimeout(int timeouts) {
+		return delay(this.timeoutBaseNanos, timeouts);
 	}
 
 	/**
@@ -38,7 +38,7 @@ final class Backoff {
 	 * @return the delay in nanoseconds
 	 */
 	long afterRefusal(int refusals) {
-		return delay(this.refusedNanos, refusals);
+		return delay(this.refusalBaseNanos, refusals);
 	}
 
 	private long delay(long baseNanos, int doublings) {

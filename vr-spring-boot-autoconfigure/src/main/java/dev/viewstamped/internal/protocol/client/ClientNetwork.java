@@ -42,7 +42,7 @@ public interface ClientNetwork {
 	 * process.
 	 * @param members the members of the group's latest configuration
 	 */
-	default void follow(List<Member> members) {
+	default void updateTargets(List<Member> members) {
 	}
 
 	/**

@@ -59,7 +59,7 @@ public final class ClientSession {
 	 * The client ID for operator requests. It outlives client sessions, so that no
 	 * response is lost when a session ends.
 	 */
-	private final UUID operator;
+	private final UUID operatorClientId;
 
 	private boolean closed;
 
@@ -82,7 +82,7 @@ public final class ClientSession {
 		this.commands = new CommandWindow(options, this.routing, this.registration, this.backoff, now);
 		this.queries = new QueryTable(options.maxQueued(), this.routing, this.backoff);
 		this.operations = new PendingTable<>(MAX_OPERATIONS, this.routing, this.backoff);
-		this.operator = new UUID(random.nextLong(), random.nextLong());
+		this.operatorClientId = new UUID(random.nextLong(), random.nextLong());
 	}
 
 	/**
@@ -159,8 +159,8 @@ public final class ClientSession {
 			return;
 		}
 		long now = this.time.monotonicNanos();
-		this.operations.submit(new PendingOperatorRequest(this.operator, command, expectedEpoch, members, timeoutNanos,
-				now, completion), now);
+		this.operations.submit(new PendingOperatorRequest(this.operatorClientId, command, expectedEpoch, members,
+				timeoutNanos, now, completion), now);
 	}
 
 	/**
@@ -195,15 +195,15 @@ public final class ClientSession {
 		else if (message instanceof QueryRefused refused) {
 			this.queries.onRefused(refused, now);
 		}
-		else if (message instanceof QueryInProgress underWay) {
-			this.queries.onUnderWay(underWay, now);
+		else if (message instanceof QueryInProgress inProgress) {
+			this.queries.onInProgress(inProgress, now);
 		}
 		else if (message instanceof PrimaryLocation location) {
 			onPrimaryLocation(target, location, now);
 		}
 		else if (message instanceof GroupFound found) {
 			if (this.routing.onGroup(found.location(), now)) {
-				sendAgain(now);
+				retransmit(now);
 			}
 		}
 		else if (message instanceof Evicted evicted && this.registration.isOpen()
@@ -290,7 +290,7 @@ public final class ClientSession {
 			}
 		}
 		else if (reply.groupId().equals(this.registration.groupId())) {
-			this.routing.onAnswer(target, reply.epoch(), reply.view(), now);
+			this.routing.onReply(target, reply.epoch(), reply.view(), now);
 			this.commands.onReply(reply, now);
 		}
 		else if (reply.requestNumber() != 0) {
@@ -301,12 +301,12 @@ public final class ClientSession {
 
 	private void onRegistered(int target, Reply reply, long now) {
 		this.routing.bind(reply.groupId());
-		this.routing.onAnswer(target, reply.epoch(), reply.view(), now);
+		this.routing.onReply(target, reply.epoch(), reply.view(), now);
 		if (this.registration.onReply(reply, now)) {
 			this.commands.dispatch(now);
 		}
 		else {
-			this.queries.forEach((query) -> query.forgetTransmissions(now));
+			this.queries.forEach((query) -> query.resetTransmissions(now));
 		}
 	}
 
@@ -328,7 +328,7 @@ public final class ClientSession {
 		if (groupId.equals(reply.groupId()) || groupId.equals(Header.NO_GROUP)) {
 			if (query.isForPrimary()) {
 				this.routing.bind(reply.groupId());
-				this.routing.onAnswer(target, reply.epoch(), reply.view(), now);
+				this.routing.onReply(target, reply.epoch(), reply.view(), now);
 			}
 			this.queries.remove(query);
 			query.completion().succeeded(reply);
@@ -339,13 +339,13 @@ public final class ClientSession {
 		else {
 			// A leftover replica of an earlier group may answer such a query, so this
 			// does not prove that there is a new group
-			this.queries.askAgain(query, Reason.NO_PRIMARY, now);
+			this.queries.scheduleRetry(query, Reason.NO_PRIMARY, now);
 		}
 	}
 
 	private void onOperatorReply(OperatorReply reply, long now) {
 		PendingOperatorRequest operation = this.operations.get(reply.number());
-		if (operation == null || !reply.client().equals(this.operator)) {
+		if (operation == null || !reply.client().equals(this.operatorClientId)) {
 			return;
 		}
 		if (reply.outcome() == OperatorReply.Outcome.NO_PRIMARY) {
@@ -375,15 +375,15 @@ public final class ClientSession {
 		this.routing.bind(location.groupId());
 		this.routing.onEpoch(target, location.epoch(), now);
 		if (this.routing.onLocation(target, location, now)) {
-			sendAgain(now);
+			retransmit(now);
 		}
 	}
 
-	private void sendAgain(long now) {
-		this.registration.sendAgain(now);
-		this.commands.sendAgain(now);
-		this.queries.sendAgain(now);
-		this.operations.sendAgain(now);
+	private void retransmit(long now) {
+		this.registration.retransmit(now);
+		this.commands.retransmit(now);
+		this.queries.retransmit(now);
+		this.operations.retransmit(now);
 	}
 
 	private void moveTo(UUID groupId, long now) {
@@ -391,12 +391,12 @@ public final class ClientSession {
 		leaveSession("The group was replaced by a new one", now);
 	}
 
-	private void leaveSession(String why, long now) {
+	private void leaveSession(String reason, long now) {
 		List<PendingRequest> unknown = this.commands.leaveSession(now);
 		this.registration.renew(now);
-		this.queries.forEach((query) -> query.forgetTransmissions(now));
+		this.queries.forEach((query) -> query.resetTransmissions(now));
 		for (PendingRequest request : unknown) {
-			request.completion().failed(request.end(why, now));
+			request.completion().failed(request.toException(reason, now));
 		}
 		register(now);
 	}

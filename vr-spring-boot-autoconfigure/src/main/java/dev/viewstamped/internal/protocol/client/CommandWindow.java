@@ -46,7 +46,7 @@ final class CommandWindow {
 	private final ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
 
 	/** Cached to avoid an allocation for each command. */
-	private final LongSupplier finished = this::acknowledged;
+	private final LongSupplier completedUpTo = this::acknowledged;
 
 	private long lastNumber;
 
@@ -70,7 +70,7 @@ final class CommandWindow {
 		this.activeNanos = now;
 		this.repliedNanos = now;
 		this.inFlight = new PendingTable<>(options.window(), routing, backoff);
-		this.inFlight.ensureRoomFor(options.window());
+		this.inFlight.ensureCapacity(options.window());
 	}
 
 	int size() {
@@ -111,10 +111,10 @@ final class CommandWindow {
 					return;
 				}
 				if (request.isExpired(now)) {
-					request.completion().failed(endQueued(request, now));
+					request.completion().failed(queueTimeout(request, now));
 				}
 				else {
-					sent = begin(request, now);
+					sent = send(request, now);
 				}
 			}
 		}
@@ -131,7 +131,7 @@ final class CommandWindow {
 		this.inFlight.remove(request);
 		this.repliedNanos = now;
 		this.activeNanos = now;
-		this.acknowledgedToGroup = Math.max(this.acknowledgedToGroup, request.acknowledgedAtFirst());
+		this.acknowledgedToGroup = Math.max(this.acknowledgedToGroup, request.initiallyAcknowledged());
 		dispatch(now);
 		switch (reply.outcome()) {
 			case EXECUTED -> request.completion().succeeded(reply);
@@ -155,11 +155,11 @@ final class CommandWindow {
 		if (request.isCertainlyNotLogged() && isFinal(request, refused.reason())) {
 			this.inFlight.remove(request);
 			dispatch(now);
-			request.completion().failed(request.end("Stopped retrying", now));
+			request.completion().failed(request.toException("Stopped retrying", now));
 		}
 		else if (refused.attempt() == request.attempts()) {
-			int patience = (refused.reason() == Reason.NO_PRIMARY) ? 0 : Math.max(0, request.busyRefusals() - 1);
-			request.latestRefused(refused.reason(), now + this.backoff.afterRefusal(patience));
+			int backoffLevel = (refused.reason() == Reason.NO_PRIMARY) ? 0 : Math.max(0, request.busyRefusals() - 1);
+			request.onLatestRefused(refused.reason(), now + this.backoff.afterRefusal(backoffLevel));
 		}
 	}
 
@@ -168,7 +168,7 @@ final class CommandWindow {
 		List<PendingRequest> expired = new ArrayList<>(0);
 		this.queue.removeIf((request) -> request.isExpired(now) && expired.add(request));
 		for (PendingRequest request : expired) {
-			request.completion().failed(endQueued(request, now));
+			request.completion().failed(queueTimeout(request, now));
 		}
 		dispatch(now);
 		if (size() == 0) {
@@ -204,8 +204,8 @@ final class CommandWindow {
 	 * changed.
 	 * @param now the current time
 	 */
-	void sendAgain(long now) {
-		this.inFlight.sendAgain(now);
+	void retransmit(long now) {
+		this.inFlight.retransmit(now);
 	}
 
 	/**
@@ -236,18 +236,18 @@ final class CommandWindow {
 
 	/**
 	 * Fail all queued and in-flight commands.
-	 * @param why the reason
+	 * @param reason the reason
 	 * @param now the current time
 	 */
-	void failAll(String why, long now) {
-		this.inFlight.failAll(why, now);
+	void failAll(String reason, long now) {
+		this.inFlight.failAll(reason, now);
 		for (PendingRequest request = this.queue.poll(); request != null; request = this.queue.poll()) {
-			request.completion().failed(request.end(why, now));
+			request.completion().failed(request.toException(reason, now));
 		}
 	}
 
-	private boolean begin(PendingRequest request, long now) {
-		request.begin(this.lastNumber + 1, this.finished);
+	private boolean send(PendingRequest request, long now) {
+		request.assignNumber(this.lastNumber + 1, this.completedUpTo);
 		this.lastNumber++;
 		this.inFlight.put(request);
 		if (this.inFlight.transmit(request, now)) {
@@ -282,7 +282,7 @@ final class CommandWindow {
 		};
 	}
 
-	private VrException endQueued(PendingRequest request, long now) {
+	private VrException queueTimeout(PendingRequest request, long now) {
 		String waited = "Timed out after " + request.waitedMillis(now) + " ms while the command was waiting ";
 		if (!this.registration.isOpen()) {
 			return (this.registration.isBusy()) ? new CommandRejectedException(waited + "for a client session, "

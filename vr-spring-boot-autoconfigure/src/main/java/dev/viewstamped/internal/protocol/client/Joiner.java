@@ -38,23 +38,23 @@ public final class Joiner {
 
 	private final String address;
 
-	private final UUID boot;
+	private final UUID processId;
 
 	private final UUID client;
 
 	/** The targets that have reported the group's location. */
-	private final Set<Integer> tellers = new HashSet<>();
+	private final Set<Integer> responders = new HashSet<>();
 
 	private @Nullable GroupLocation location;
 
 	/** The latest standby at this address that any replica has reported. */
-	private @Nullable Standby before;
+	private @Nullable Standby previousStandby;
 
 	private long firstFoundNanos;
 
 	private long foundNanos;
 
-	private long askAtNanos;
+	private long nextRequestNanos;
 
 	private int joinTarget = -1;
 
@@ -81,15 +81,15 @@ public final class Joiner {
 	 * @param random the source of the client ID, which must be unique across processes
 	 * @param address the address of this process, in the form that the group's members
 	 * use
-	 * @param boot the unique ID of the joining incarnation
+	 * @param processId the unique ID of the joining incarnation
 	 */
-	public Joiner(ClientNetwork network, Time time, RandomGenerator random, String address, UUID boot) {
+	public Joiner(ClientNetwork network, Time time, RandomGenerator random, String address, UUID processId) {
 		this.network = network;
 		this.time = time;
 		this.address = address;
-		this.boot = boot;
+		this.processId = processId;
 		this.client = new UUID(random.nextLong(), random.nextLong());
-		this.askAtNanos = time.monotonicNanos();
+		this.nextRequestNanos = time.monotonicNanos();
 	}
 
 	/**
@@ -131,9 +131,9 @@ public final class Joiner {
 	 */
 	public void tick() {
 		long now = this.time.monotonicNanos();
-		if (this.joined == null && now - this.askAtNanos >= 0) {
-			this.askAtNanos = now + INTERVAL_NANOS;
-			ask(now);
+		if (this.joined == null && now - this.nextRequestNanos >= 0) {
+			this.nextRequestNanos = now + INTERVAL_NANOS;
+			sendRequests(now);
 		}
 	}
 
@@ -141,40 +141,40 @@ public final class Joiner {
 		GroupLocation known = this.location;
 		if (known == null) {
 			this.firstFoundNanos = now;
-			this.askAtNanos = now;
+			this.nextRequestNanos = now;
 		}
 		else if (!found.groupId().equals(known.groupId())) {
 			if (now - this.foundNanos < FORGET_AFTER_NANOS) {
 				return;
 			}
-			this.tellers.clear();
-			this.before = null;
+			this.responders.clear();
+			this.previousStandby = null;
 			this.firstFoundNanos = now;
 			known = null;
 		}
 		this.foundNanos = now;
-		this.tellers.add(target);
-		notice(found.membership().standbyAt(this.address));
+		this.responders.add(target);
+		recordStandby(found.membership().standbyAt(this.address));
 		if (known == null || found.membership().epoch() > known.membership().epoch()) {
-			this.network.follow(found.membership().configuration().members());
+			this.network.updateTargets(found.membership().configuration().members());
 			known = found;
 		}
 		else if (found.membership().epoch() == known.membership().epoch()) {
 			known = (found.view() >= known.view()) ? found : known;
-			end(found, now);
+			completeIfAdmitted(found, now);
 		}
 		this.location = known;
-		end(known, now);
+		completeIfAdmitted(known, now);
 	}
 
 	/**
 	 * Remember only the latest standby, since lagging replicas may report an earlier one.
 	 */
-	private void notice(@Nullable Standby standby) {
-		Standby known = this.before;
+	private void recordStandby(@Nullable Standby standby) {
+		Standby known = this.previousStandby;
 		if (standby != null && (known == null || standby.memberId() > known.memberId()
 				|| (standby.memberId() == known.memberId() && standby.incarnation() > known.incarnation()))) {
-			this.before = standby;
+			this.previousStandby = standby;
 		}
 	}
 
@@ -183,14 +183,15 @@ public final class Joiner {
 	 * match by address may be stale information from a lagging replica, so the other
 	 * replicas first get time to contradict it.
 	 */
-	private void end(GroupLocation found, long now) {
+	private void completeIfAdmitted(GroupLocation found, long now) {
 		Membership membership = found.membership();
 		Standby standby = membership.standbyAt(this.address);
-		if (this.joined == null && standby != null && standby.boot().equals(this.boot)) {
+		if (this.joined == null && standby != null && standby.processId().equals(this.processId)) {
 			this.joined = new Joined(found, standby.memberId(), true);
 		}
 		Member member = member(membership.configuration());
-		if (this.joined == null && member != null && (now - this.firstFoundNanos >= INTERVAL_NANOS || allHaveTold())) {
+		if (this.joined == null && member != null
+				&& (now - this.firstFoundNanos >= INTERVAL_NANOS || allHaveResponded())) {
 			this.joined = new Joined(found, member.memberId(), false);
 		}
 	}
@@ -204,19 +205,19 @@ public final class Joiner {
 		return null;
 	}
 
-	private boolean allHaveTold() {
+	private boolean allHaveResponded() {
 		for (int target = 0; target < this.network.targets(); target++) {
-			if (this.network.isConnected(target) && !this.tellers.contains(target)) {
+			if (this.network.isConnected(target) && !this.responders.contains(target)) {
 				return false;
 			}
 		}
 		return true;
 	}
 
-	private void ask(long now) {
+	private void sendRequests(long now) {
 		GroupLocation found = this.location;
 		if (found != null) {
-			end(found, now);
+			completeIfAdmitted(found, now);
 		}
 		if (this.joined != null) {
 			return;
@@ -250,8 +251,8 @@ public final class Joiner {
 			}
 			chosen = (chosen < 0) ? candidate : chosen;
 		}
-		UUID replaced = (this.before != null) ? this.before.boot() : Join.NOBODY;
-		if (chosen >= 0 && this.network.send(chosen, new Join(this.client, this.address, this.boot, replaced))) {
+		UUID replaced = (this.previousStandby != null) ? this.previousStandby.processId() : Join.NO_PROCESS;
+		if (chosen >= 0 && this.network.send(chosen, new Join(this.client, this.address, this.processId, replaced))) {
 			this.joinTarget = (this.joins % 2 == 0) ? this.joinTarget : chosen;
 			this.joins++;
 		}

@@ -35,12 +35,12 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 
 	/**
 	 * Create the exception for an operation that ends without a reply.
-	 * @param why the reason why the operation ended
+	 * @param reason the reason why the operation ended
 	 * @param now the current time
 	 * @return the exception, whose type indicates whether the operation may have taken
 	 * effect
 	 */
-	abstract VrException end(String why, long now);
+	abstract VrException toException(String reason, long now);
 
 	Completion<R> completion() {
 		return this.completion;
@@ -62,7 +62,7 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 		return now - this.deadlineNanos >= 0;
 	}
 
-	long leftMillis(long now) {
+	long remainingMillis(long now) {
 		return Math.max(1, (this.deadlineNanos - now) / NANOS_PER_MILLI);
 	}
 

@@ -48,31 +48,31 @@ final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
 	 */
 	@Override
 	boolean isRetryDue(long now) {
-		return super.isRetryDue(now) && (this.command != OperatorCommand.HAND_OVER || !isOutstanding());
+		return super.isRetryDue(now) && (this.command != OperatorCommand.TRANSFER_LEADERSHIP || !isOutstanding());
 	}
 
 	/**
 	 * Record that a replica refused the request because it knows no primary.
-	 * @param why the replica's message
+	 * @param reason the replica's message
 	 * @param retryAtNanos the time at which to retry
 	 */
-	void refused(String why, long retryAtNanos) {
-		this.lastRefusal = why;
-		latestRefused(Reason.NO_PRIMARY, retryAtNanos);
+	void refused(String reason, long retryAtNanos) {
+		this.lastRefusal = reason;
+		onLatestRefused(Reason.NO_PRIMARY, retryAtNanos);
 	}
 
 	@Override
-	ReplicaUnavailableException end(String why, long now) {
-		String waited = why + " after " + waitedMillis(now) + " ms without a response from a primary to the "
+	ReplicaUnavailableException toException(String reason, long now) {
+		String waited = reason + " after " + waitedMillis(now) + " ms without a response from a primary to the "
 				+ this.command + " request. ";
 		if (attempts() == 0) {
 			return new ReplicaUnavailableException(waited + "No replica was connected, so nothing was changed");
 		}
 		String last = (this.lastRefusal != null) ? ". The last response was: " + this.lastRefusal : "";
-		String doubt = (this.command != OperatorCommand.REPORT)
+		String caveat = (this.command != OperatorCommand.REPORT)
 				? ". It may still be in progress, so check the group's status before you retry" : "";
 		return new ReplicaUnavailableException(
-				waited + "The request was sent " + attempts() + " time(s)" + doubt + last);
+				waited + "The request was sent " + attempts() + " time(s)" + caveat + last);
 	}
 
 }

@@ -39,7 +39,7 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 	@Override
 	QueryRequest message(long now) {
 		return new QueryRequest(this.registration.client(), number(), this.consistency, this.afterOpNumber,
-				leftMillis(now), this.payload);
+				remainingMillis(now), this.payload);
 	}
 
 	byte[] payload() {
@@ -81,8 +81,8 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 	}
 
 	@Override
-	ReplicaUnavailableException end(String why, long now) {
-		String waited = why + " after " + waitedMillis(now) + " ms without a result for the " + this.consistency
+	ReplicaUnavailableException toException(String cause, long now) {
+		String waited = cause + " after " + waitedMillis(now) + " ms without a result for the " + this.consistency
 				+ " query. ";
 		if (attempts() == 0) {
 			return new ReplicaUnavailableException(waited + "No replica was connected");

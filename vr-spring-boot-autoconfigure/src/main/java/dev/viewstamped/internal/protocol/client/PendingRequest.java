@@ -35,9 +35,9 @@ final class PendingRequest extends PendingOperation<Reply> {
 	private int busyRefusals;
 
 	/** Supplies the request number up to which the session's requests have completed. */
-	private LongSupplier finished = () -> 0;
+	private LongSupplier completedUpTo = () -> 0;
 
-	private long acknowledgedAtFirst;
+	private long initiallyAcknowledged;
 
 	PendingRequest(Registration registration, byte[] payload, long timeoutNanos, long now,
 			Completion<Reply> completion) {
@@ -49,28 +49,28 @@ final class PendingRequest extends PendingOperation<Reply> {
 	@Override
 	Request message(long now) {
 		return new Request(this.registration.groupId(), this.registration.client(), this.registration.session(),
-				number(), this.finished.getAsLong(), attempts(), Operation.COMMAND, this.payload);
+				number(), this.completedUpTo.getAsLong(), attempts(), Operation.COMMAND, this.payload);
 	}
 
 	/**
 	 * Assign the command its request number in the session.
 	 * @param number the request number
-	 * @param finished supplies the request number up to which all requests have
+	 * @param completedUpTo supplies the request number up to which all requests have
 	 * completed. Retransmissions carry the current value, because a primary with a
 	 * smaller window would otherwise never accept them
 	 */
-	void begin(long number, LongSupplier finished) {
+	void assignNumber(long number, LongSupplier completedUpTo) {
 		number(number);
-		this.finished = finished;
-		this.acknowledgedAtFirst = finished.getAsLong();
+		this.completedUpTo = completedUpTo;
+		this.initiallyAcknowledged = completedUpTo.getAsLong();
 	}
 
 	/**
 	 * Return the acknowledgement of the first transmission. The group has received at
 	 * least this value, whichever transmission was executed.
 	 */
-	long acknowledgedAtFirst() {
-		return this.acknowledgedAtFirst;
+	long initiallyAcknowledged() {
+		return this.initiallyAcknowledged;
 	}
 
 	int busyRefusals() {
@@ -128,7 +128,7 @@ final class PendingRequest extends PendingOperation<Reply> {
 	 * @param now the current time
 	 */
 	void moveToNewSession(long now) {
-		forgetTransmissions(now);
+		resetTransmissions(now);
 		this.refusedUpTo = 0;
 		this.refusedBeyond = 0;
 		this.lastRefusal = null;
@@ -136,16 +136,16 @@ final class PendingRequest extends PendingOperation<Reply> {
 	}
 
 	@Override
-	VrException end(String why, long now) {
+	VrException toException(String cause, long now) {
 		if (!isCertainlyNotLogged()) {
-			return new CommandOutcomeUnknownException(why + " after " + waitedMillis(now) + " ms and " + attempts()
+			return new CommandOutcomeUnknownException(cause + " after " + waitedMillis(now) + " ms and " + attempts()
 					+ " attempt(s) without a reply. The command may have been applied");
 		}
 		if (this.lastRefusal == null) {
 			return new ReplicaUnavailableException(
-					why + " after " + waitedMillis(now) + " ms. The command was not sent and was not applied");
+					cause + " after " + waitedMillis(now) + " ms. The command was not sent and was not applied");
 		}
-		String refused = why + " after " + waitedMillis(now) + " ms and " + attempts() + " rejected attempt(s): ";
+		String refused = cause + " after " + waitedMillis(now) + " ms and " + attempts() + " rejected attempt(s): ";
 		return switch (this.lastRefusal) {
 			case BUSY -> new CommandRejectedException(
 					refused + "the group is busy. The command was not applied. Try again later", true);

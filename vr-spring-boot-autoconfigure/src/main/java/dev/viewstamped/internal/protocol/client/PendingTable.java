@@ -66,7 +66,7 @@ class PendingTable<T extends PendingOperation<?>> {
 						true));
 			return;
 		}
-		ensureRoomFor(this.size + 1);
+		ensureCapacity(this.size + 1);
 		long number = this.lastNumber + 1;
 		while (at(number) != null) {
 			number++;
@@ -80,7 +80,7 @@ class PendingTable<T extends PendingOperation<?>> {
 	 * Grow the ring to at least twice the given number of entries.
 	 * @param entries the number of entries
 	 */
-	void ensureRoomFor(int entries) {
+	void ensureCapacity(int entries) {
 		int capacity = this.slots.length;
 		while (capacity < 2L * entries) {
 			capacity <<= 1;
@@ -143,12 +143,12 @@ class PendingTable<T extends PendingOperation<?>> {
 	 * Retransmit all entries at the next tick, because the primary has changed.
 	 * @param now the current time
 	 */
-	void sendAgain(long now) {
+	void retransmit(long now) {
 		forEach((pending) -> pending.redirect(now));
 	}
 
-	void failAll(String why, long now) {
-		removeAll().forEach((pending) -> fail(pending, why, now));
+	void failAll(String reason, long now) {
+		removeAll().forEach((pending) -> fail(pending, reason, now));
 	}
 
 	/**
@@ -182,8 +182,8 @@ class PendingTable<T extends PendingOperation<?>> {
 		return (T) this.slots[(int) number & (this.slots.length - 1)];
 	}
 
-	private static void fail(PendingOperation<?> pending, String why, long now) {
-		pending.completion().failed(pending.end(why, now));
+	private static void fail(PendingOperation<?> pending, String reason, long now) {
+		pending.completion().failed(pending.toException(reason, now));
 	}
 
 }

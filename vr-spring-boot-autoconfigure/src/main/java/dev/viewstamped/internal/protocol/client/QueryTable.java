@@ -27,7 +27,7 @@ final class QueryTable extends PendingTable<PendingQuery> {
 		}
 		switch (refused.reason()) {
 			case BUSY, NO_PRIMARY -> {
-				askAgain(query, refused.reason(), now);
+				scheduleRetry(query, refused.reason(), now);
 				if (query.busyRefusals() >= CommandWindow.MAX_BUSY_REFUSALS) {
 					reject(query, CommandRejectedException.Reason.BUSY, "the replica is overloaded. Try again later");
 				}
@@ -45,10 +45,10 @@ final class QueryTable extends PendingTable<PendingQuery> {
 	 * Postpone the retry, which would only add load while a replica is still processing
 	 * the query.
 	 */
-	void onUnderWay(QueryInProgress underWay, long now) {
-		PendingQuery query = get(underWay.queryNumber());
+	void onInProgress(QueryInProgress inProgress, long now) {
+		PendingQuery query = get(inProgress.queryNumber());
 		if (query != null) {
-			query.underWay(now + this.backoff.afterSilence(0));
+			query.onInProgress(now + this.backoff.afterTimeout(0));
 		}
 	}
 
@@ -58,14 +58,14 @@ final class QueryTable extends PendingTable<PendingQuery> {
 	 * @param reason the reason why the response was unusable
 	 * @param now the current time
 	 */
-	void askAgain(PendingQuery query, Reason reason, long now) {
+	void scheduleRetry(PendingQuery query, Reason reason, long now) {
 		int refusals = query.refused(reason);
-		query.latestRefused(reason, now + this.backoff.afterRefusal(refusals));
+		query.onLatestRefused(reason, now + this.backoff.afterRefusal(refusals));
 	}
 
-	private void reject(PendingQuery query, CommandRejectedException.Reason reason, String why) {
+	private void reject(PendingQuery query, CommandRejectedException.Reason reason, String detail) {
 		remove(query);
-		query.completion().failed(new CommandRejectedException("The query was rejected: " + why, reason));
+		query.completion().failed(new CommandRejectedException("The query was rejected: " + detail, reason));
 	}
 
 }

@@ -88,7 +88,7 @@ final class Registration extends RetransmittedMessage {
 	 * Retransmit a REGISTER in flight at the next tick, because the primary has changed.
 	 * @param now the current time
 	 */
-	void sendAgain(long now) {
+	void retransmit(long now) {
 		if (!isOpen() && attempts() > 0) {
 			redirect(now);
 		}
@@ -112,7 +112,7 @@ final class Registration extends RetransmittedMessage {
 		// duplicate of this reply is not mistaken for the reply to the next REGISTER
 		renew(now);
 		this.busy = true;
-		retryAt(now + this.backoff.afterSilence(this.rejections++));
+		retryAt(now + this.backoff.afterTimeout(this.rejections++));
 		return false;
 	}
 
@@ -122,7 +122,7 @@ final class Registration extends RetransmittedMessage {
 		}
 		this.busy = refused.reason() == Reason.BUSY;
 		int refusals = (refused.reason() == Reason.NO_PRIMARY) ? 0 : attempts();
-		latestRefused(refused.reason(), now + this.backoff.afterRefusal(refusals));
+		onLatestRefused(refused.reason(), now + this.backoff.afterRefusal(refusals));
 	}
 
 	/**
@@ -134,7 +134,7 @@ final class Registration extends RetransmittedMessage {
 		this.groupId = Header.NO_GROUP;
 		this.session = 0;
 		this.busy = false;
-		forgetTransmissions(now);
+		resetTransmissions(now);
 
 	}
 

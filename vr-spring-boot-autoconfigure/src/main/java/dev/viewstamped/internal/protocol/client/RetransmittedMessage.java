@@ -17,7 +17,7 @@ abstract class RetransmittedMessage {
 
 	private long sentNanos;
 
-	private int silences;
+	private int timeouts;
 
 	private long retryAtNanos;
 
@@ -47,15 +47,15 @@ abstract class RetransmittedMessage {
 		this.attempts++;
 		this.sentNanos = now;
 		this.latestRefusal = null;
-		this.retryAtNanos = now + backoff.afterSilence(this.silences);
-		int taken = routing.send(next, message(now));
-		if (taken < 0) {
+		this.retryAtNanos = now + backoff.afterTimeout(this.timeouts);
+		int usedTarget = routing.send(next, message(now));
+		if (usedTarget < 0) {
 			this.attempts--;
 			this.latestRefusal = refusal;
 			this.retryAtNanos = now + backoff.afterRefusal(0);
 			return false;
 		}
-		this.target = taken;
+		this.target = usedTarget;
 		return true;
 	}
 
@@ -87,12 +87,12 @@ abstract class RetransmittedMessage {
 	 * Record that the target is still processing the latest transmission.
 	 * @param retryAtNanos the time at which to retransmit if nothing more arrives
 	 */
-	void underWay(long retryAtNanos) {
-		this.silences = 0;
+	void onInProgress(long retryAtNanos) {
+		this.timeouts = 0;
 		this.retryAtNanos = retryAtNanos;
 	}
 
-	void latestRefused(Reason reason, long retryAtNanos) {
+	void onLatestRefused(Reason reason, long retryAtNanos) {
 		this.latestRefusal = reason;
 		this.retryAtNanos = retryAtNanos;
 	}
@@ -103,11 +103,11 @@ abstract class RetransmittedMessage {
 	 */
 	void redirect(long now) {
 		this.target = -1;
-		this.silences = 0;
+		this.timeouts = 0;
 		this.retryAtNanos = now;
 	}
 
-	void forgetTransmissions(long now) {
+	void resetTransmissions(long now) {
 		redirect(now);
 		this.attempts = 0;
 		this.latestRefusal = null;
@@ -127,14 +127,14 @@ abstract class RetransmittedMessage {
 			return routing.first();
 		}
 		if (this.latestRefusal == null) {
-			this.silences++;
-			routing.silent(this.target, this.sentNanos);
+			this.timeouts++;
+			routing.onTimeout(this.target, this.sentNanos);
 			return routing.after(this.target);
 		}
 		if (this.latestRefusal == Reason.BUSY) {
 			return routing.first();
 		}
-		routing.refused(this.target);
+		routing.suspect(this.target);
 		return routing.after(this.target);
 	}
 

@@ -37,7 +37,7 @@ final class Routing {
 
 	private long confirmedNanos;
 
-	private long heardPrimaryNanos;
+	private long lastPrimaryContactNanos;
 
 	private boolean suspected;
 
@@ -55,7 +55,7 @@ final class Routing {
 	 */
 	private long locatedEpoch;
 
-	private long heardEpoch;
+	private long reportedEpoch;
 
 	private int groupTarget = -1;
 
@@ -82,9 +82,9 @@ final class Routing {
 	 * @return the target, or -1 if none is connected
 	 */
 	int first() {
-		int believed = this.suspected ? -1 : primaryTarget();
-		if (believed >= 0) {
-			return believed;
+		int assumedPrimary = this.suspected ? -1 : primaryTarget();
+		if (assumedPrimary >= 0) {
+			return assumedPrimary;
 		}
 		if (!isConnected(this.substitute)) {
 			int other = next(this.substitute);
@@ -162,9 +162,9 @@ final class Routing {
 	 * @param target the target
 	 * @param sentNanos the time of the transmission
 	 */
-	void silent(int target, long sentNanos) {
-		if (this.heardPrimaryNanos - sentNanos <= 0) {
-			refused(target);
+	void onTimeout(int target, long sentNanos) {
+		if (this.lastPrimaryContactNanos - sentNanos <= 0) {
+			suspect(target);
 		}
 	}
 
@@ -172,7 +172,7 @@ final class Routing {
 	 * Record that the target knows no primary, and therefore is not the primary itself.
 	 * @param target the target
 	 */
-	void refused(int target) {
+	void suspect(int target) {
 		if (isPrimary(target) && !this.suspected) {
 			this.suspected = true;
 			int other = next(target);
@@ -191,10 +191,10 @@ final class Routing {
 			this.view = -1;
 			this.primary = -1;
 			this.suspected = false;
-			this.heardEpoch = 0;
+			this.reportedEpoch = 0;
 			if (this.locatedEpoch > 0) {
 				this.locatedEpoch = 0;
-				this.network.follow(List.of());
+				this.network.updateTargets(List.of());
 			}
 		}
 	}
@@ -208,8 +208,8 @@ final class Routing {
 	 * @param now the current time
 	 */
 	void onEpoch(int target, long epoch, long now) {
-		if (epoch > Math.max(this.heardEpoch, this.locatedEpoch)) {
-			this.heardEpoch = epoch;
+		if (epoch > Math.max(this.reportedEpoch, this.locatedEpoch)) {
+			this.reportedEpoch = epoch;
 			this.groupTarget = target - 1;
 			this.locateGroupAtNanos = now;
 		}
@@ -227,12 +227,12 @@ final class Routing {
 			return false;
 		}
 		this.locatedEpoch = configuration.epoch();
-		this.heardEpoch = Math.max(this.heardEpoch, this.locatedEpoch);
-		this.network.follow(configuration.members());
+		this.reportedEpoch = Math.max(this.reportedEpoch, this.locatedEpoch);
+		this.network.updateTargets(configuration.members());
 		if (!isNewer(configuration.epoch(), location.view())) {
 			return false;
 		}
-		believe(configuration.epoch(), location.view(), configuration.primary(location.view()), now);
+		adopt(configuration.epoch(), location.view(), configuration.primary(location.view()), now);
 		return true;
 	}
 
@@ -243,11 +243,11 @@ final class Routing {
 	 * @param view the primary's view
 	 * @param now the current time
 	 */
-	void onAnswer(int target, long epoch, long view, long now) {
+	void onReply(int target, long epoch, long view, long now) {
 		onEpoch(target, epoch, now);
 		if (isNewer(epoch, view)) {
 			// The replica that forwarded the reply knows the primary, so ask it next
-			believe(epoch, view, -1, now);
+			adopt(epoch, view, -1, now);
 			this.substitute = target;
 			this.locateTarget = target - 1;
 			this.locateAtNanos = now;
@@ -255,7 +255,7 @@ final class Routing {
 		if (epoch == this.epoch && view == this.view) {
 			this.confirmedNanos = now;
 			if (isPrimary(target)) {
-				this.heardPrimaryNanos = now;
+				this.lastPrimaryContactNanos = now;
 				this.suspected = false;
 			}
 		}
@@ -274,7 +274,7 @@ final class Routing {
 			return false;
 		}
 		if (newer || location.primary() != this.primary) {
-			believe(location.epoch(), location.view(), location.primary(), now);
+			adopt(location.epoch(), location.view(), location.primary(), now);
 		}
 		this.confirmedNanos = now;
 
@@ -290,7 +290,7 @@ final class Routing {
 	}
 
 	private void locateGroup(UUID client, long now) {
-		if (this.heardEpoch <= this.locatedEpoch || now - this.locateGroupAtNanos < 0) {
+		if (this.reportedEpoch <= this.locatedEpoch || now - this.locateGroupAtNanos < 0) {
 			return;
 		}
 		this.locateGroupAtNanos = now + this.locateIntervalNanos;
@@ -323,12 +323,12 @@ final class Routing {
 		return epoch > this.epoch || (epoch == this.epoch && view > this.view);
 	}
 
-	private void believe(long epoch, long view, int primary, long now) {
+	private void adopt(long epoch, long view, int primary, long now) {
 		this.epoch = epoch;
 		this.view = view;
 		this.primary = primary;
 		this.suspected = false;
-		this.heardPrimaryNanos = now;
+		this.lastPrimaryContactNanos = now;
 
 	}
 

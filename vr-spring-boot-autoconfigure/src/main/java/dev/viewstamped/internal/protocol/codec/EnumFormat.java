@@ -36,19 +36,19 @@ public final class EnumFormat<E extends Enum<E>> {
 	}
 
 	public void write(ByteWriter out, E constant) {
-		int place = constant.ordinal();
-		if (this.since[place] > out.version()) {
+		int ordinal = constant.ordinal();
+		if (this.since[ordinal] > out.version()) {
 			throw new NotInVersionException(constant.toString(), out.version());
 		}
-		out.writeByte(place);
+		out.writeByte(ordinal);
 	}
 
 	public E read(ByteReader in) throws MalformedDataException {
-		int place = in.readByte();
-		if (place >= this.since.length || this.since[place] > in.version()) {
-			throw new MalformedDataException("Unknown ordinal " + place + "; expected one of " + this.constants);
+		int ordinal = in.readByte();
+		if (ordinal >= this.since.length || this.since[ordinal] > in.version()) {
+			throw new MalformedDataException("Unknown ordinal " + ordinal + "; expected one of " + this.constants);
 		}
-		return this.constants.get(place);
+		return this.constants.get(ordinal);
 	}
 
 }

@@ -191,7 +191,7 @@ public final class ModelCodec {
 	private static void write(ByteWriter out, Standby standby) {
 		out.writeNumber(standby.memberId());
 		out.writeString(standby.address());
-		out.writeUuid(standby.boot());
+		out.writeUuid(standby.processId());
 		out.writeNumber(standby.incarnation());
 	}
 

@@ -18,7 +18,7 @@ public record DoViewChange(Header header, CrashVector crashVector, long lastNorm
 
 	@Override
 	public Kind kind() {
-		return Kind.PROMISE;
+		return Kind.BINDING;
 	}
 
 }

@@ -13,7 +13,7 @@ public record EpochStarted(Header header, boolean checked) implements PeerMessag
 
 	@Override
 	public Kind kind() {
-		return Kind.PROMISE;
+		return Kind.BINDING;
 	}
 
 }

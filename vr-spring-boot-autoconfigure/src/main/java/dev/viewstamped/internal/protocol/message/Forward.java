@@ -6,10 +6,10 @@ package dev.viewstamped.internal.protocol.message;
  *
  * @param header the sender
  * @param message the message from the client or the primary
- * @param answered whether the message is a command that the sender itself replies to once
- * it applies the entry
+ * @param senderReplies whether the message is a command that the sender itself replies to
+ * once it applies the entry
  */
-public record Forward(Header header, ClientMessage message, boolean answered) implements PeerMessage {
+public record Forward(Header header, ClientMessage message, boolean senderReplies) implements PeerMessage {
 
 	/**
 	 * Create an envelope for a request that the receiver must respond to, or for a

@@ -11,11 +11,11 @@ import dev.viewstamped.internal.protocol.model.PageRange;
  *
  * @param header the sender
  * @param checkpoint the checkpoint
- * @param question the number that the sender assigned to this request
+ * @param requestNumber the number that the sender assigned to this request
  * @param offset the number of bytes to skip in the first page
  * @param pages the requested pages
  */
-public record GetPages(Header header, CheckpointId checkpoint, long question, int offset,
+public record GetPages(Header header, CheckpointId checkpoint, long requestNumber, int offset,
 		List<PageRange> pages) implements PeerMessage {
 
 	public GetPages {

@@ -7,10 +7,10 @@ import java.util.UUID;
  * group already exists.
  *
  * @param header the sender
- * @param boot the sender's process ID
+ * @param processId the sender's process ID
  * @param nonce correlates the response with this request
  */
-public record Hello(Header header, UUID boot, UUID nonce) implements PeerMessage {
+public record Hello(Header header, UUID processId, UUID nonce) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

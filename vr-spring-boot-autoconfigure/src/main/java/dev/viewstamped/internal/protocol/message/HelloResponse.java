@@ -10,15 +10,15 @@ import dev.viewstamped.internal.protocol.model.Versions;
  *
  * @param header the sender, with the group that it belongs to or has consented to
  * @param nonce the nonce of the request
- * @param boot the sender's process ID
+ * @param processId the sender's process ID
  * @param token a token generated for this response. A proposal must include the sender's
  * latest token
- * @param standing the sender's bootstrap status
- * @param mayForm whether the sender may take part in bootstrapping a new group
+ * @param status the sender's bootstrap status
+ * @param mayBootstrap whether the sender may take part in bootstrapping a new group
  * @param newest the newest versions that the sender supports
  */
-public record HelloResponse(Header header, UUID nonce, UUID boot, UUID token, BootstrapStatus standing, boolean mayForm,
-		Versions newest) implements PeerMessage {
+public record HelloResponse(Header header, UUID nonce, UUID processId, UUID token, BootstrapStatus status,
+		boolean mayBootstrap, Versions newest) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -8,16 +8,16 @@ import java.util.UUID;
  *
  * @param client the client ID of the requesting process
  * @param address the address of the process
- * @param boot the unique ID of the process
+ * @param processId the unique ID of the process
  * @param replaced the process ID of the last known standby at that address, which this
- * process replaces, or {@link #NOBODY} if there is none. This prevents a delayed request
- * from displacing a process that started later
+ * process replaces, or {@link #NO_PROCESS} if there is none. This prevents a delayed
+ * request from displacing a process that started later
  */
-public record Join(UUID client, String address, UUID boot, UUID replaced) implements ClientMessage {
+public record Join(UUID client, String address, UUID processId, UUID replaced) implements ClientMessage {
 
 	/**
 	 * The process ID that represents no process.
 	 */
-	public static final UUID NOBODY = new UUID(0, 0);
+	public static final UUID NO_PROCESS = new UUID(0, 0);
 
 }

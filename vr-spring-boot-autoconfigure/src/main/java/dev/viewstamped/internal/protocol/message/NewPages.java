@@ -10,13 +10,13 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
  *
  * @param header the sender
  * @param checkpoint the checkpoint
- * @param question the number of the request
+ * @param requestNumber the number of the request
  * @param pages the pages, in the requested order
- * @param rest the number of bytes of the last page that did not fit; non-zero only if it
- * is the only page
+ * @param remainingBytes the number of bytes of the last page that did not fit; non-zero
+ * only if it is the only page
  */
-public record NewPages(Header header, CheckpointId checkpoint, long question, List<byte[]> pages,
-		int rest) implements PeerMessage {
+public record NewPages(Header header, CheckpointId checkpoint, long requestNumber, List<byte[]> pages,
+		int remainingBytes) implements PeerMessage {
 
 	public NewPages {
 		pages = List.copyOf(pages);

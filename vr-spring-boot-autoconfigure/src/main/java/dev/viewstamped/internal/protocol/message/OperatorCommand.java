@@ -20,7 +20,7 @@ public enum OperatorCommand {
 	/**
 	 * Transfer leadership to an up-to-date backup.
 	 */
-	HAND_OVER,
+	TRANSFER_LEADERSHIP,
 
 	/**
 	 * Upgrade immediately to the newest {@link Versions} that all members support.

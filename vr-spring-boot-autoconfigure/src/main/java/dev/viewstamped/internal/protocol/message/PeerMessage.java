@@ -31,7 +31,7 @@ public sealed interface PeerMessage extends Message
 		 * A message that a quorum relies on. It is held back until all earlier writes are
 		 * on disk.
 		 */
-		PROMISE,
+		BINDING,
 
 		/**
 		 * A message that carries the log of a view. It is held back until the sender's

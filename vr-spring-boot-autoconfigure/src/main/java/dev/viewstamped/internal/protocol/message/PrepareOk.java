@@ -12,7 +12,7 @@ public record PrepareOk(Header header, long opNumber) implements PeerMessage {
 
 	@Override
 	public Kind kind() {
-		return Kind.PROMISE;
+		return Kind.BINDING;
 	}
 
 }

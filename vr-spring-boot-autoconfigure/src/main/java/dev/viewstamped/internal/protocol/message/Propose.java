@@ -10,11 +10,12 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * new, empty group.
  *
  * @param header the coordinator, with the ID of the new group
- * @param boots the process ID of each member, ordered by member ID
+ * @param processIds the process ID of each member, ordered by member ID
  * @param tokens the latest token of each member, ordered by member ID
  * @param versions the newest versions that all initial members support
  */
-public record Propose(Header header, List<UUID> boots, List<UUID> tokens, Versions versions) implements PeerMessage {
+public record Propose(Header header, List<UUID> processIds, List<UUID> tokens,
+		Versions versions) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

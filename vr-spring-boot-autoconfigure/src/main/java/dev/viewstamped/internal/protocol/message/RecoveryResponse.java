@@ -21,7 +21,7 @@ public record RecoveryResponse(Header header, UUID nonce, CrashVector crashVecto
 
 	@Override
 	public Kind kind() {
-		return Kind.PROMISE;
+		return Kind.BINDING;
 	}
 
 }

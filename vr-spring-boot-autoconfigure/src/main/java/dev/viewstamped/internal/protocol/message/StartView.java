@@ -17,7 +17,7 @@ public record StartView(Header header, CrashVector crashVector, History history,
 
 	@Override
 	public Kind kind() {
-		return Kind.PROMISE;
+		return Kind.BINDING;
 	}
 
 }

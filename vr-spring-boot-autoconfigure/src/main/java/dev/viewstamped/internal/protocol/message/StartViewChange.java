@@ -13,7 +13,7 @@ public record StartViewChange(Header header, boolean entered) implements PeerMes
 
 	@Override
 	public Kind kind() {
-		return this.entered ? Kind.PROMISE : Kind.OTHER;
+		return this.entered ? Kind.BINDING : Kind.OTHER;
 	}
 
 }

@@ -49,11 +49,11 @@ public record History(Viewstamp begin, List<Run> runs) {
 		runs = List.copyOf(runs);
 		for (int i = 0; i < runs.size(); i++) {
 			Run run = runs.get(i);
-			Viewstamp before = (i == 0) ? begin : runs.get(i - 1).viewstamp(runs.get(i - 1).lastOpNumber());
+			Viewstamp previous = (i == 0) ? begin : runs.get(i - 1).viewstamp(runs.get(i - 1).lastOpNumber());
 			// The first run may continue the view of the entry that precedes the history
-			boolean ascends = run.epoch() > before.epoch() || (run.epoch() == before.epoch()
-					&& (run.view() > before.view() || (i == 0 && run.view() == before.view())));
-			if (!ascends || run.lastOpNumber() <= before.opNumber()) {
+			boolean ascends = run.epoch() > previous.epoch() || (run.epoch() == previous.epoch()
+					&& (run.view() > previous.view() || (i == 0 && run.view() == previous.view())));
+			if (!ascends || run.lastOpNumber() <= previous.opNumber()) {
 				throw new IllegalArgumentException(
 						"The runs of a history must be in ascending order, but got " + runs + " after " + begin);
 			}
@@ -169,9 +169,9 @@ public record History(Viewstamp begin, List<Run> runs) {
 		if (opNumber == this.begin.opNumber()) {
 			return new History(last, List.of());
 		}
-		List<Run> kept = new ArrayList<>(this.runs.subList(0, runOf(opNumber)));
-		kept.add(new Run(last.epoch(), last.view(), opNumber));
-		return new History(this.begin, kept);
+		List<Run> retained = new ArrayList<>(this.runs.subList(0, runOf(opNumber)));
+		retained.add(new Run(last.epoch(), last.view(), opNumber));
+		return new History(this.begin, retained);
 	}
 
 	/**

@@ -10,9 +10,9 @@ import java.util.UUID;
  *
  * @param memberId the ID of the standby
  * @param address the address of the standby
- * @param boot the ID of its process
+ * @param processId the ID of its process
  * @param incarnation its incarnation number, starting at 0
  */
-public record Standby(int memberId, String address, UUID boot, long incarnation) {
+public record Standby(int memberId, String address, UUID processId, long incarnation) {
 
 }

@@ -44,13 +44,13 @@ final class Conditions {
 		if (this.state.isStandby()) {
 			return standby();
 		}
-		int missing = this.state.quorums().needed() - this.protocols.liveness.reachable();
+		int missing = this.state.quorums().needed() - this.protocols.failureDetector.reachable();
 		if (missing > 0) {
 			return withoutQuorum(missing);
 		}
-		if (this.state.isNormal() && !this.protocols.execution.hasCaughtUp()) {
-			return new Condition.Recovering(Phase.APPLYING_LOG, this.protocols.execution.executedNumber(),
-					this.protocols.execution.firstCommitNumber());
+		if (this.state.isNormal() && !this.protocols.applier.hasCaughtUp()) {
+			return new Condition.Recovering(Phase.APPLYING_LOG, this.protocols.applier.appliedNumber(),
+					this.protocols.applier.firstCommitNumber());
 		}
 		boolean fetching = this.protocols.stateTransfer.isActive() || this.protocols.stateTransfer.report() != null;
 		return fetching ? progress(Code.STATE_TRANSFER) : null;
@@ -76,7 +76,7 @@ final class Conditions {
 	}
 
 	private Condition withoutQuorum(int missing) {
-		List<Integer> blank = this.protocols.liveness.blank();
+		List<Integer> blank = this.protocols.failureDetector.blank();
 		// The other members can recover from the primary's log for as long as its view
 		// lasts
 		boolean hasPrimary = this.state.isNormal() && !blank.contains(this.state.primary());
@@ -94,44 +94,43 @@ final class Conditions {
 		if (lost != null) {
 			return lost;
 		}
-		if (this.state.configuration().size() == 1 && this.state.formation().isAllowed()) {
+		if (this.state.configuration().size() == 1 && this.state.bootstrapConsent().isAllowed()) {
 			return new Condition.Recovering(Phase.DISCOVERING_MEMBERS);
 		}
 		String diskProblem = this.state.durability().whyStateLost();
-		if (this.protocols.recovery.hasHeardOfGroup()) {
-			return new Condition.Recovering(Phase.AWAITING_RESPONSES, this.protocols.recovery.answers(),
+		if (this.protocols.recovery.hasFoundGroup()) {
+			return new Condition.Recovering(Phase.AWAITING_RESPONSES, this.protocols.recovery.responseCount(),
 					this.state.quorums().neededOthersToRecover(), diskProblem);
 		}
-		return new Condition.Recovering(Phase.PROBING, this.protocols.genesis.latestAnswers().size(),
+		return new Condition.Recovering(Phase.PROBING, this.protocols.bootstrap.latestResponses().size(),
 				this.state.configuration().size() - 1, diskProblem);
 	}
 
 	private @Nullable Condition stateLost() {
 		int others = this.state.configuration().size() - 1;
 		List<Integer> refusing = new ArrayList<>();
-		if (!this.state.formation().isAllowed()) {
+		if (!this.state.bootstrapConsent().isAllowed()) {
 			refusing.add(this.state.self());
 		}
 		boolean anyFormed = false;
-		for (HelloResponse answer : this.protocols.genesis.latestAnswers().values()) {
-			anyFormed |= answer.standing() == BootstrapStatus.FORMED;
-			if (!answer.mayForm()) {
-				refusing.add(answer.header().from());
+		for (HelloResponse response : this.protocols.bootstrap.latestResponses().values()) {
+			anyFormed |= response.status() == BootstrapStatus.FORMED;
+			if (!response.mayBootstrap()) {
+				refusing.add(response.header().from());
 			}
 		}
 		Collections.sort(refusing);
-		boolean allAnswered = this.protocols.genesis.latestAnswers().size() == others;
-		if (allAnswered && !anyFormed && !refusing.isEmpty() && !this.protocols.recovery.hasHeardOfGroup()) {
+		boolean allResponded = this.protocols.bootstrap.latestResponses().size() == others;
+		if (allResponded && !anyFormed && !refusing.isEmpty() && !this.protocols.recovery.hasFoundGroup()) {
 			return new Condition.BootstrapRefused(refusing, this.state.durability().whyStateLost());
 		}
 		boolean longEnough = this.state.nowNanos() - this.startedNanos > 3
 				* this.state.timing().viewChangeTimeoutNanos();
-		int blank = this.protocols.liveness.blank().size();
-		boolean formed = anyFormed || this.protocols.recovery.hasHeardOfGroup()
-				|| this.state.options().located() != null;
+		int blank = this.protocols.failureDetector.blank().size();
+		boolean formed = anyFormed || this.protocols.recovery.hasFoundGroup() || this.state.options().located() != null;
 		int needed = neededWithState(!this.protocols.recovery.lacksPrimary());
 		if (longEnough && formed && others - blank < needed) {
-			return new Condition.StateLost(this.protocols.liveness.blank(), needed, -1);
+			return new Condition.StateLost(this.protocols.failureDetector.blank(), needed, -1);
 		}
 		return null;
 	}

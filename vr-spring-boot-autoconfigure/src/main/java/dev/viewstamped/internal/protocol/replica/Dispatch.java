@@ -74,7 +74,7 @@ final class Dispatch {
 			this.protocols.epochs.announceTo(header.from());
 		}
 		else if (header.epoch() > this.state.epoch() && this.state.status() == Status.RECOVERING) {
-			this.state.formation().groupFound();
+			this.state.bootstrapConsent().groupFound();
 		}
 		route(message, sender(header));
 	}
@@ -86,7 +86,7 @@ final class Dispatch {
 	private boolean joinsFormedGroup(PeerMessage message) {
 		boolean fromMemberWithState = this.state.isMember(message.header().from())
 				&& !(message instanceof Recovery || message instanceof GetState || message instanceof GetPages);
-		return fromMemberWithState && this.protocols.genesis.joinIfPending(message.header().groupId());
+		return fromMemberWithState && this.protocols.bootstrap.joinIfPending(message.header().groupId());
 	}
 
 	/**
@@ -99,14 +99,14 @@ final class Dispatch {
 		// Even after consenting to a new group, the replica must learn of an existing one
 		if (header.epoch() > this.state.epoch() && (ownGroup || !this.state.hasGroup())) {
 			if (!(message instanceof StartEpoch)) {
-				this.protocols.epochs.heardOfLaterEpoch(header.from(), header.epoch());
+				this.protocols.epochs.onLaterEpochSeen(header.from(), header.epoch());
 			}
 			route(message, sender);
 		}
 		else if (sender != Sender.MEMBER) {
 			ignore(message, "its sender is not a member in this epoch");
 		}
-		else if (this.protocols.genesis.isBound()) {
+		else if (this.protocols.bootstrap.isBound()) {
 			ignore(message, "this replica has consented to a new group");
 		}
 		else if (message instanceof IncarnationResponse) {
@@ -178,24 +178,24 @@ final class Dispatch {
 	 */
 	private void noteEpoch(PeerMessage message, Sender sender) {
 		Header header = message.header();
-		this.state.peer(header.from()).heardInEpoch(header.epoch());
+		this.state.peer(header.from()).contactedInEpoch(header.epoch());
 		if (message instanceof Ping ping) {
-			this.protocols.liveness.learnBuild(ping);
+			this.protocols.failureDetector.recordBuild(ping);
 		}
 		if (header.epoch() < this.state.epoch()) {
 			this.protocols.epochs.announceTo(header.from());
-			this.protocols.liveness.heardAlive(header.from());
+			this.protocols.failureDetector.recordAlive(header.from());
 		}
 		else if (message instanceof StartEpoch) {
 			// Its handler decides how to catch up
 			return;
 		}
 		else if (sender == Sender.LATER_EPOCH) {
-			this.protocols.epochs.heardOfLaterEpoch(header.from(), header.epoch());
+			this.protocols.epochs.onLaterEpochSeen(header.from(), header.epoch());
 		}
 		else if (sender == Sender.NEXT_EPOCH) {
-			this.protocols.liveness.heard(header.from());
-			this.protocols.epochs.heardOfView(header.view());
+			this.protocols.failureDetector.recordContact(header.from());
+			this.protocols.epochs.onViewSeen(header.view());
 		}
 		else if (sender == Sender.MEMBER && this.state.isOut()
 				&& !(message instanceof EpochStarted || message instanceof GetEpoch)) {
@@ -217,14 +217,14 @@ final class Dispatch {
 		M message = route.type().cast(received);
 		Header header = message.header();
 		if (route.shows() == Shows.NO_STATE) {
-			this.protocols.liveness.heardBlank(header.from());
+			this.protocols.failureDetector.recordBlank(header.from());
 		}
 		else if (route.shows() != Shows.NOTHING) {
-			this.protocols.liveness.heard(header.from());
-			this.protocols.grant.heard(header);
+			this.protocols.failureDetector.recordContact(header.from());
+			this.protocols.grant.onMessage(header);
 		}
 		if (route.shows() == Shows.ITS_VIEW) {
-			this.protocols.stateTransfer.heardOfNormalView(header.view());
+			this.protocols.stateTransfer.onNormalView(header.view());
 		}
 		Function<M, CrashVector> crashVector = route.crashVector();
 		if (crashVector != null && !this.protocols.transitions.learn(crashVector.apply(message))) {
@@ -255,12 +255,12 @@ final class Dispatch {
 			this.protocols.requests.on(origin, request);
 		}
 		else if (message instanceof LocateGroup locate) {
-			this.protocols.joining.on(origin, locate);
+			this.protocols.joinRequests.on(origin, locate);
 		}
 		else if (message instanceof LocatePrimary) {
 			// Without a quorum, there may be a later view or no primary at all
 			boolean known = this.state.isNormal()
-					&& this.protocols.liveness.reachable() >= this.state.quorums().needed();
+					&& this.protocols.failureDetector.reachable() >= this.state.quorums().needed();
 			int primary = known ? this.state.primary() : -1;
 			this.state.network()
 				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),
@@ -279,7 +279,7 @@ final class Dispatch {
 		ClientMessage message = forward.message();
 		long origin = ReplyRoutes.ofMember(forward.header().from());
 		if (message instanceof Request request) {
-			protocols.requests.onForwarded(origin, request, forward.answered());
+			protocols.requests.onForwarded(origin, request, forward.senderReplies());
 		}
 		else if (!onForwardable(protocols, origin, message)) {
 			protocols.routes.deliver(message);
@@ -291,7 +291,7 @@ final class Dispatch {
 			protocols.clientReads.on(origin, query);
 		}
 		else if (message instanceof Join join) {
-			protocols.joining.on(origin, join);
+			protocols.joinRequests.on(origin, join);
 		}
 		else if (message instanceof OperatorRequest operatorRequest) {
 			protocols.operators.on(origin, operatorRequest);

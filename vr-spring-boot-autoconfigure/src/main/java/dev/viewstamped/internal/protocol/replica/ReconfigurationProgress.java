@@ -72,7 +72,7 @@ final class ReconfigurationProgress {
 	}
 
 	private String memberState(int memberId, Phase phase) {
-		if (memberId == this.state.self() || this.protocols.liveness.isInContact(memberId)) {
+		if (memberId == this.state.self() || this.protocols.failureDetector.isInContact(memberId)) {
 			return "member";
 		}
 		return (phase == Phase.TRANSITIONING) ? "transitioning" : "unreachable";
@@ -82,9 +82,9 @@ final class ReconfigurationProgress {
 		if (this.protocols.reconfiguration.isAwaited(standby.address())) {
 			return "warming";
 		}
-		boolean heard = standby.memberId() == this.state.self()
-				|| this.protocols.liveness.isInContact(standby.memberId());
-		return heard ? "standby" : "unreachable";
+		boolean reachable = standby.memberId() == this.state.self()
+				|| this.protocols.failureDetector.isInContact(standby.memberId());
+		return reachable ? "standby" : "unreachable";
 	}
 
 	private @Nullable String waitingFor(Phase phase, List<MemberProgress> members) {

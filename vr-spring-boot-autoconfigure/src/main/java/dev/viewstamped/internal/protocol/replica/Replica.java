@@ -84,13 +84,13 @@ public final class Replica {
 			this.protocols.restart.resume(stored);
 		}
 		else {
-			this.protocols.following.start();
+			this.protocols.standbyLifecycle.start();
 		}
 		this.state.participants().updatePeers();
 		tick();
 		// Reset the failure detector, since no messages could be received while the
 		// storage was being read
-		this.protocols.liveness.forget();
+		this.protocols.failureDetector.reset();
 	}
 
 	/**
@@ -146,14 +146,15 @@ public final class Replica {
 	 * been replaced without knowing it. Conversely, if this replica has no state or lacks
 	 * a quorum, the other replica may know the group's location, so this replica connects
 	 * to it to find out.
-	 * @param stranger the other replica, with an empty address if it did not announce one
+	 * @param unknownPeer the other replica, with an empty address if it did not announce
+	 * one
 	 */
-	public void onStranger(Member stranger) {
+	public void onUnknownPeer(Member unknownPeer) {
 		if (this.state.status() != Status.STOPPED) {
 			this.state.readClock();
-			this.protocols.epochs.onStranger(stranger);
+			this.protocols.epochs.onUnknownPeer(unknownPeer);
 			if (this.state.status() == Status.RECOVERING) {
-				this.state.formation().onStranger(stranger.memberId());
+				this.state.bootstrapConsent().onUnknownPeer(unknownPeer.memberId());
 			}
 		}
 	}
@@ -170,9 +171,9 @@ public final class Replica {
 		if (this.state.status() == Status.RECOVERING) {
 			// Bootstrap comes first: a replica that proposes a new group must not recover
 			if (this.state.options().located() == null) {
-				this.protocols.genesis.tick();
+				this.protocols.bootstrap.tick();
 			}
-			if (this.state.status() == Status.RECOVERING && !this.protocols.genesis.isBound()) {
+			if (this.state.status() == Status.RECOVERING && !this.protocols.bootstrap.isBound()) {
 				this.protocols.recovery.tick();
 			}
 		}
@@ -180,9 +181,9 @@ public final class Replica {
 		this.protocols.stateTransfer.tick();
 		this.protocols.stateServer.tick();
 		this.protocols.viewChange.tick();
-		this.protocols.liveness.tick();
+		this.protocols.failureDetector.tick();
 		this.protocols.normalCase.tick();
-		this.protocols.admission.tick();
+		this.protocols.sequencer.tick();
 		this.protocols.reads.tick();
 		this.protocols.clientReads.tick();
 		this.protocols.epochs.tick();
@@ -191,7 +192,7 @@ public final class Replica {
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
-		this.protocols.following.tick();
+		this.protocols.standbyLifecycle.tick();
 		this.protocols.fence.tick();
 		this.state.durability().tick();
 	}
@@ -204,14 +205,14 @@ public final class Replica {
 	 */
 	public boolean flush() {
 		if (this.state.status() == Status.STOPPED) {
-			this.protocols.admission.giveUp();
+			this.protocols.sequencer.abort();
 			this.protocols.reads.leftView();
 			return false;
 		}
-		if (this.protocols.admission.mustWait()) {
+		if (this.protocols.sequencer.mustWait()) {
 			// Operator requests go first, so that waiting commands cannot starve them
 			this.protocols.operators.proceed();
-			this.protocols.admission.resume();
+			this.protocols.sequencer.resume();
 		}
 		// Send before flushing the log, so that the backups write while the primary does
 		this.protocols.normalCase.flush();
@@ -222,7 +223,7 @@ public final class Replica {
 		// Answer operators before applying: a reconfiguration may remove this replica
 		this.protocols.operators.proceed();
 		long epoch = this.state.epoch();
-		boolean more = this.protocols.execution.execute(EXECUTION_BUDGET);
+		boolean more = this.protocols.applier.applyCommitted(EXECUTION_BUDGET);
 		// Announce again, because the primary announces little more than it has applied
 		this.protocols.normalCase.announceCommit();
 		this.state.participants().updatePeersIfChanged();
@@ -231,7 +232,7 @@ public final class Replica {
 
 		checkInvariants();
 		// A new epoch starts with messages that the next call sends
-		return more || this.protocols.admission.canResume() || epoch != this.state.epoch();
+		return more || this.protocols.sequencer.canResume() || epoch != this.state.epoch();
 	}
 
 	/**
@@ -239,7 +240,7 @@ public final class Replica {
 	 */
 	private void checkInvariants() {
 		ReplicaState state = this.state;
-		long applied = this.protocols.execution.executedNumber();
+		long applied = this.protocols.applier.appliedNumber();
 		Checkpoint checkpoint = this.protocols.checkpoints.latest();
 		long checkpointed = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		state.check(state.log().base().opNumber() <= checkpointed, "a checkpoint covers every truncated entry");
@@ -280,11 +281,11 @@ public final class Replica {
 	 */
 	public void onGap() {
 		this.state.readClock();
-		this.protocols.liveness.forget();
-		this.protocols.viewChange.restartSilence();
+		this.protocols.failureDetector.reset();
+		this.protocols.viewChange.resetTimeouts();
 		this.protocols.reads.dropLease();
-		this.protocols.following.onGap();
-		this.state.durability().onGap();
+		this.protocols.standbyLifecycle.onPause();
+		this.state.durability().onPause();
 	}
 
 	/**
@@ -299,7 +300,7 @@ public final class Replica {
 	 */
 	public @Nullable GroupLocation relocation() {
 		GroupLocation location = this.protocols.epochs.relocation();
-		return (location != null) ? location : this.protocols.following.relocation();
+		return (location != null) ? location : this.protocols.standbyLifecycle.relocation();
 	}
 
 	/**
@@ -307,10 +308,10 @@ public final class Replica {
 	 * itself, so the backups need not wait for a timeout. Has no effect if this replica
 	 * is not the primary or no backup is reachable.
 	 */
-	public void handOver() {
+	public void transferLeadership() {
 		if (this.state.status() != Status.STOPPED) {
 			this.state.readClock();
-			this.protocols.operators.handOver();
+			this.protocols.operators.transferLeadership();
 		}
 	}
 
@@ -320,7 +321,7 @@ public final class Replica {
 	 * and has no other effect.
 	 */
 	public void stopping() {
-		this.protocols.liveness.stopping();
+		this.protocols.failureDetector.stopping();
 	}
 
 	/**

@@ -40,32 +40,33 @@ final class ReportBuilder {
 		for (Member member : this.state.configuration().members()) {
 			int id = member.memberId();
 			if (id != this.state.self()) {
-				peers.add(this.protocols.liveness.report(id,
+				peers.add(this.protocols.failureDetector.report(id,
 						this.state.isPrimary() ? this.protocols.normalCase.lag(id) : -1));
 			}
 		}
 		Status status = this.state.isStandby() ? Status.RECOVERING : this.state.status();
-		QuorumReport quorum = new QuorumReport(this.state.quorums().needed(), this.protocols.liveness.reachable());
+		QuorumReport quorum = new QuorumReport(this.state.quorums().needed(),
+				this.protocols.failureDetector.reachable());
 		return new ReplicaReport(this.state.groupId(), this.state.self(), role(), status, this.state.view(),
 				this.state.isNormal() ? this.state.primary() : -1, this.state.log().opNumber(),
-				this.state.commitNumber(), this.protocols.execution.executedNumber(), this.state.configuration(),
-				quorum, condition, peers, figures(), membership());
+				this.state.commitNumber(), this.protocols.applier.appliedNumber(), this.state.configuration(), quorum,
+				condition, peers, statistics(), membership());
 	}
 
-	private ReplicaStatistics figures() {
+	private ReplicaStatistics statistics() {
 		CheckpointTransfer transfer = this.protocols.stateTransfer.checkpoint();
 		return new ReplicaStatistics(this.state.viewChanges(), this.state.log().opNumber() - this.state.commitNumber(),
-				this.protocols.execution.clientTable().size(), this.state.log().firstOpNumber(),
-				this.state.log().bytes(), this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(),
-				transfer.receivedPages(), transfer.receivedBytes(), this.state.clocks().correctionNanos(),
-				this.protocols.execution.quota(this.protocols.liveness.stateQuotaBytes()));
+				this.protocols.applier.clientTable().size(), this.state.log().firstOpNumber(), this.state.log().bytes(),
+				this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(), transfer.receivedPages(),
+				transfer.receivedBytes(), this.state.clocks().correctionNanos(),
+				this.protocols.applier.quota(this.protocols.failureDetector.stateQuotaBytes()));
 	}
 
 	private MembershipReport membership() {
 		Membership membership = this.state.participants().membership();
-		return new MembershipReport(this.protocols.genesis.hasFormed(), this.protocols.changeReport.current(),
-				membership.oldConfiguration(), membership.standbys(), membership.versions(),
-				this.protocols.upgrade.report());
+		return new MembershipReport(this.protocols.bootstrap.hasFormed(),
+				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
+				membership.versions(), this.protocols.upgrade.report());
 	}
 
 	private Role role() {

@@ -129,7 +129,7 @@ final class RoutingTable {
 
 		// Failure detection
 		row(Ping.class,                WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     RoutingTable::onPing),
-		row(Pong.class,                WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.liveness.on(m)),
+		row(Pong.class,                WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.failureDetector.on(m)),
 
 		// View change (§4.2)
 		row(StartViewChange.class,     ACTIVE,     MEMBERS,      CONTACT,  null,                   TO_VOTER,     (p, m) -> p.viewChange.on(m)),
@@ -177,11 +177,11 @@ final class RoutingTable {
 		row(GetEpoch.class,            WITH_STATE, EARLIER,      NOTHING,  null,                   ANY_VIEW,     null),
 
 		// Bootstrap
-		row(Hello.class,               RUNNING,    MEMBERS,      NO_STATE, null,                   ANY_VIEW,     (p, m) -> p.genesis.on(m)),
+		row(Hello.class,               RUNNING,    MEMBERS,      NO_STATE, null,                   ANY_VIEW,     (p, m) -> p.bootstrap.on(m)),
 		row(HelloResponse.class,       RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     RoutingTable::onHelloResponse),
 		row(Propose.class,             RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     RoutingTable::onPropose),
-		row(Consent.class,             RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.genesis.on(m)),
-		row(Withdraw.class,            RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.genesis.on(m))
+		row(Consent.class,             RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.bootstrap.on(m)),
+		row(Withdraw.class,            RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.bootstrap.on(m))
 	);
 	// @formatter:on
 
@@ -213,29 +213,29 @@ final class RoutingTable {
 
 	private static void onPing(SubProtocols protocols, Ping ping) {
 		if (ping.normal()) {
-			protocols.stateTransfer.heardOfNormalView(ping.header().view());
+			protocols.stateTransfer.onNormalView(ping.header().view());
 		}
-		protocols.liveness.on(ping);
+		protocols.failureDetector.on(ping);
 	}
 
 	private static void onHelloResponse(SubProtocols protocols, HelloResponse response) {
-		if (response.standing() == BootstrapStatus.FORMED) {
-			protocols.liveness.heard(response.header().from());
+		if (response.status() == BootstrapStatus.FORMED) {
+			protocols.failureDetector.recordContact(response.header().from());
 		}
 		else {
-			protocols.liveness.heardBlank(response.header().from());
+			protocols.failureDetector.recordBlank(response.header().from());
 		}
-		protocols.genesis.on(response);
+		protocols.bootstrap.on(response);
 		abandonRecoveryIfBound(protocols);
 	}
 
 	private static void onPropose(SubProtocols protocols, Propose propose) {
-		protocols.genesis.on(propose);
+		protocols.bootstrap.on(propose);
 		abandonRecoveryIfBound(protocols);
 	}
 
 	private static void abandonRecoveryIfBound(SubProtocols protocols) {
-		if (protocols.genesis.isBound()) {
+		if (protocols.bootstrap.isBound()) {
 			protocols.recovery.reset();
 		}
 	}

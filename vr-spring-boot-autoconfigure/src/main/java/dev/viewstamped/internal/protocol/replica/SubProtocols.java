@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.protocol.replica;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -25,6 +23,8 @@ import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
@@ -52,13 +52,13 @@ final class SubProtocols implements Transitions.Listener {
 
 	final Transitions transitions;
 
-	final FailureDetector liveness;
+	final FailureDetector failureDetector;
 
 	final Releases releases;
 
 	final ReplyRoutes routes;
 
-	final LogApplier execution;
+	final LogApplier applier;
 
 	final Checkpoints checkpoints;
 
@@ -68,7 +68,7 @@ final class SubProtocols implements Transitions.Listener {
 
 	final NormalCase normalCase;
 
-	final CommandSequencer admission;
+	final CommandSequencer sequencer;
 
 	final LeaseGrant grant;
 
@@ -84,7 +84,7 @@ final class SubProtocols implements Transitions.Listener {
 
 	final ClientReads clientReads;
 
-	final ReconfigurationProgress changeReport;
+	final ReconfigurationProgress reconfigurationProgress;
 
 	final Reconfiguration reconfiguration;
 
@@ -92,13 +92,13 @@ final class SubProtocols implements Transitions.Listener {
 
 	final OperatorRequests operators;
 
-	final JoinRequests joining;
+	final JoinRequests joinRequests;
 
-	final StandbyLifecycle following;
+	final StandbyLifecycle standbyLifecycle;
 
 	final Restart restart;
 
-	final Bootstrap genesis;
+	final Bootstrap bootstrap;
 
 	final CrashRecovery recovery;
 
@@ -107,61 +107,61 @@ final class SubProtocols implements Transitions.Listener {
 	SubProtocols(ReplicaState state, StateMachine stateMachine, BackgroundExecutor background) {
 		this.state = state;
 		this.transitions = new Transitions(state, this);
-		this.liveness = new FailureDetector(state);
-		this.releases = new Releases(state, this.liveness);
+		this.failureDetector = new FailureDetector(state);
+		this.releases = new Releases(state, this.failureDetector);
 		this.routes = new ReplyRoutes(state);
-		this.execution = new LogApplier(state, stateMachine, this.routes, this::executed);
+		this.applier = new LogApplier(state, stateMachine, this.routes, this::onApplied);
 		FetchingMembers fetching = new FetchingMembers(state);
-		this.checkpoints = new Checkpoints(state, stateMachine, background, this.execution, fetching);
-		this.stateTransfer = new StateTransfer(state, this.checkpoints, new TransferSources(state, this.liveness),
-				background.forShortWork(), this.transitions);
+		this.checkpoints = new Checkpoints(state, stateMachine, background, this.applier, fetching);
+		this.stateTransfer = new StateTransfer(state, this.checkpoints,
+				new TransferSources(state, this.failureDetector), background.forShortWork(), this.transitions);
 		this.stateServer = new StateServer(state, this.checkpoints, fetching);
-		this.normalCase = new NormalCase(state, this.stateTransfer, this.execution);
-		this.admission = new CommandSequencer(state, stateMachine, this.execution, this.normalCase, this.releases,
-				this.liveness, background.forCommands());
+		this.normalCase = new NormalCase(state, this.stateTransfer, this.applier);
+		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,
+				this.failureDetector, background.forCommands());
 		this.grant = new LeaseGrant(state);
 		ReadLease lease = new ReadLease(state);
-		this.reads = new Reads(state, this.execution, this.normalCase, lease, this.grant);
-		this.viewChange = new ViewChange(state, this.transitions, this.liveness, this.normalCase, this.stateTransfer,
-				this.reads, this.grant);
-		this.epochs = new Epochs(state, this.transitions, this.liveness, this.stateTransfer, this.normalCase);
-		LeadershipTransfer handOver = new LeadershipTransfer(state, this.liveness, this.releases, this.normalCase,
-				this.admission, this.viewChange);
-		this.succession = new UpgradeSuccession(state, this.releases, handOver);
-		this.requests = new ClientRequests(state, this.routes, this.execution, this.normalCase, this.admission,
-				handOver::isUnderWay, this.checkpoints, this.releases);
-		this.clientReads = new ClientReads(state, this.execution, this.routes, this.requests, this.reads, this.releases,
+		this.reads = new Reads(state, this.applier, this.normalCase, lease, this.grant);
+		this.viewChange = new ViewChange(state, this.transitions, this.failureDetector, this.normalCase,
+				this.stateTransfer, this.reads, this.grant);
+		this.epochs = new Epochs(state, this.transitions, this.failureDetector, this.stateTransfer, this.normalCase);
+		LeadershipTransfer leadershipTransfer = new LeadershipTransfer(state, this.failureDetector, this.releases,
+				this.normalCase, this.sequencer, this.viewChange);
+		this.succession = new UpgradeSuccession(state, this.releases, leadershipTransfer);
+		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
+				leadershipTransfer::isInProgress, this.checkpoints, this.releases);
+		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,
 				background.forQueries());
 
-		this.changeReport = new ReconfigurationProgress(state, this);
-		OperatorReplies replies = new OperatorReplies(this.routes, this.changeReport::current);
-		this.reconfiguration = new Reconfiguration(state, this.liveness, this.execution, this.normalCase,
-				this.admission, this.reads, handOver, replies);
-		this.upgrade = new Upgrade(state, this.liveness, this.execution, this.normalCase, this.admission, this.requests,
-				replies);
+		this.reconfigurationProgress = new ReconfigurationProgress(state, this);
+		OperatorReplies replies = new OperatorReplies(this.routes, this.reconfigurationProgress::current);
+		this.reconfiguration = new Reconfiguration(state, this.failureDetector, this.applier, this.normalCase,
+				this.sequencer, this.reads, leadershipTransfer, replies);
+		this.upgrade = new Upgrade(state, this.failureDetector, this.applier, this.normalCase, this.sequencer,
+				this.requests, replies);
 		this.operators = new OperatorRequests(state, this.requests, this.normalCase, this.reconfiguration, this.upgrade,
-				handOver, replies);
-		this.joining = new JoinRequests(state, this.liveness, this.requests, this.execution, this.normalCase,
-				this.admission, this.reconfiguration);
-		this.following = new StandbyLifecycle(state, this.transitions, this.liveness);
-		this.restart = new Restart(state, this.checkpoints, this.execution, this.viewChange, this.epochs,
+				leadershipTransfer, replies);
+		this.joinRequests = new JoinRequests(state, this.failureDetector, this.requests, this.applier, this.normalCase,
+				this.sequencer, this.reconfiguration);
+		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);
+		this.restart = new Restart(state, this.checkpoints, this.applier, this.viewChange, this.epochs,
 				this.transitions);
-		this.genesis = new Bootstrap(state, this.transitions);
+		this.bootstrap = new Bootstrap(state, this.transitions);
 		this.recovery = new CrashRecovery(state, this.transitions, this.stateTransfer);
-		this.fence = new GroupFence(state, this.liveness);
+		this.fence = new GroupFence(state, this.failureDetector);
 
 	}
 
-	private void executed(Entry entry) {
+	private void onApplied(Entry entry) {
 		if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.RECONFIGURE
 				|| entry.operation() == Operation.CHECK_EPOCH) {
 			if (entry.operation() == Operation.ADMIT) {
-				this.following.executed(this.state.participants().membership());
+				this.standbyLifecycle.applied(this.state.participants().membership());
 			}
 			this.state.participants().updatePeersIfChanged();
-			this.epochs.executed(entry.operation());
+			this.epochs.applied(entry.operation());
 		}
-		this.checkpoints.executed(entry);
+		this.checkpoints.onApplied(entry);
 	}
 
 	@Override
@@ -181,12 +181,12 @@ final class SubProtocols implements Transitions.Listener {
 		// it may commit entries.
 		this.stateTransfer.forget();
 		this.state.participants().updatePeersIfChanged();
-		this.execution.becameNormal();
-		this.admission.enteredView();
+		this.applier.becameNormal();
+		this.sequencer.enteredView();
 		this.normalCase.enteredView();
 		// These two may hold back requests or append an entry, which the resets would
 		// undo
-		this.upgrade.enteredView(this.genesis.foundingVersions());
+		this.upgrade.enteredView(this.bootstrap.initialVersions());
 		this.epochs.enteredView();
 		// Announce the view last, so that STARTVIEW includes such an entry
 		this.viewChange.enteredNormally();
@@ -206,7 +206,7 @@ final class SubProtocols implements Transitions.Listener {
 			this.recovery.takeIncarnationAfter(known);
 		}
 		else if (this.state.isStandby()) {
-			this.state.participants().losePlace();
+			this.state.participants().markDropped();
 		}
 		else {
 			this.state.stop(new Condition.Superseded(this.state.self()));

@@ -31,10 +31,10 @@ final class Branch extends Page {
 	/**
 	 * Create a branch with two adjacent children.
 	 */
-	static Branch of(Page left, byte[] separator, Page right, PageOwner edits) {
+	static Branch of(Page left, byte[] separator, Page right, PageOwner owner) {
 		byte[][] keys = { new byte[0], separator };
 		return new Branch(PageBytes.of(PageBytes.height(left.bytes()) + 1, keys, noDigests(2)), null,
-				new Page[] { left, right }, edits);
+				new Page[] { left, right }, owner);
 	}
 
 	/**
@@ -68,22 +68,22 @@ final class Branch extends Page {
 	}
 
 	@Override
-	Page put(byte[] key, byte[] value, PageOwner edits) {
+	Page put(byte[] key, byte[] value, PageOwner owner) {
 		int index = childFor(key);
-		return changed(index, this.children[index].put(key, value, edits), edits);
+		return changed(index, this.children[index].put(key, value, owner), owner);
 	}
 
 	@Override
-	Page remove(byte[] key, PageOwner edits) {
+	Page remove(byte[] key, PageOwner owner) {
 		int index = childFor(key);
-		return changed(index, this.children[index].remove(key, edits), edits);
+		return changed(index, this.children[index].remove(key, owner), owner);
 	}
 
-	private Page changed(int index, Page child, PageOwner edits) {
+	private Page changed(int index, Page child, PageOwner owner) {
 		if (child == this.children[index] && !child.isSmall()) {
 			return this;
 		}
-		return with(index, child, edits).joinSmall(index, edits).fit(index == width() - 1, edits);
+		return with(index, child, owner).joinSmall(index, owner).fit(index == width() - 1, owner);
 	}
 
 	/**
@@ -93,58 +93,58 @@ final class Branch extends Page {
 	 * @return this branch if it was modified in place, otherwise a new branch that may be
 	 * too large
 	 */
-	Branch with(int index, Page page, PageOwner edits) {
+	Branch with(int index, Page page, PageOwner owner) {
 		if (page == this.children[index]) {
 			return this;
 		}
 		if (page instanceof Branch parts && PageBytes.height(parts.bytes()) == PageBytes.height(bytes())) {
 			byte[][] separators = new byte[parts.width() - 1][];
 			Arrays.setAll(separators, (part) -> PageBytes.key(parts.bytes(), part + 1));
-			return splice(index, 1, parts.children, separators, edits);
+			return splice(index, 1, parts.children, separators, owner);
 		}
-		Branch branch = belongsTo(edits) ? this : new Branch(bytes(), null, this.children.clone(), edits);
+		Branch branch = belongsTo(owner) ? this : new Branch(bytes(), null, this.children.clone(), owner);
 		branch.children[index] = page;
 		return branch;
 	}
 
-	private Branch joinSmall(int index, PageOwner edits) {
+	private Branch joinSmall(int index, PageOwner owner) {
 		if (this.children[index].isSmall()) {
 			if (index > 0 && this.children[index - 1].fitsWith(this.children[index])) {
-				return join(index - 1, edits);
+				return join(index - 1, owner);
 			}
 			if (index < width() - 1 && this.children[index].fitsWith(this.children[index + 1])) {
-				return join(index, edits);
+				return join(index, owner);
 			}
 		}
 		return this;
 	}
 
 	/** Merge a child with the next one. */
-	private Branch join(int index, PageOwner edits) {
+	private Branch join(int index, PageOwner owner) {
 		Page left = this.children[index];
 		Page right = this.children[index + 1];
 		Page joined = right.isEmpty() ? left
-				: (left.isEmpty() && left instanceof Leaf) ? right : left.join(right, edits);
+				: (left.isEmpty() && left instanceof Leaf) ? right : left.join(right, owner);
 		if (left.isEmpty() && joined instanceof Branch branch && !right.isEmpty()) {
 			// The empty page remains one level down, where it holds the slot of the first
 			// key
-			joined = branch.joinSmall(0, edits);
+			joined = branch.joinSmall(0, owner);
 		}
-		return splice(index, 2, new Page[] { joined }, new byte[0][], edits);
+		return splice(index, 2, new Page[] { joined }, new byte[0][], owner);
 	}
 
 	/**
 	 * Replace a range of children. The first new child takes over the slot, and therefore
 	 * the key, of the first removed child.
 	 */
-	private Branch splice(int index, int removed, Page[] added, byte[][] separators, PageOwner edits) {
+	private Branch splice(int index, int removed, Page[] added, byte[][] separators, PageOwner owner) {
 		Page[] pages = new Page[this.children.length - removed + added.length];
 		System.arraycopy(this.children, 0, pages, 0, index);
 		System.arraycopy(added, 0, pages, index, added.length);
 		System.arraycopy(this.children, index + removed, pages, index + added.length,
 				this.children.length - index - removed);
 		return new Branch(PageBytes.splice(bytes(), index + 1, removed - 1, separators, noDigests(separators.length)),
-				null, pages, edits);
+				null, pages, owner);
 	}
 
 	static byte[][] noDigests(int count) {
@@ -178,8 +178,8 @@ final class Branch extends Page {
 	}
 
 	@Override
-	Page part(int from, int to, PageOwner edits) {
-		return new Branch(PageBytes.range(bytes(), from, to), null, Arrays.copyOfRange(this.children, from, to), edits);
+	Page part(int from, int to, PageOwner owner) {
+		return new Branch(PageBytes.range(bytes(), from, to), null, Arrays.copyOfRange(this.children, from, to), owner);
 	}
 
 	@Override
@@ -188,11 +188,11 @@ final class Branch extends Page {
 	}
 
 	@Override
-	Page join(Page right, PageOwner edits) {
+	Page join(Page right, PageOwner owner) {
 		Branch other = (Branch) right;
 		Page[] pages = Arrays.copyOf(this.children, this.children.length + other.children.length);
 		System.arraycopy(other.children, 0, pages, this.children.length, other.children.length);
-		return new Branch(PageBytes.join(bytes(), other.bytes()), null, pages, edits);
+		return new Branch(PageBytes.join(bytes(), other.bytes()), null, pages, owner);
 	}
 
 	@Override
@@ -200,7 +200,7 @@ final class Branch extends Page {
 		byte[][] digests = new byte[this.children.length][];
 		Arrays.setAll(digests, (index) -> Digester.bytes(this.children[index].seal(digester)));
 		byte[] encoded = PageBytes.withValues(bytes(), digests);
-		become(encoded);
+		setBytes(encoded);
 		return encoded;
 	}
 

@@ -12,7 +12,7 @@ public interface ChangeObserver {
 	 * Return whether this observer is interested in changes to a map. Previous values are
 	 * looked up only for such maps.
 	 * @param map the name of the map
-	 * @return {@code false} if {@link #changed} need not be called
+	 * @return {@code false} if {@link #onChange} need not be called
 	 */
 	boolean observes(String map);
 
@@ -23,6 +23,6 @@ public interface ChangeObserver {
 	 * @param before the previous value, or {@code null} if there was none
 	 * @param after the new value, or {@code null} if the value was removed
 	 */
-	void changed(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after);
+	void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after);
 
 }

@@ -10,12 +10,12 @@ public interface ChangeSignal {
 	 * Register a listener that is called whenever the result may have changed.
 	 * @param listener the listener, which should do no more than record the notification
 	 */
-	void listen(Runnable listener);
+	void subscribe(Runnable listener);
 
 	/**
 	 * Remove a listener.
 	 * @param listener the listener
 	 */
-	void leave(Runnable listener);
+	void unsubscribe(Runnable listener);
 
 }

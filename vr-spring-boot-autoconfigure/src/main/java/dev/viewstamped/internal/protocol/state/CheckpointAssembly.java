@@ -24,7 +24,7 @@ public final class CheckpointAssembly {
 	private final Digester digester = new Digester();
 
 	/** Complete subtrees from other checkpoints, by digest. */
-	private final Map<Digest, Page> atHand = new HashMap<>();
+	private final Map<Digest, Page> available = new HashMap<>();
 
 	/** The artificial family whose only child is the root page. */
 	private final Family top;
@@ -36,7 +36,7 @@ public final class CheckpointAssembly {
 	private int next;
 
 	/** The bytes of that child received so far, if it arrives in parts. */
-	private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+	private final ByteArrayOutputStream partialPage = new ByteArrayOutputStream();
 
 	private @Nullable Checkpoint checkpoint;
 
@@ -52,18 +52,18 @@ public final class CheckpointAssembly {
 	/**
 	 * Start assembling a checkpoint.
 	 * @param digest the digest of the checkpoint
-	 * @param atHand local checkpoints whose identical pages are reused
+	 * @param available local checkpoints whose identical pages are reused
 	 * @param earlier an abandoned earlier assembly whose received pages are also reused
 	 */
-	public CheckpointAssembly(Digest digest, List<Checkpoint> atHand, @Nullable CheckpointAssembly earlier) {
-		atHand.forEach((other) -> offer(other.root()));
+	public CheckpointAssembly(Digest digest, List<Checkpoint> available, @Nullable CheckpointAssembly earlier) {
+		available.forEach((other) -> offer(other.root()));
 		if (earlier != null) {
-			this.atHand.putAll(earlier.atHand);
+			this.available.putAll(earlier.available);
 			offer(earlier.top.pages[0]);
 		}
 		this.top = new Family(List.of(), new Digest[] { digest }, false);
-		need(this.top);
-		finishIfWhole();
+		enqueue(this.top);
+		finishIfComplete();
 	}
 
 	/**
@@ -85,19 +85,19 @@ public final class CheckpointAssembly {
 	 */
 	public List<MissingPages> missing(int limit) {
 		List<MissingPages> missing = new ArrayList<>();
-		int left = limit;
+		int remaining = limit;
 		for (Family family : this.families) {
 			int from = family.missingFrom(0);
-			while (from < family.pages.length && left > 0) {
+			while (from < family.pages.length && remaining > 0) {
 				int to = from;
-				while (to < family.pages.length && family.pages[to] == null && left > 0) {
+				while (to < family.pages.length && family.pages[to] == null && remaining > 0) {
 					to++;
-					left--;
+					remaining--;
 				}
 				missing.add(new MissingPages(family.path, from, to));
 				from = family.missingFrom(to);
 			}
-			if (left == 0) {
+			if (remaining == 0) {
 				break;
 			}
 		}
@@ -109,7 +109,7 @@ public final class CheckpointAssembly {
 	 * @return the number of bytes
 	 */
 	public int offset() {
-		return this.begun.size();
+		return this.partialPage.size();
 	}
 
 	/**
@@ -126,12 +126,12 @@ public final class CheckpointAssembly {
 		for (byte[] page : pages) {
 			Family family = this.families.peek();
 			boolean last = useful == pages.size() - 1;
-			if (family == null || !take(page, (last) ? rest : 0, family)) {
+			if (family == null || !acceptPage(page, (last) ? rest : 0, family)) {
 				return useful;
 			}
 			useful++;
 		}
-		finishIfWhole();
+		finishIfComplete();
 		return useful;
 	}
 
@@ -184,28 +184,28 @@ public final class CheckpointAssembly {
 		if (page == null) {
 			return false;
 		}
-		boolean whole = true;
+		boolean complete = true;
 		if (page instanceof Branch branch) {
 			for (Page child : branch.children()) {
-				whole &= offer(child);
+				complete &= offer(child);
 			}
 		}
 		Digest digest = page.digest();
-		if (whole && digest != null) {
-			this.atHand.put(digest, page);
+		if (complete && digest != null) {
+			this.available.put(digest, page);
 		}
-		return whole;
+		return complete;
 	}
 
-	private boolean take(byte[] part, int rest, Family family) {
+	private boolean acceptPage(byte[] part, int rest, Family family) {
 		byte[] bytes = part;
-		if (rest > 0 || this.begun.size() > 0) {
-			this.begun.writeBytes(part);
+		if (rest > 0 || this.partialPage.size() > 0) {
+			this.partialPage.writeBytes(part);
 			if (rest > 0) {
 				return true;
 			}
-			bytes = this.begun.toByteArray();
-			this.begun.reset();
+			bytes = this.partialPage.toByteArray();
+			this.partialPage.reset();
 		}
 		Digest digest = family.digests[this.next];
 		if (!this.digester.digest(bytes).equals(digest)) {
@@ -220,15 +220,15 @@ public final class CheckpointAssembly {
 		else {
 			Family below = family.below(this.next, bytes);
 			family.pages[this.next] = new Branch(bytes, digest, below.pages, null);
-			need(below);
+			enqueue(below);
 		}
 		skip();
 		return true;
 	}
 
-	private void need(Family family) {
+	private void enqueue(Family family) {
 		for (int i = 0; i < family.pages.length; i++) {
-			Page known = this.atHand.get(family.digests[i]);
+			Page known = this.available.get(family.digests[i]);
 			if (known != null) {
 				family.pages[i] = known;
 			}
@@ -262,11 +262,11 @@ public final class CheckpointAssembly {
 		}
 	}
 
-	private void finishIfWhole() {
+	private void finishIfComplete() {
 		skip();
 		if (this.families.isEmpty() && this.top.pages[0] instanceof Branch root) {
 			this.checkpoint = Checkpoint.of(root);
-			this.atHand.clear();
+			this.available.clear();
 		}
 	}
 

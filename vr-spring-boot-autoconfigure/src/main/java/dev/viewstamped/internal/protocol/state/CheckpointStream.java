@@ -82,13 +82,13 @@ final class CheckpointStream {
 
 	private void verifyLeaves() throws IOException {
 		int slices = (this.unverified.size() + SLICE - 1) / SLICE;
-		boolean right = IntStream.range(0, slices).parallel().allMatch((slice) -> {
+		boolean valid = IntStream.range(0, slices).parallel().allMatch((slice) -> {
 			Digester own = new Digester();
 			return this.unverified.subList(slice * SLICE, Math.min(this.unverified.size(), (slice + 1) * SLICE))
 				.stream()
 				.allMatch((leaf) -> own.digest(leaf.bytes()).equals(leaf.digest()));
 		});
-		if (!right) {
+		if (!valid) {
 			throw damaged();
 		}
 		this.unverified.clear();

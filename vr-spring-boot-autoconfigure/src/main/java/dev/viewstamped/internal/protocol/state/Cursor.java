@@ -15,7 +15,7 @@ public final class Cursor {
 	 */
 	private final Branch[] path;
 
-	private final int[] places;
+	private final int[] childIndexes;
 
 	/** The encoded current leaf, including its buffered changes. */
 	private byte[] page = Leaf.EMPTY.bytes();
@@ -29,7 +29,7 @@ public final class Cursor {
 		this.toExclusive = toExclusive;
 		int height = PageBytes.height(root.bytes());
 		this.path = new Branch[height + 1];
-		this.places = new int[height + 1];
+		this.childIndexes = new int[height + 1];
 		descend(root, fromInclusive);
 	}
 
@@ -66,9 +66,9 @@ public final class Cursor {
 
 	private boolean nextLeaf() {
 		for (int height = 1; height < this.path.length; height++) {
-			int next = this.places[height] + 1;
+			int next = this.childIndexes[height] + 1;
 			if (next < this.path[height].width()) {
-				this.places[height] = next;
+				this.childIndexes[height] = next;
 				descend(this.path[height].child(next), null);
 				this.index++;
 				return true;
@@ -84,7 +84,7 @@ public final class Cursor {
 			int height = PageBytes.height(branch.bytes());
 			int child = (fromInclusive != null) ? branch.childFor(fromInclusive) : 0;
 			this.path[height] = branch;
-			this.places[height] = child;
+			this.childIndexes[height] = child;
 			page = branch.child(child);
 		}
 		this.page = ((Leaf) page).pack();

@@ -14,15 +14,15 @@ public final class HandlerResult {
 
 	private final @Nullable Supplier<byte[]> work;
 
-	private final @Nullable ChangeSignal news;
+	private final @Nullable ChangeSignal signal;
 
 	private final long waitMillis;
 
-	private HandlerResult(byte @Nullable [] result, @Nullable Supplier<byte[]> work, @Nullable ChangeSignal news,
+	private HandlerResult(byte @Nullable [] result, @Nullable Supplier<byte[]> work, @Nullable ChangeSignal signal,
 			long waitMillis) {
 		this.result = result;
 		this.work = work;
-		this.news = news;
+		this.signal = signal;
 		this.waitMillis = waitMillis;
 	}
 
@@ -40,7 +40,7 @@ public final class HandlerResult {
 	 * @param work computes the service's return value; called once, on any thread
 	 * @return the handler result
 	 */
-	public static HandlerResult by(Supplier<byte[]> work) {
+	public static HandlerResult deferred(Supplier<byte[]> work) {
 		return new HandlerResult(null, work, null, 0);
 	}
 
@@ -48,12 +48,12 @@ public final class HandlerResult {
 	 * Create a provisional result for a long-polling query that has no change to report
 	 * yet.
 	 * @param result the value that the service returned
-	 * @param news signals when to run the query again
+	 * @param signal signals when to run the query again
 	 * @param waitMillis the maximum time to wait
 	 * @return the handler result
 	 */
-	public static HandlerResult unless(byte[] result, ChangeSignal news, long waitMillis) {
-		return new HandlerResult(result, null, news, waitMillis);
+	public static HandlerResult provisional(byte[] result, ChangeSignal signal, long waitMillis) {
+		return new HandlerResult(result, null, signal, waitMillis);
 	}
 
 	/**
@@ -76,8 +76,8 @@ public final class HandlerResult {
 	 * Return the signal to wait for before the result is used.
 	 * @return the signal, or {@code null} if there is nothing to wait for
 	 */
-	public @Nullable ChangeSignal news() {
-		return this.news;
+	public @Nullable ChangeSignal signal() {
+		return this.signal;
 	}
 
 	/**

@@ -20,7 +20,7 @@ final class Leaf extends Page {
 	 * cleared after they are written, so a reader that finds no buffer finds all entries
 	 * in the bytes.
 	 */
-	private volatile @Nullable LeafBuffer draft;
+	private volatile @Nullable LeafBuffer buffer;
 
 	/**
 	 * The bytes of a large leaf, which never has a write buffer. The superclass then
@@ -44,7 +44,7 @@ final class Leaf extends Page {
 	}
 
 	byte @Nullable [] get(byte[] key) {
-		LeafBuffer changed = this.draft;
+		LeafBuffer changed = this.buffer;
 		if (changed != null) {
 			return changed.get(key);
 		}
@@ -54,48 +54,48 @@ final class Leaf extends Page {
 	}
 
 	boolean contains(byte[] key) {
-		LeafBuffer changed = this.draft;
+		LeafBuffer changed = this.buffer;
 		return (changed != null) ? changed.contains(key) : PageBytes.find(bytes(), key) >= 0;
 	}
 
 	@Override
-	Page put(byte[] key, byte[] value, PageOwner edits) {
-		LeafBuffer changed = this.draft;
+	Page put(byte[] key, byte[] value, PageOwner owner) {
+		LeafBuffer changed = this.buffer;
 		if (this.chunks != null || value.length >= ChunkedBytes.MIN_BYTES) {
 			// A write buffer would retain large arrays until the next checkpoint
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
-			boolean grownAtEnd = put(merged, key, value, edits);
-			return new Leaf(merged.encode(), null, edits).fit(grownAtEnd, edits);
+			boolean grownAtEnd = put(merged, key, value, owner);
+			return new Leaf(merged.encode(), null, owner).fit(grownAtEnd, owner);
 		}
-		Leaf leaf = belongsTo(edits) ? this : new Leaf(bytes(), null, edits);
+		Leaf leaf = belongsTo(owner) ? this : new Leaf(bytes(), null, owner);
 		if (changed == null) {
 			changed = new LeafBuffer(leaf.bytes());
 		}
 		else if (leaf != this) {
 			changed = changed.copy();
 		}
-		leaf.draft = changed;
-		boolean grownAtEnd = put(changed, key, value, edits);
-		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, edits).fit(grownAtEnd, edits) : leaf;
+		leaf.buffer = changed;
+		boolean grownAtEnd = put(changed, key, value, owner);
+		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, owner).fit(grownAtEnd, owner) : leaf;
 	}
 
-	private static boolean put(LeafBuffer draft, byte[] key, byte[] value, PageOwner edits) {
-		int width = draft.width();
-		int length = draft.length();
-		boolean grownAtEnd = draft.put(key, value);
-		edits.added(draft.width() - width, draft.length() - length);
+	private static boolean put(LeafBuffer buffer, byte[] key, byte[] value, PageOwner owner) {
+		int width = buffer.width();
+		int length = buffer.length();
+		boolean grownAtEnd = buffer.put(key, value);
+		owner.added(buffer.width() - width, buffer.length() - length);
 		return grownAtEnd;
 	}
 
 	@Override
-	Page remove(byte[] key, PageOwner edits) {
+	Page remove(byte[] key, PageOwner owner) {
 		if (!contains(key)) {
 			return this;
 		}
 		byte[] page = pack();
 		byte[] rest = PageBytes.splice(page, PageBytes.find(page, key), 1, new byte[0][], new byte[0][]);
-		edits.added(-1, rest.length - page.length);
-		return new Leaf(rest, null, edits);
+		owner.added(-1, rest.length - page.length);
+		return new Leaf(rest, null, owner);
 	}
 
 	/**
@@ -103,19 +103,19 @@ final class Leaf extends Page {
 	 * produce equal bytes.
 	 */
 	byte[] pack() {
-		LeafBuffer changed = this.draft;
+		LeafBuffer changed = this.buffer;
 		if (changed == null) {
 			return bytes();
 		}
 		byte[] packed = changed.encode();
-		become(packed);
-		this.draft = null;
+		setBytes(packed);
+		this.buffer = null;
 		return packed;
 	}
 
 	@Override
 	int width() {
-		LeafBuffer changed = this.draft;
+		LeafBuffer changed = this.buffer;
 		return (changed != null) ? changed.width() : super.width();
 	}
 
@@ -124,7 +124,7 @@ final class Leaf extends Page {
 		if (this.chunks != null) {
 			return this.chunks.length();
 		}
-		LeafBuffer changed = this.draft;
+		LeafBuffer changed = this.buffer;
 		return (changed != null) ? changed.length() : bytes().length;
 	}
 
@@ -144,8 +144,8 @@ final class Leaf extends Page {
 	}
 
 	@Override
-	Page part(int from, int to, PageOwner edits) {
-		return new Leaf(PageBytes.range(pack(), from, to), null, edits);
+	Page part(int from, int to, PageOwner owner) {
+		return new Leaf(PageBytes.range(pack(), from, to), null, owner);
 	}
 
 	@Override
@@ -154,8 +154,8 @@ final class Leaf extends Page {
 	}
 
 	@Override
-	Page join(Page right, PageOwner edits) {
-		return new Leaf(PageBytes.join(pack(), ((Leaf) right).pack()), null, edits);
+	Page join(Page right, PageOwner owner) {
+		return new Leaf(PageBytes.join(pack(), ((Leaf) right).pack()), null, owner);
 	}
 
 	@Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeafBuffer {
 
-	private static final int FIRST_CAPACITY = 4;
+	private static final int INITIAL_CAPACITY = 4;
 
 	private final byte[] page;
 
@@ -27,7 +27,7 @@ final class LeafBuffer {
 	 * The insertion point of each new key, which is the index of the next greater key in
 	 * the page.
 	 */
-	private int[] places = new int[0];
+	private int[] insertionPoints = new int[0];
 
 	private byte[][] values = new byte[0][];
 
@@ -42,10 +42,10 @@ final class LeafBuffer {
 
 	LeafBuffer copy() {
 		LeafBuffer copy = new LeafBuffer(this.page);
-		byte[][] present = this.replaced;
-		copy.replaced = (present != null) ? present.clone() : null;
+		byte[][] current = this.replaced;
+		copy.replaced = (current != null) ? current.clone() : null;
 		copy.keys = this.keys.clone();
-		copy.places = this.places.clone();
+		copy.insertionPoints = this.insertionPoints.clone();
 		copy.values = this.values.clone();
 		copy.added = this.added;
 		copy.length = this.length;
@@ -76,13 +76,13 @@ final class LeafBuffer {
 			byte[] value = replaced(index);
 			return (value != null) ? value : PageBytes.value(this.page, index);
 		}
-		int place = find(key);
-		return (place >= 0) ? this.values[place] : null;
+		int position = find(key);
+		return (position >= 0) ? this.values[position] : null;
 	}
 
 	private byte @Nullable [] replaced(int index) {
-		byte[][] present = this.replaced;
-		return (present != null) ? present[index] : null;
+		byte[][] current = this.replaced;
+		return (current != null) ? current[index] : null;
 	}
 
 	private int find(byte[] key) {
@@ -99,40 +99,40 @@ final class LeafBuffer {
 			replace(index, value);
 			return false;
 		}
-		int place = find(key);
-		if (place >= 0) {
-			this.length += value.length - this.values[place].length;
-			this.values[place] = value;
+		int position = find(key);
+		if (position >= 0) {
+			this.length += value.length - this.values[position].length;
+			this.values[position] = value;
 			return false;
 		}
-		insert(-place - 1, key, -index - 1, value);
-		return -place == this.added && -index - 1 == PageBytes.width(this.page);
+		insert(-position - 1, key, -index - 1, value);
+		return -position == this.added && -index - 1 == PageBytes.width(this.page);
 	}
 
 	private void replace(int index, byte[] value) {
 		byte[] before = replaced(index);
 		this.length += value.length - ((before != null) ? before.length : PageBytes.valueLength(this.page, index));
-		byte[][] present = this.replaced;
-		if (present == null) {
-			present = new byte[PageBytes.width(this.page)][];
-			this.replaced = present;
+		byte[][] current = this.replaced;
+		if (current == null) {
+			current = new byte[PageBytes.width(this.page)][];
+			this.replaced = current;
 		}
-		present[index] = value;
+		current[index] = value;
 	}
 
-	private void insert(int at, byte[] key, int place, byte[] value) {
+	private void insert(int at, byte[] key, int position, byte[] value) {
 		if (this.added == this.keys.length) {
-			int capacity = Math.max(FIRST_CAPACITY, 2 * this.added);
+			int capacity = Math.max(INITIAL_CAPACITY, 2 * this.added);
 			this.keys = Arrays.copyOf(this.keys, capacity);
-			this.places = Arrays.copyOf(this.places, capacity);
+			this.insertionPoints = Arrays.copyOf(this.insertionPoints, capacity);
 			this.values = Arrays.copyOf(this.values, capacity);
 		}
 		int after = this.added - at;
 		System.arraycopy(this.keys, at, this.keys, at + 1, after);
-		System.arraycopy(this.places, at, this.places, at + 1, after);
+		System.arraycopy(this.insertionPoints, at, this.insertionPoints, at + 1, after);
 		System.arraycopy(this.values, at, this.values, at + 1, after);
 		this.keys[at] = key;
-		this.places[at] = place;
+		this.insertionPoints[at] = position;
 		this.values[at] = value;
 		this.added++;
 		this.length += PageBytes.ENTRY_LENGTH + key.length + value.length;
@@ -142,7 +142,8 @@ final class LeafBuffer {
 	 * Encode the page with all buffered changes.
 	 */
 	byte[] encode() {
-		return PageBytes.merge(this.page, this.replaced, this.length, this.added, this.places, this.keys, this.values);
+		return PageBytes.merge(this.page, this.replaced, this.length, this.added, this.insertionPoints, this.keys,
+				this.values);
 	}
 
 }

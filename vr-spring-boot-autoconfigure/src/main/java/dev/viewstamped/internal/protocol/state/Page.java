@@ -41,14 +41,14 @@ abstract sealed class Page permits Leaf, Branch {
 	 * @return this page if it was modified in place, otherwise a new page, or a branch of
 	 * new pages if one page would be too large
 	 */
-	abstract Page put(byte[] key, byte[] value, PageOwner edits);
+	abstract Page put(byte[] key, byte[] value, PageOwner owner);
 
 	/**
 	 * Remove a key.
 	 * @return this page if the key is absent or the page was modified in place, otherwise
 	 * a new page
 	 */
-	abstract Page remove(byte[] key, PageOwner edits);
+	abstract Page remove(byte[] key, PageOwner owner);
 
 	/**
 	 * Return the encoded size of the page in bytes.
@@ -73,7 +73,7 @@ abstract sealed class Page permits Leaf, Branch {
 	/**
 	 * Return a new page with a range of this page's slots.
 	 */
-	abstract Page part(int from, int to, PageOwner edits);
+	abstract Page part(int from, int to, PageOwner owner);
 
 	/**
 	 * Return a key that is greater than all keys before a slot, and not greater than any
@@ -84,7 +84,7 @@ abstract sealed class Page permits Leaf, Branch {
 	/**
 	 * Return a new page with the slots of this page and its right sibling.
 	 */
-	abstract Page join(Page right, PageOwner edits);
+	abstract Page join(Page right, PageOwner owner);
 
 	/**
 	 * Encode any pending changes.
@@ -120,12 +120,12 @@ abstract sealed class Page permits Leaf, Branch {
 		return this.bytes;
 	}
 
-	final void become(byte[] encoded) {
+	final void setBytes(byte[] encoded) {
 		this.bytes = encoded;
 	}
 
-	final boolean belongsTo(PageOwner edits) {
-		return this.owner == edits;
+	final boolean belongsTo(PageOwner owner) {
+		return this.owner == owner;
 	}
 
 	/**
@@ -141,34 +141,34 @@ abstract sealed class Page permits Leaf, Branch {
 	 * it full, which suits keys that are inserted in ascending order
 	 * @return this page, or a branch of its parts
 	 */
-	final Page fit(boolean grownAtEnd, PageOwner edits) {
+	final Page fit(boolean grownAtEnd, PageOwner owner) {
 		if (!isTooLarge()) {
 			return this;
 		}
 		int width = width();
-		int cut = grownAtEnd ? width - leastWidth() : middle();
-		Page left = part(0, cut, edits);
-		Page right = part(cut, width, edits);
-		return Branch.of(left, separator(cut), right, edits)
-			.with(1, right.fit(false, edits), edits)
-			.with(0, left.fit(false, edits), edits);
+		int cut = grownAtEnd ? width - minWidth() : middle();
+		Page left = part(0, cut, owner);
+		Page right = part(cut, width, owner);
+		return Branch.of(left, separator(cut), right, owner)
+			.with(1, right.fit(false, owner), owner)
+			.with(0, left.fit(false, owner), owner);
 	}
 
 	final boolean isTooLarge() {
-		return width() > MAX_WIDTH || (length() > MAX_LENGTH && width() >= 2 * leastWidth());
+		return width() > MAX_WIDTH || (length() > MAX_LENGTH && width() >= 2 * minWidth());
 	}
 
 	/**
 	 * Return the minimum number of slots. A branch with a single child would add a
 	 * useless level.
 	 */
-	private int leastWidth() {
+	private int minWidth() {
 		return (this instanceof Branch) ? 2 : 1;
 	}
 
 	private int middle() {
-		int last = width() - leastWidth();
-		int index = leastWidth();
+		int last = width() - minWidth();
+		int index = minWidth();
 		byte[] page = bytes();
 		while (index < last && 2 * PageBytes.length(page, 0, index) < length()) {
 			index++;
@@ -186,9 +186,9 @@ abstract sealed class Page permits Leaf, Branch {
 	/**
 	 * Return whether merging this page with a sibling would leave spare capacity.
 	 */
-	final boolean fitsWith(Page neighbour) {
-		return isEmpty() || neighbour.isEmpty() || (length() + neighbour.length() <= MAX_LENGTH - MAX_LENGTH / SMALL
-				&& width() + neighbour.width() <= MAX_WIDTH - MAX_WIDTH / SMALL);
+	final boolean fitsWith(Page sibling) {
+		return isEmpty() || sibling.isEmpty() || (length() + sibling.length() <= MAX_LENGTH - MAX_LENGTH / SMALL
+				&& width() + sibling.width() <= MAX_WIDTH - MAX_WIDTH / SMALL);
 	}
 
 }

@@ -174,23 +174,24 @@ final class PageBytes {
 	 * Replace values and add entries.
 	 * @param replaced the new value for each existing entry, or {@code null} to leave
 	 * that entry unchanged. The array itself is {@code null} if no value changes.
-	 * @param places for each added key, the index of the next greater key in the page
+	 * @param insertionPoints for each added key, the index of the next greater key in the
+	 * page
 	 */
-	static byte[] merge(byte[] page, byte @Nullable [] @Nullable [] replaced, int length, int added, int[] places,
-			byte[][] keys, byte[][] values) {
+	static byte[] merge(byte[] page, byte @Nullable [] @Nullable [] replaced, int length, int added,
+			int[] insertionPoints, byte[][] keys, byte[][] values) {
 		int width = width(page);
 		Writer writer = new Writer(height(page), width + added, length);
 		int copied = 0;
 		for (int i = 0; i < added; i++) {
-			writer.copy(page, copied, places[i]);
+			writer.copy(page, copied, insertionPoints[i]);
 			writer.add(keys[i]);
-			copied = places[i];
+			copied = insertionPoints[i];
 		}
 		writer.copy(page, copied, width);
 		copied = width;
 		int next = 0;
 		for (int i = 0; i <= width; i++) {
-			for (; next < added && places[next] == i; next++) {
+			for (; next < added && insertionPoints[next] == i; next++) {
 				writer.copy(page, copied, width + i);
 				writer.add(values[next]);
 				copied = width + i;

@@ -86,13 +86,13 @@ public final class Snapshot {
 			throw new IllegalArgumentException("Section '%s' already exists".formatted(name));
 		}
 		StateMap chunks = new StateMap();
-		for (int begin = 0; begin < bytes.length; begin += CHUNK_LENGTH) {
-			chunks.put(ByteBuffer.allocate(Integer.BYTES).putInt(begin).array(),
-					Arrays.copyOfRange(bytes, begin, Math.min(bytes.length, begin + CHUNK_LENGTH)));
+		for (int offset = 0; offset < bytes.length; offset += CHUNK_LENGTH) {
+			chunks.put(ByteBuffer.allocate(Integer.BYTES).putInt(offset).array(),
+					Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + CHUNK_LENGTH)));
 		}
-		SortedMap<String, PageTree> more = new TreeMap<>(this.trees);
-		more.put(SECTION + name, chunks.share());
-		return new Snapshot(more);
+		SortedMap<String, PageTree> extended = new TreeMap<>(this.trees);
+		extended.put(SECTION + name, chunks.share());
+		return new Snapshot(extended);
 	}
 
 	/**

@@ -17,7 +17,7 @@ public final class SpeculativeState {
 	 * Pages that both states have changed exist twice, so the speculative state is
 	 * rebuilt after this many bytes.
 	 */
-	private static final long MOST_BYTES_APART = 4 * 1024 * 1024;
+	private static final long MAX_DIVERGED_BYTES = 4 * 1024 * 1024;
 
 	private final StateMaps applied;
 
@@ -27,7 +27,7 @@ public final class SpeculativeState {
 
 	private @Nullable StateMaps maps;
 
-	private long bytesApart;
+	private long divergedBytes;
 
 	/**
 	 * Create the speculative state of a log that has no unapplied entries.
@@ -52,17 +52,17 @@ public final class SpeculativeState {
 	 * @return the maps, which are valid until another method of this class is called
 	 */
 	public StateMaps maps() {
-		StateMaps present = this.maps;
-		if (present == null) {
-			present = new StateMaps();
-			present.restore(this.applied.snapshot());
+		StateMaps current = this.maps;
+		if (current == null) {
+			current = new StateMaps();
+			current.restore(this.applied.snapshot());
 			for (Appended entry : this.pending) {
-				entry.call.applyTo(present);
+				entry.writeSet.applyTo(current);
 			}
-			this.maps = present;
-			this.bytesApart = 0;
+			this.maps = current;
+			this.divergedBytes = 0;
 		}
-		return present;
+		return current;
 	}
 
 	/**
@@ -71,12 +71,12 @@ public final class SpeculativeState {
 	 * @param payload the payload of the entry, an encoded {@link WriteSet}
 	 */
 	public void appended(long opNumber, byte[] payload) {
-		WriteSet call = WriteSet.decode(payload);
+		WriteSet writeSet = WriteSet.decode(payload);
 		if (this.maps != null) {
-			call.applyTo(this.maps);
-			this.bytesApart += payload.length;
+			writeSet.applyTo(this.maps);
+			this.divergedBytes += payload.length;
 		}
-		this.pending.addLast(new Appended(opNumber, call));
+		this.pending.addLast(new Appended(opNumber, writeSet));
 	}
 
 	/**
@@ -88,16 +88,16 @@ public final class SpeculativeState {
 	 */
 	public WriteSet apply(long opNumber, byte[] payload) {
 		Appended next = this.pending.pollFirst();
-		if (next != null && (next.opNumber != opNumber || !next.call.isDecodedFrom(payload))) {
+		if (next != null && (next.opNumber != opNumber || !next.writeSet.isDecodedFrom(payload))) {
 			forget();
 			next = null;
 		}
-		WriteSet call = (next != null) ? next.call : WriteSet.decode(payload);
-		call.applyTo(this.applied, this.observer);
-		if (this.bytesApart > MOST_BYTES_APART) {
+		WriteSet writeSet = (next != null) ? next.writeSet : WriteSet.decode(payload);
+		writeSet.applyTo(this.applied, this.observer);
+		if (this.divergedBytes > MAX_DIVERGED_BYTES) {
 			this.maps = null;
 		}
-		return call;
+		return writeSet;
 	}
 
 	/**
@@ -108,7 +108,7 @@ public final class SpeculativeState {
 		this.maps = null;
 	}
 
-	private record Appended(long opNumber, WriteSet call) {
+	private record Appended(long opNumber, WriteSet writeSet) {
 
 	}
 

@@ -65,7 +65,7 @@ public interface StateMachine {
 	 * Its result is discarded.
 	 * @return a substitute payload for the entry, which reports the abort to the caller
 	 */
-	default byte[] giveUp() {
+	default byte[] abort() {
 		throw new IllegalStateException("No command is running on another thread");
 	}
 

@@ -16,7 +16,7 @@ public final class StateMap {
 
 	private Page root = Leaf.EMPTY;
 
-	private PageOwner edits = new PageOwner(0, 0);
+	private PageOwner owner = new PageOwner(0, 0);
 
 	private @Nullable PageTree shared = PageTree.EMPTY;
 
@@ -29,7 +29,7 @@ public final class StateMap {
 	 * @param value the value, which must not be modified afterwards
 	 */
 	public void put(byte[] key, byte[] value) {
-		become(this.root.put(key, value, this.edits));
+		setRoot(this.root.put(key, value, this.owner));
 	}
 
 	/**
@@ -37,7 +37,7 @@ public final class StateMap {
 	 * @param key the key
 	 */
 	public void remove(byte[] key) {
-		become(this.root.remove(key, this.edits));
+		setRoot(this.root.remove(key, this.owner));
 	}
 
 	/**
@@ -46,7 +46,7 @@ public final class StateMap {
 	 */
 	public PageTree entries() {
 		PageTree known = this.shared;
-		return (known != null) ? known : new PageTree(this.root, this.edits.size(), this.edits.bytes());
+		return (known != null) ? known : new PageTree(this.root, this.owner.size(), this.owner.bytes());
 	}
 
 	/**
@@ -58,7 +58,7 @@ public final class StateMap {
 		PageTree entries = entries();
 		if (this.shared == null) {
 			this.shared = entries;
-			this.edits = new PageOwner(entries.size(), entries.entryBytes());
+			this.owner = new PageOwner(entries.size(), entries.entryBytes());
 		}
 		return entries;
 	}
@@ -69,7 +69,7 @@ public final class StateMap {
 	 */
 	void restore(PageTree entries) {
 		this.root = entries.root();
-		this.edits = new PageOwner(entries.size(), entries.entryBytes());
+		this.owner = new PageOwner(entries.size(), entries.entryBytes());
 		this.shared = entries;
 	}
 
@@ -77,10 +77,10 @@ public final class StateMap {
 	 * Return the size of the entries as the quota counts it.
 	 */
 	long sizeBytes() {
-		return this.edits.bytes() + this.edits.size() * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
+		return this.owner.bytes() + this.owner.size() * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
 	}
 
-	private void become(Page changed) {
+	private void setRoot(Page changed) {
 		Page page = changed;
 		while (page instanceof Branch branch && branch.width() == 1) {
 			page = branch.child(0);

@@ -93,9 +93,9 @@ public final class WriteSet {
 	 * @param observer the observer to notify, or {@code null}
 	 */
 	void applyTo(StateMaps maps, @Nullable ChangeObserver observer) {
-		List<Change> known = this.changes;
-		if (known != null) {
-			known.forEach((change) -> change.applyTo(maps, observer));
+		List<Change> decoded = this.changes;
+		if (decoded != null) {
+			decoded.forEach((change) -> change.applyTo(maps, observer));
 			return;
 		}
 		try {
@@ -130,12 +130,12 @@ public final class WriteSet {
 		return new Change(map, key, switch (in.readNumber(Integer.MAX_VALUE)) {
 			case WriteSetWriter.REMOVED -> null;
 			case WriteSetWriter.VALUE -> in.readBytes();
-			case WriteSetWriter.MIDDLE -> readMiddle(in, maps.map(map).entries().get(key));
+			case WriteSetWriter.DELTA -> readDelta(in, maps.map(map).entries().get(key));
 			default -> throw new MalformedDataException("A change has an unknown type");
 		});
 	}
 
-	private byte[] readMiddle(ByteReader in, byte @Nullable [] before) throws MalformedDataException {
+	private byte[] readDelta(ByteReader in, byte @Nullable [] before) throws MalformedDataException {
 		int prefix = in.readNumber(Integer.MAX_VALUE);
 		int suffix = in.readNumber(Integer.MAX_VALUE);
 		int middle = in.readNumber(Integer.MAX_VALUE);
@@ -162,7 +162,7 @@ public final class WriteSet {
 		private void applyTo(StateMaps maps, @Nullable ChangeObserver observer) {
 			StateMap changed = maps.map(this.map);
 			if (observer != null && observer.observes(this.map)) {
-				observer.changed(this.map, this.key, changed.entries().get(this.key), this.value);
+				observer.onChange(this.map, this.key, changed.entries().get(this.key), this.value);
 			}
 			if (this.value != null) {
 				changed.put(this.key, this.value);

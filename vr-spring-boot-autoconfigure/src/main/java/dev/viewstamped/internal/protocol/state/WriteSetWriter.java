@@ -19,7 +19,7 @@ public final class WriteSetWriter {
 	static final int VALUE = 1;
 
 	/** A value that shares a prefix and a suffix with the previous value. */
-	static final int MIDDLE = 2;
+	static final int DELTA = 2;
 
 	/** The minimum value size for which delta encoding is attempted. */
 	private static final int LARGE_VALUE_BYTES = 256;
@@ -63,13 +63,13 @@ public final class WriteSetWriter {
 	 * @param before the previous value, or {@code null} if there was none
 	 */
 	public void put(String mapName, byte[] key, byte[] value, byte @Nullable [] before) {
-		begin(mapName, key);
+		writeKey(mapName, key);
 		count(StateSize.ofEntry(key, value) - StateSize.ofEntry(key, before));
 		if (before != null && value.length >= LARGE_VALUE_BYTES) {
 			int prefix = commonPrefix(value, before);
 			int suffix = commonSuffix(value, before, Math.min(value.length, before.length) - prefix);
 			if (prefix + suffix > value.length / 2) {
-				this.out.writeNumber(MIDDLE);
+				this.out.writeNumber(DELTA);
 				this.out.writeNumber(prefix);
 				this.out.writeNumber(suffix);
 				this.out.writeBytes(value, prefix, value.length - prefix - suffix);
@@ -87,7 +87,7 @@ public final class WriteSetWriter {
 	 * @param before the removed value
 	 */
 	public void remove(String mapName, byte[] key, byte[] before) {
-		begin(mapName, key);
+		writeKey(mapName, key);
 		count(-StateSize.ofEntry(key, before));
 		this.removesEntries |= this.area == StateArea.APPLICATION;
 		this.out.writeNumber(REMOVED);
@@ -135,7 +135,7 @@ public final class WriteSetWriter {
 	 * Write the map name and key of a change. An empty name stands for the same map as in
 	 * the previous change.
 	 */
-	private void begin(String mapName, byte[] key) {
+	private void writeKey(String mapName, byte[] key) {
 		byte[] name = mapName.equals(this.map) ? new byte[0] : mapName.getBytes(StandardCharsets.UTF_8);
 		this.area = (name.length > 0) ? StateArea.of(mapName) : this.area;
 		this.map = mapName;
@@ -149,13 +149,13 @@ public final class WriteSetWriter {
 		return (mismatch >= 0) ? mismatch : value.length;
 	}
 
-	private static int commonSuffix(byte[] value, byte[] before, int most) {
+	private static int commonSuffix(byte[] value, byte[] before, int maxLength) {
 		int length = 0;
-		while (most - length >= BLOCK_BYTES && Arrays.equals(value, value.length - length - BLOCK_BYTES,
+		while (maxLength - length >= BLOCK_BYTES && Arrays.equals(value, value.length - length - BLOCK_BYTES,
 				value.length - length, before, before.length - length - BLOCK_BYTES, before.length - length)) {
 			length += BLOCK_BYTES;
 		}
-		while (length < most && value[value.length - 1 - length] == before[before.length - 1 - length]) {
+		while (length < maxLength && value[value.length - 1 - length] == before[before.length - 1 - length]) {
 			length++;
 		}
 		return length;

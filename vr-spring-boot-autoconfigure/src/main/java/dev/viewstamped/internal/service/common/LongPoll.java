@@ -37,9 +37,9 @@ public interface LongPoll<R> extends Query<R> {
 
 	/**
 	 * Return whether a result is worth reporting immediately.
-	 * @param answer the handler's result
+	 * @param result the handler's result
 	 * @return {@code false} to keep waiting
 	 */
-	boolean isNews(R answer);
+	boolean isReady(R result);
 
 }

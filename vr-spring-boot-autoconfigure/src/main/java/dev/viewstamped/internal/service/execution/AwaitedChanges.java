@@ -20,7 +20,7 @@ final class AwaitedChanges {
 	 * The wildcard key. A poll for the empty string encodes to the same key, and
 	 * therefore gets spurious wake-ups.
 	 */
-	private static final ByteBuffer ALL = ByteBuffer.allocate(0);
+	private static final ByteBuffer ALL_KEYS = ByteBuffer.allocate(0);
 
 	private final Map<String, Map<ByteBuffer, Set<Runnable>>> listeners = new HashMap<>();
 
@@ -29,7 +29,7 @@ final class AwaitedChanges {
 	 * @param key the key to watch, or {@code null} to watch all keys
 	 */
 	ChangeSignal of(List<String> maps, byte @Nullable [] key) {
-		return new Subject(maps, (key != null) ? ByteBuffer.wrap(key) : ALL);
+		return new KeySignal(maps, (key != null) ? ByteBuffer.wrap(key) : ALL_KEYS);
 	}
 
 	boolean observes(String map) {
@@ -37,10 +37,10 @@ final class AwaitedChanges {
 	}
 
 	void changed(String map, byte[] key) {
-		Map<ByteBuffer, Set<Runnable>> ofMap = this.listeners.get(map);
-		if (ofMap != null) {
-			ofMap.getOrDefault(ALL, Set.of()).forEach(Runnable::run);
-			ofMap.getOrDefault(ByteBuffer.wrap(key), Set.of()).forEach(Runnable::run);
+		Map<ByteBuffer, Set<Runnable>> byKey = this.listeners.get(map);
+		if (byKey != null) {
+			byKey.getOrDefault(ALL_KEYS, Set.of()).forEach(Runnable::run);
+			byKey.getOrDefault(ByteBuffer.wrap(key), Set.of()).forEach(Runnable::run);
 		}
 	}
 
@@ -48,33 +48,35 @@ final class AwaitedChanges {
 	 * Wake all polls, because the state was restored and anything may have changed.
 	 */
 	void restored() {
-		this.listeners.values().forEach((ofMap) -> ofMap.values().forEach((some) -> some.forEach(Runnable::run)));
+		this.listeners.values()
+			.forEach((byKey) -> byKey.values().forEach((keyListeners) -> keyListeners.forEach(Runnable::run)));
 	}
 
-	private final class Subject implements ChangeSignal {
+	private final class KeySignal implements ChangeSignal {
 
 		private final List<String> maps;
 
 		private final ByteBuffer key;
 
-		Subject(List<String> maps, ByteBuffer key) {
+		KeySignal(List<String> maps, ByteBuffer key) {
 			this.maps = maps;
 			this.key = key;
 		}
 
 		@Override
-		public void listen(Runnable listener) {
+		public void subscribe(Runnable listener) {
 			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfAbsent(map, (name) -> new HashMap<>())
 				.computeIfAbsent(this.key, (bytes) -> new LinkedHashSet<>())
 				.add(listener));
 		}
 
 		@Override
-		public void leave(Runnable listener) {
-			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfPresent(map, (name, ofMap) -> {
-				ofMap.computeIfPresent(this.key,
-						(bytes, some) -> (some.remove(listener) && some.isEmpty()) ? null : some);
-				return ofMap.isEmpty() ? null : ofMap;
+		public void unsubscribe(Runnable listener) {
+			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfPresent(map, (name, byKey) -> {
+				byKey.computeIfPresent(this.key,
+						(bytes, keyListeners) -> (keyListeners.remove(listener) && keyListeners.isEmpty()) ? null
+								: keyListeners);
+				return byKey.isEmpty() ? null : byKey;
 			}));
 		}
 

@@ -149,7 +149,7 @@ final class CallContext implements InternalCommandContext {
 	/**
 	 * Remove the timer that triggered this call, as part of the call's unit of work.
 	 */
-	void takeTimer() {
+	void consumeTimer() {
 		if (this.timer != null) {
 			this.timers.cancel(this.timer.id());
 		}
@@ -169,7 +169,7 @@ final class CallContext implements InternalCommandContext {
 	 * @param id the ID of the call
 	 * @param index the index of the item within the call
 	 */
-	static UUID next(UUID id, int index) {
+	static UUID deriveId(UUID id, int index) {
 		// Use a different stride than for timers, requests and sessions
 		long lower = id.getLeastSignificantBits() + index * SPREAD * SPREAD * SPREAD;
 		return new UUID(id.getMostSignificantBits(), IETF_VARIANT | (lower & MASK_62));

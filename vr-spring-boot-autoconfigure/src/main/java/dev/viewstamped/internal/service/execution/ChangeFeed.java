@@ -27,7 +27,7 @@ public final class ChangeFeed implements ChangeObserver {
 	private final AwaitedChanges awaited = new AwaitedChanges();
 
 	/** The pending notifications for the entry that is being applied. */
-	private final List<Runnable> due = new ArrayList<>();
+	private final List<Runnable> pendingNotifications = new ArrayList<>();
 
 	private volatile long opNumber;
 
@@ -93,7 +93,7 @@ public final class ChangeFeed implements ChangeObserver {
 	/**
 	 * Called before an entry is applied.
 	 */
-	void applying(long opNumber) {
+	void beforeApply(long opNumber) {
 		this.opNumber = opNumber;
 	}
 
@@ -101,9 +101,9 @@ public final class ChangeFeed implements ChangeObserver {
 	 * Called after an entry has been applied and its changes are visible to queries.
 	 */
 	void applied() {
-		if (!this.due.isEmpty()) {
-			this.due.forEach(Runnable::run);
-			this.due.clear();
+		if (!this.pendingNotifications.isEmpty()) {
+			this.pendingNotifications.forEach(Runnable::run);
+			this.pendingNotifications.clear();
 		}
 		this.appliedNumber = this.opNumber;
 	}
@@ -116,7 +116,8 @@ public final class ChangeFeed implements ChangeObserver {
 		this.opNumber = newOpNumber;
 		this.appliedNumber = newOpNumber;
 		this.subscriptions.values()
-			.forEach((ofMap) -> ofMap.forEach((subscription) -> subscription.listener().restored()));
+			.forEach((mapSubscriptions) -> mapSubscriptions
+				.forEach((subscription) -> subscription.listener().onRestore()));
 		this.awaited.restored();
 	}
 
@@ -126,9 +127,9 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	@Override
-	public void changed(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		for (Subscription<?, ?> subscription : this.subscriptions.getOrDefault(map, List.of())) {
-			this.due.add(subscription.changed(this.opNumber, key, before, after));
+			this.pendingNotifications.add(subscription.changed(this.opNumber, key, before, after));
 		}
 		this.awaited.changed(map, key);
 	}
@@ -140,7 +141,7 @@ public final class ChangeFeed implements ChangeObserver {
 
 		private Runnable changed(long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 			Change<K, V> change = new Change<>(this.map, opNumber, key, before, after);
-			return () -> this.listener.changed(change);
+			return () -> this.listener.onChange(change);
 		}
 
 	}

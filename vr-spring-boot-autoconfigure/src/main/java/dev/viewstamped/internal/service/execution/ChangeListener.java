@@ -20,13 +20,13 @@ public interface ChangeListener<K, V> {
 	 * Called when a command has changed the map.
 	 * @param change the change
 	 */
-	void changed(Change<K, V> change);
+	void onChange(Change<K, V> change);
 
 	/**
 	 * Called when the replica has loaded a complete state, at startup or after falling
 	 * too far behind. Any entry may have changed.
 	 */
-	void restored();
+	void onRestore();
 
 	/**
 	 * A change to a map. The key and values are decoded on first access, which may happen
@@ -94,32 +94,32 @@ public interface ChangeListener<K, V> {
 
 		@Override
 		public K key() {
-			K known = this.key;
-			if (known == null) {
-				known = this.map.keys().decode(this.encodedKey);
-				this.key = known;
+			K cached = this.key;
+			if (cached == null) {
+				cached = this.map.keys().decode(this.encodedKey);
+				this.key = cached;
 			}
-			return known;
+			return cached;
 		}
 
 		@Override
 		public @Nullable V before() {
-			V known = this.before;
-			if (known == null && this.encodedBefore != null) {
-				known = StateView.decode(this.map, this.encodedKey, this.encodedBefore);
-				this.before = known;
+			V cached = this.before;
+			if (cached == null && this.encodedBefore != null) {
+				cached = StateView.decode(this.map, this.encodedKey, this.encodedBefore);
+				this.before = cached;
 			}
-			return known;
+			return cached;
 		}
 
 		@Override
 		public @Nullable V after() {
-			V known = this.after;
-			if (known == null && this.encodedAfter != null) {
-				known = StateView.decode(this.map, this.encodedKey, this.encodedAfter);
-				this.after = known;
+			V cached = this.after;
+			if (cached == null && this.encodedAfter != null) {
+				cached = StateView.decode(this.map, this.encodedKey, this.encodedAfter);
+				this.after = cached;
 			}
-			return known;
+			return cached;
 		}
 
 		/**

@@ -45,7 +45,7 @@ final class CommandExecution {
 
 	private @Nullable Thread thread;
 
-	private boolean givenUp;
+	private boolean aborted;
 
 	private volatile @Nullable QuotaRefusal refusal;
 
@@ -63,25 +63,25 @@ final class CommandExecution {
 
 	/**
 	 * Run the handler on the calling thread.
-	 * @return the payload for the log entry, which must be ignored after {@link #giveUp}
+	 * @return the payload for the log entry, which must be ignored after {@link #abort}
 	 */
 	byte[] run(LongSupplier nanoTime) {
-		if (!begin()) {
+		if (!attachThread()) {
 			return new byte[0];
 		}
-		long beginNanos = nanoTime.getAsLong();
+		long startNanos = nanoTime.getAsLong();
 		try {
 			byte[] reply = this.handlers.run(this.work, () -> {
-				this.context.takeTimer();
+				this.context.consumeTimer();
 				return this.handler.invoke(this.mapper, this.command, this.context);
 			});
 			if (reply.length > this.maxReplyBytes) {
-				return unchanged(this.failures.resultTooLarge(this.handler, reply.length, this.maxReplyBytes));
+				return failureRecord(this.failures.resultTooLarge(this.handler, reply.length, this.maxReplyBytes));
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 			this.work.addTo(record);
 			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
-				return unchanged(this.failures.tooLarge(this.handler, record.changes(), record.length()));
+				return failureRecord(this.failures.tooLarge(this.handler, record.changes(), record.length()));
 			}
 			QuotaRefusal refused = this.context.checkQuota(record.growth());
 			return (refused != null) ? refuse(refused) : record.toByteArray();
@@ -89,20 +89,20 @@ final class CommandExecution {
 		catch (Throwable ex) {
 			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
-			return unchanged(this.failures.of(HandlerKind.COMMAND, this.handler, ex));
+			return failureRecord(this.failures.of(HandlerKind.COMMAND, this.handler, ex));
 		}
 		finally {
-			end();
-			took(nanoTime.getAsLong() - beginNanos);
+			detachThread();
+			recordDuration(nanoTime.getAsLong() - startNanos);
 		}
 	}
 
-	private synchronized boolean begin() {
+	private synchronized boolean attachThread() {
 		this.thread = Thread.currentThread();
-		return !this.givenUp;
+		return !this.aborted;
 	}
 
-	private synchronized void end() {
+	private synchronized void detachThread() {
 		this.thread = null;
 		// Clear any leftover interrupt, so that it does not affect this thread's next
 		// task
@@ -126,7 +126,7 @@ final class CommandExecution {
 		return this.refusal;
 	}
 
-	private byte[] unchanged(byte[] reply) {
+	private byte[] failureRecord(byte[] reply) {
 		WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 		this.context.removeTimer(record);
 		return record.toByteArray();
@@ -137,13 +137,13 @@ final class CommandExecution {
 	 * interrupts its thread. Called from another thread.
 	 * @return the payload to log instead of the command's own
 	 */
-	byte[] giveUp() {
-		this.work.giveUp();
+	byte[] abort() {
+		this.work.abort();
 		synchronized (this) {
-			this.givenUp = true;
+			this.aborted = true;
 		}
 		interrupt();
-		return unchanged(this.failures.tookTooLong(this.handler));
+		return failureRecord(this.failures.timedOut(this.handler));
 	}
 
 	synchronized boolean isRunning() {
@@ -156,14 +156,14 @@ final class CommandExecution {
 	synchronized void interrupt() {
 		Thread running = this.thread;
 		if (running != null) {
-			this.failures.interrupted(this.handler, running.getStackTrace());
-			this.handler.cost().isNeverSmall();
+			this.failures.logInterrupt(this.handler, running.getStackTrace());
+			this.handler.cost().markSlow();
 			running.interrupt();
 		}
 	}
 
-	private void took(long nanos) {
-		this.handler.cost().took(nanos);
+	private void recordDuration(long nanos) {
+		this.handler.cost().record(nanos);
 		if (nanos > SLOW_NANOS) {
 			logger.warn("The command '%s' took %s ms in %s and delayed other commands. Keep handlers short"
 				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));

@@ -82,7 +82,7 @@ public final class EventPublisher {
 	 * @return the context, which is the same on every instance
 	 */
 	public static EventContext context(Publication publication, int index) {
-		return new EventContext(publication.opNumber(), CallContext.next(publication.command(), index));
+		return new EventContext(publication.opNumber(), CallContext.deriveId(publication.command(), index));
 	}
 
 	private Event write(Object event) {

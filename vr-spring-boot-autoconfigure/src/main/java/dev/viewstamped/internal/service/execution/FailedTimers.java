@@ -24,7 +24,7 @@ final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
 
 	private final AtomicLong count = new AtomicLong();
 
-	private @Nullable WriteSet call;
+	private @Nullable WriteSet writeSet;
 
 	FailedTimers(PayloadMapper mapper) {
 		this.mapper = mapper;
@@ -33,16 +33,16 @@ final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
 	/**
 	 * Set the write set whose changes are reported next.
 	 */
-	void applying(WriteSet applied) {
-		this.call = applied;
+	void beforeApply(WriteSet applied) {
+		this.writeSet = applied;
 	}
 
 	/**
 	 * The only change that a failed command can make is the removal of its own timer.
 	 */
 	@Override
-	public void changed(Change<UUID, ScheduledCommand> change) {
-		WriteSet applied = this.call;
+	public void onChange(Change<UUID, ScheduledCommand> change) {
+		WriteSet applied = this.writeSet;
 		CommandFailedException failure = (applied != null) ? this.mapper.failureIn(applied.reply()) : null;
 		if (applied != null && failure != null) {
 			this.count.incrementAndGet();
@@ -53,7 +53,7 @@ final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
 	}
 
 	@Override
-	public void restored() {
+	public void onRestore() {
 		// A checkpoint does not record which timers failed
 	}
 

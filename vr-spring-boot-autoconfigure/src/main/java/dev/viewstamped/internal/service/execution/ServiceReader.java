@@ -48,7 +48,7 @@ final class ServiceReader {
 	/**
 	 * Run a query and return its encoded result or failure.
 	 */
-	byte[] answer(Handler handler, byte[] query) {
+	byte[] runQuery(Handler handler, byte[] query) {
 		try {
 			return call(handler, () -> handler.invoke(this.mapper, query, null));
 		}
@@ -59,16 +59,16 @@ final class ServiceReader {
 
 	/**
 	 * Run a long poll.
-	 * @param news supplies the signal to wait for if there is nothing to report yet
+	 * @param signal supplies the signal to wait for if there is nothing to report yet
 	 * @return the result
 	 */
-	HandlerResult answer(Handler handler, LongPoll<Object> poll, Supplier<ChangeSignal> news) {
+	HandlerResult runQuery(Handler handler, LongPoll<Object> poll, Supplier<ChangeSignal> signal) {
 		try {
 			return call(handler, () -> {
 				Object value = Objects.requireNonNull(handler.invoke(poll, null));
 				byte[] result = this.mapper.encodeResult(handler.type(), value);
-				return poll.isNews(value) ? HandlerResult.of(result)
-						: HandlerResult.unless(result, news.get(), poll.waitMillis());
+				return poll.isReady(value) ? HandlerResult.of(result)
+						: HandlerResult.provisional(result, signal.get(), poll.waitMillis());
 			});
 		}
 		catch (Throwable ex) {
@@ -77,12 +77,12 @@ final class ServiceReader {
 	}
 
 	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
-		long beginNanos = this.nanoTime.getAsLong();
+		long startNanos = this.nanoTime.getAsLong();
 		try {
 			return this.handlers.run(new StateView(this.state::map), call);
 		}
 		finally {
-			handler.cost().took(this.nanoTime.getAsLong() - beginNanos);
+			handler.cost().record(this.nanoTime.getAsLong() - startNanos);
 		}
 	}
 

@@ -44,7 +44,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 * The maximum number of aborted commands that may still be running. Each one holds a
 	 * thread and the data that it has read.
 	 */
-	private static final int MOST_LOST = 4;
+	private static final int MAX_ABORTED = 4;
 
 	private final HandlerRegistry registry;
 
@@ -68,7 +68,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final ChangeFeed changes = new ChangeFeed(this.applied);
 
-	private final SpeculativeState head = new SpeculativeState(this.applied, this.changes);
+	private final SpeculativeState speculative = new SpeculativeState(this.applied, this.changes);
 
 	private final TimerQueue timers;
 
@@ -83,7 +83,7 @@ public final class ServiceStateMachine implements StateMachine {
 	private final AtomicLong refusals = new AtomicLong();
 
 	/** Commands that were aborted but are still running. */
-	private final List<CommandExecution> lost = new ArrayList<>();
+	private final List<CommandExecution> aborted = new ArrayList<>();
 
 	/** The command that is running on the loop. */
 	private volatile @Nullable CommandExecution onLoop;
@@ -98,7 +98,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 * Cached snapshot of the applied state, or {@code null} if none has been requested
 	 * since the last change.
 	 */
-	private @Nullable Snapshot view;
+	private @Nullable Snapshot cachedSnapshot;
 
 	/**
 	 * Create a service.
@@ -146,7 +146,7 @@ public final class ServiceStateMachine implements StateMachine {
 		else if (++this.checks % CHECKS_PER_TIME_LIMIT == 0) {
 			current.interrupt();
 			if (this.checks > CHECKS_PER_TIME_LIMIT) {
-				this.failures.wornOut();
+				this.failures.reportFatalError();
 			}
 		}
 	}
@@ -189,7 +189,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 * receives the due time of the next timer in nanoseconds since the Unix epoch, or
 	 * {@link Long#MAX_VALUE} if there is none
 	 */
-	public void whenTimersChange(LongConsumer listener) {
+	public void onTimersChanged(LongConsumer listener) {
 		this.timers.listen(this.changes, this.applied, listener);
 	}
 
@@ -211,20 +211,20 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public Snapshot snapshot() {
-		Snapshot present = this.view;
-		if (present == null) {
-			present = this.applied.snapshot();
-			this.view = present;
+		Snapshot current = this.cachedSnapshot;
+		if (current == null) {
+			current = this.applied.snapshot();
+			this.cachedSnapshot = current;
 		}
-		return present;
+		return current;
 	}
 
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.seal();
-		this.head.forget();
+		this.speculative.forget();
 		this.applied.restore(snapshot);
-		this.view = null;
+		this.cachedSnapshot = null;
 		this.changes.restored(opNumber);
 	}
 
@@ -257,11 +257,11 @@ public final class ServiceStateMachine implements StateMachine {
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		this.maps.seal();
 		String name = this.mapper.nameIn(command);
-		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), this.shares, this.head.maps().size());
+		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), this.shares, this.speculative.maps().size());
 		if (TimerQueue.RUN.equals(name)) {
-			DueTimer due = this.timers.next(this.head.maps(), invocation, quota);
+			DueTimer due = this.timers.next(this.speculative.maps(), invocation, quota);
 			return (due != null) ? execute(due.handler(), due.command(), invocation, due, quota)
-					: HandlerResult.of(new WriteSetWriter(TimerQueue.RUN, this.mapper.encodeNothing()).toByteArray());
+					: HandlerResult.of(new WriteSetWriter(TimerQueue.RUN, this.mapper.encodeVoid()).toByteArray());
 		}
 		Handler handler = this.registry.command(name);
 		if (handler == null) {
@@ -274,7 +274,7 @@ public final class ServiceStateMachine implements StateMachine {
 			StateQuota quota) {
 		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
 		boolean inline = mayRunInline(handler) && !suspicious;
-		StateMaps state = this.head.maps();
+		StateMaps state = this.speculative.maps();
 		UnitOfWork work = new UnitOfWork(inline ? (map) -> state.map(map).entries() : state.snapshot()::map);
 		CallContext context = new CallContext(invocation, this.timers, this.events, timer, work, quota);
 		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
@@ -288,26 +288,26 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 
 		this.running = run;
-		return HandlerResult.by(() -> run.run(this.nanoTime));
+		return HandlerResult.deferred(() -> run.run(this.nanoTime));
 	}
 
 	private boolean mayRunInline(Handler handler) {
-		return this.inlineHandlers && handler.cost().isSmall();
+		return this.inlineHandlers && handler.cost().isFast();
 	}
 
 	@Override
-	public byte[] giveUp() {
-		CommandExecution given = this.running;
-		if (given == null) {
+	public byte[] abort() {
+		CommandExecution execution = this.running;
+		if (execution == null) {
 			throw new IllegalStateException("No command is running on another thread");
 		}
 		this.running = null;
 		this.latest = null;
-		byte[] payload = given.giveUp();
-		this.lost.removeIf((run) -> !run.isRunning());
-		this.lost.add(given);
-		if (this.lost.size() > MOST_LOST) {
-			this.failures.wornOut();
+		byte[] payload = execution.abort();
+		this.aborted.removeIf((run) -> !run.isRunning());
+		this.aborted.add(execution);
+		if (this.aborted.size() > MAX_ABORTED) {
+			this.failures.reportFatalError();
 		}
 		return payload;
 	}
@@ -315,43 +315,43 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public void appended(long opNumber, byte[] payload) {
 		this.running = null;
-		this.head.appended(opNumber, payload);
+		this.speculative.appended(opNumber, payload);
 		QuotaRefusal refusal = (this.latest != null) ? this.latest.refusal() : null;
 		this.latest = null;
 		if (refusal != null) {
 			this.refusals.incrementAndGet();
-			this.timers.refused(refusal);
+			this.timers.onRefused(refusal);
 		}
 	}
 
 	@Override
 	public void forgetAppended() {
 		this.latest = null;
-		this.timers.beginAnew();
-		this.head.forget();
+		this.timers.reset();
+		this.speculative.forget();
 	}
 
 	@Override
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
-		this.changes.applying(viewstamp.opNumber());
-		WriteSet call = this.head.apply(viewstamp.opNumber(), payload);
-		this.view = null;
-		this.failedTimers.applying(call);
+		this.changes.beforeApply(viewstamp.opNumber());
+		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
+		this.cachedSnapshot = null;
+		this.failedTimers.beforeApply(writeSet);
 		this.changes.applied();
-		if (this.failures.isTookTooLong(call.reply())) {
-			Handler handler = this.registry.command(call.command());
+		if (this.failures.isTimeout(writeSet.reply())) {
+			Handler handler = this.registry.command(writeSet.command());
 			if (handler != null) {
-				handler.cost().isNeverSmall();
+				handler.cost().markSlow();
 			}
 		}
-		return call.reply();
+		return writeSet.reply();
 	}
 
 	@Override
 	public byte[] query(byte[] query) {
 		String name = this.mapper.nameIn(query);
 		Handler handler = this.registry.query(name);
-		return (handler != null) ? reader().answer(handler, query) : unknown(name);
+		return (handler != null) ? reader().runQuery(handler, query) : unknown(name);
 	}
 
 	/**
@@ -369,28 +369,27 @@ public final class ServiceStateMachine implements StateMachine {
 		ServiceReader reader = reader();
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
 		if (poll != null) {
-			return reader.answer(handler, poll, () -> newsFor(poll));
+			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
-		return mayRunInline(handler) ? HandlerResult.of(reader.answer(handler, query))
-				: HandlerResult.by(() -> reader.answer(handler, query));
+		return mayRunInline(handler) ? HandlerResult.of(reader.runQuery(handler, query))
+				: HandlerResult.deferred(() -> reader.runQuery(handler, query));
 	}
 
 	/**
 	 * Decode a long poll.
-	 *
 	 * @return the poll, or {@code null} if it does not wait or cannot be decoded; the
 	 * normal query path then handles it and reports any error
 	 */
 	@SuppressWarnings("unchecked")
 	private @Nullable LongPoll<Object> longPoll(Handler handler, byte[] query) {
-		if (!this.mapper.reads(query, handler.type())) {
+		if (!this.mapper.canDecode(query, handler.type())) {
 			return null;
 		}
 		LongPoll<Object> poll = (LongPoll<Object>) this.mapper.decode(query, handler.type());
 		return (poll.waitMillis() > 0) ? poll : null;
 	}
 
-	private ChangeSignal newsFor(LongPoll<?> poll) {
+	private ChangeSignal signalFor(LongPoll<?> poll) {
 		Object key = poll.key();
 		return this.changes.awaited()
 			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);

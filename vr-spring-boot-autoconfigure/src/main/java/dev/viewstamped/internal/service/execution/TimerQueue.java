@@ -55,7 +55,7 @@ public final class TimerQueue {
 
 	private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-	private static final long AGAIN_NANOS = NANOS_PER_SECOND;
+	private static final long RESCAN_NANOS = NANOS_PER_SECOND;
 
 	/**
 	 * Refused timers are retried at this interval even if they still appear not to fit.
@@ -63,7 +63,7 @@ public final class TimerQueue {
 	private static final long REFUSED_RETRY_NANOS = 30 * NANOS_PER_SECOND;
 
 	/** The maximum number of timers to skip per call, so that the loop is not held up. */
-	private static final int MOST_PASSED = 100;
+	private static final int MAX_SKIPPED = 100;
 
 	private static final Log logger = LogFactory.getLog(TimerQueue.class);
 
@@ -88,13 +88,13 @@ public final class TimerQueue {
 	 * When to rescan the skipped timers. For example, the newer release that they were
 	 * left for may be gone.
 	 */
-	private long againNanos = Long.MAX_VALUE;
+	private long rescanNanos = Long.MAX_VALUE;
 
 	/**
 	 * The time of the first scan in this view. Timers that were due by then may have
 	 * caused an earlier primary to fail.
 	 */
-	private long beganNanos = Long.MAX_VALUE;
+	private long viewStartNanos = Long.MAX_VALUE;
 
 	/** The pending timers that the quota has refused in this view. */
 	private final Map<UUID, Refusal> refusals = new HashMap<>();
@@ -105,7 +105,7 @@ public final class TimerQueue {
 	/** The time of the latest call to {@link #next}. */
 	private long lastNanos;
 
-	private Runnable whenNextChanged = () -> {
+	private Runnable onNextChanged = () -> {
 	};
 
 	/** The due time of the next timer, as last reported to the listener. */
@@ -179,39 +179,39 @@ public final class TimerQueue {
 
 	/**
 	 * Return the first due timer that this process can execute.
-	 * @param head the speculative state that the command will see
+	 * @param state the speculative state that the command will see
 	 * @param invocation the invocation of the trigger command
 	 * @param quota the quota, with the size of that state
 	 */
-	@Nullable DueTimer next(StateMaps head, Invocation invocation, StateQuota quota) {
+	@Nullable DueTimer next(StateMaps state, Invocation invocation, StateQuota quota) {
 		long nowNanos = invocation.timestampNanos();
 		this.lastNanos = nowNanos;
-		this.beganNanos = Math.min(this.beganNanos, nowNanos);
-		PageTree queue = head.map(this.timers.name()).entries();
-		if (nowNanos >= this.againNanos && isPassComplete(queue)) {
-			lookAgain();
+		this.viewStartNanos = Math.min(this.viewStartNanos, nowNanos);
+		PageTree queue = state.map(this.timers.name()).entries();
+		if (nowNanos >= this.rescanNanos && isPassComplete(queue)) {
+			rewind();
 		}
 		Cursor cursor = queue.cursor(this.start, null);
-		for (int passed = 0; passed < MOST_PASSED && cursor.next(); passed++) {
+		for (int skipped = 0; skipped < MAX_SKIPPED && cursor.next(); skipped++) {
 			UUID id = this.timers.keys().decode(cursor.key());
 			if (dueNanos(id) > nowNanos) {
 				return null;
 			}
 			if (isStillRefused(id, quota)) {
-				passRefused(cursor.key());
+				skipRefused(cursor.key());
 				continue;
 			}
 			byte[] command = this.timers.values().decode(cursor.value()).command();
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
-			if (handler != null && this.mapper.reads(command, handler.type())) {
+			if (handler != null && this.mapper.canDecode(command, handler.type())) {
 				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
-					return new DueTimer(id, command, handler, dueNanos(id) <= this.beganNanos, cursor.value());
+					return new DueTimer(id, command, handler, dueNanos(id) <= this.viewStartNanos, cursor.value());
 				}
 				// Postpone the rescan until all such timers are skipped, because
 				// executable ones may follow them
-				this.againNanos = nowNanos + AGAIN_NANOS;
+				this.rescanNanos = nowNanos + RESCAN_NANOS;
 			}
-			pass(cursor.key(), this.mapper.nameIn(command));
+			skip(cursor.key(), this.mapper.nameIn(command));
 		}
 		return null;
 	}
@@ -239,7 +239,7 @@ public final class TimerQueue {
 	 * Skip the timer whose command the quota refused. Does nothing if a client sent the
 	 * command.
 	 */
-	void refused(QuotaRefusal refusal) {
+	void onRefused(QuotaRefusal refusal) {
 		DueTimer timer = refusal.timer();
 		if (timer == null) {
 			return;
@@ -249,39 +249,39 @@ public final class TimerQueue {
 				.formatted(timer.id(), refusal.message(timer.handler().name())));
 		}
 		this.refusals.put(timer.id(), new Refusal(refusal.growth(), this.lastNanos));
-		passRefused(this.timers.keys().encode(timer.id()));
+		skipRefused(this.timers.keys().encode(timer.id()));
 	}
 
-	private void passRefused(byte[] key) {
+	private void skipRefused(byte[] key) {
 		this.start = Arrays.copyOf(key, key.length + 1);
-		this.againNanos = Math.min(this.againNanos, this.lastNanos + AGAIN_NANOS);
-		this.whenNextChanged.run();
+		this.rescanNanos = Math.min(this.rescanNanos, this.lastNanos + RESCAN_NANOS);
+		this.onNextChanged.run();
 	}
 
-	private void pass(byte[] key, @Nullable String command) {
+	private void skip(byte[] key, @Nullable String command) {
 		this.start = Arrays.copyOf(key, key.length + 1);
 		if (this.unknown.add(command)) {
 			logger.warn(("The scheduled command '%s' is due, but this release of the application has no handler "
 					+ "that can read it completely. It is delayed until a primary runs a release that can")
 				.formatted(command));
 		}
-		this.whenNextChanged.run();
+		this.onNextChanged.run();
 	}
 
 	/**
 	 * Reset the scan at the start of a view, so that all timers are examined again.
 	 */
-	void beginAnew() {
+	void reset() {
 		this.refusals.clear();
-		this.beganNanos = Long.MAX_VALUE;
-		lookAgain();
+		this.viewStartNanos = Long.MAX_VALUE;
+		rewind();
 	}
 
-	private void lookAgain() {
+	private void rewind() {
 		this.start = null;
 		this.rewoundNanos = this.lastNanos;
-		this.againNanos = Long.MAX_VALUE;
-		this.whenNextChanged.run();
+		this.rescanNanos = Long.MAX_VALUE;
+		this.onNextChanged.run();
 	}
 
 	/**
@@ -289,27 +289,27 @@ public final class TimerQueue {
 	 * have changed.
 	 */
 	void listen(ChangeFeed changes, StateMaps applied, LongConsumer listener) {
-		this.whenNextChanged = () -> {
+		this.onNextChanged = () -> {
 			Cursor cursor = applied.map(this.timers.name()).entries().cursor(this.start, null);
 			long dueNanos = cursor.next() ? dueNanos(this.timers.keys().decode(cursor.key())) : Long.MAX_VALUE;
-			this.nextNanos = Math.min(dueNanos, this.againNanos);
+			this.nextNanos = Math.min(dueNanos, this.rescanNanos);
 			listener.accept(this.nextNanos);
 		};
 		changes.listen(this.timers, new ChangeListener<>() {
 
 			@Override
-			public void changed(Change<UUID, ScheduledCommand> change) {
+			public void onChange(Change<UUID, ScheduledCommand> change) {
 				if (!TimerQueue.this.refusals.isEmpty()) {
 					TimerQueue.this.refusals.remove(change.key());
 				}
 				if (dueNanos(change.key()) <= TimerQueue.this.nextNanos) {
-					TimerQueue.this.whenNextChanged.run();
+					TimerQueue.this.onNextChanged.run();
 				}
 			}
 
 			@Override
-			public void restored() {
-				TimerQueue.this.whenNextChanged.run();
+			public void onRestore() {
+				TimerQueue.this.onNextChanged.run();
 			}
 
 		});

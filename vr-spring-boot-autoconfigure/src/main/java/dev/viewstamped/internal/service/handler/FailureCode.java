@@ -22,14 +22,14 @@ record FailureCode(String code, String message) {
 	 * Matches the JVM's generated messages for a {@link NullPointerException} or
 	 * {@link ClassCastException}.
 	 */
-	private static final Pattern TEXT_OF_JVM = Pattern.compile("Cannot invoke \"|"
+	private static final Pattern JVM_MESSAGE = Pattern.compile("Cannot invoke \"|"
 			+ "Cannot (?:read|load|store|assign|throw|enter|exit) .*? because (?:the return value of )?\"|"
 			+ "class \\S+ cannot be cast to class |Cannot cast \\S+ to ");
 
 	/**
 	 * JDK exceptions whose messages name classes.
 	 */
-	private static final List<Class<?>> ABOUT_CLASSES = List.of(ReflectiveOperationException.class,
+	private static final List<Class<?>> CLASS_NAMING_EXCEPTIONS = List.of(ReflectiveOperationException.class,
 			ObjectStreamException.class, TypeNotPresentException.class, ArrayStoreException.class, LinkageError.class);
 
 	/**
@@ -47,7 +47,7 @@ record FailureCode(String code, String message) {
 	 * Matches the position before an upper-case letter that follows or precedes a
 	 * lower-case one.
 	 */
-	private static final Pattern WORD_BEGINS = Pattern.compile("(?<=\\P{Lu})(?=[A-Z])|(?<=.)(?=[A-Z]\\p{Ll})");
+	private static final Pattern WORD_BOUNDARY = Pattern.compile("(?<=\\P{Lu})(?=[A-Z])|(?<=.)(?=[A-Z]\\p{Ll})");
 
 	static FailureCode of(Throwable failure) {
 		return new FailureCode(codeOf(failure.getClass()), messageOf(failure));
@@ -66,19 +66,19 @@ record FailureCode(String code, String message) {
 			cause = source.getCause();
 		}
 		String message = source.getMessage();
-		if (message == null || isAboutClasses(source, message)) {
+		if (message == null || namesClasses(source, message)) {
 			return "";
 		}
-		String named = EXCEPTION_NAMES.matcher(shorten(message)).replaceFirst("");
+		String named = EXCEPTION_NAMES.matcher(truncate(message)).replaceFirst("");
 		return ENUM_NAME.matcher(named).replaceFirst("$1");
 	}
 
-	private static boolean isAboutClasses(Throwable failure, String message) {
+	private static boolean namesClasses(Throwable failure, String message) {
 		if (failure instanceof NullPointerException || failure instanceof ClassCastException) {
-			return TEXT_OF_JVM.matcher(shorten(message)).lookingAt();
+			return JVM_MESSAGE.matcher(truncate(message)).lookingAt();
 		}
 		return failure.getClass().getName().startsWith("java.")
-				&& ABOUT_CLASSES.stream().anyMatch((type) -> type.isInstance(failure));
+				&& CLASS_NAMING_EXCEPTIONS.stream().anyMatch((type) -> type.isInstance(failure));
 	}
 
 	private static String codeOf(Class<?> type) {
@@ -100,7 +100,7 @@ record FailureCode(String code, String message) {
 	}
 
 	private static String kebab(String name) {
-		String result = WORD_BEGINS.matcher(name)
+		String result = WORD_BOUNDARY.matcher(name)
 			.replaceAll("-")
 			.replaceAll("[^A-Za-z0-9-]", "")
 			.replaceFirst("^-", "")
@@ -108,7 +108,7 @@ record FailureCode(String code, String message) {
 		return result.isEmpty() ? "failure" : result;
 	}
 
-	private static String shorten(String message) {
+	private static String truncate(String message) {
 		if (message.length() <= MAX_MESSAGE_LENGTH) {
 			return message;
 		}

@@ -38,15 +38,15 @@ public final class Handler {
 		this.invocation = invocation(method.bind(), SingletonDeserializer.of(type.result().type().getRawClass()));
 
 		this.longPoll = LongPoll.class.isAssignableFrom(type.messageClass());
-		this.cost = new HandlerCost(Command.class.isAssignableFrom(type.messageClass())
-				? HandlerCost.SMALL_COMMAND_NANOS : HandlerCost.SMALL_QUERY_NANOS);
+		this.cost = new HandlerCost(Command.class.isAssignableFrom(type.messageClass()) ? HandlerCost.FAST_COMMAND_NANOS
+				: HandlerCost.FAST_QUERY_NANOS);
 	}
 
-	private static MethodHandle invocation(MethodHandle method, @Nullable SingletonDeserializer onlyResult) {
+	private static MethodHandle invocation(MethodHandle method, @Nullable SingletonDeserializer singletonResult) {
 		MethodHandle handle = method;
-		if (method.type().returnType() == void.class && onlyResult != null) {
+		if (method.type().returnType() == void.class && singletonResult != null) {
 			handle = MethodHandles.filterReturnValue(handle,
-					MethodHandles.constant(Object.class, onlyResult.instance()));
+					MethodHandles.constant(Object.class, singletonResult.instance()));
 		}
 		if (method.type().parameterCount() == 1) {
 			handle = MethodHandles.dropArguments(handle, 1, CommandContext.class);

@@ -15,52 +15,52 @@ public final class HandlerCost {
 	 * per query with 64 queries in flight, and at 45 to 180 microseconds for a single
 	 * query.
 	 */
-	static final long SMALL_QUERY_NANOS = 20_000;
+	static final long FAST_QUERY_NANOS = 20_000;
 
 	/**
 	 * Commands run sequentially anyway, and the loop's other work can wait this long.
 	 */
-	static final long SMALL_COMMAND_NANOS = 1_000_000;
+	static final long FAST_COMMAND_NANOS = 1_000_000;
 
-	private static final int UNKNOWN = 10;
+	private static final int INITIAL_ESTIMATE_FACTOR = 10;
 
 	private static final int WEIGHT = 8;
 
 	/** The number of fast calls required before another slow call is ignored. */
-	private static final int QUICK_ONES = 32;
+	private static final int FAST_CALLS = 32;
 
-	private final long smallNanos;
+	private final long fastNanos;
 
 	private volatile long estimateNanos;
 
-	private volatile int quickOnesLeft;
+	private volatile int fastCallsLeft;
 
-	HandlerCost(long smallNanos) {
-		this.smallNanos = smallNanos;
-		this.estimateNanos = UNKNOWN * smallNanos;
+	HandlerCost(long fastNanos) {
+		this.fastNanos = fastNanos;
+		this.estimateNanos = INITIAL_ESTIMATE_FACTOR * fastNanos;
 	}
 
-	public boolean isSmall() {
-		return this.estimateNanos < this.smallNanos;
+	public boolean isFast() {
+		return this.estimateNanos < this.fastNanos;
 	}
 
 	/**
 	 * Mark the handler as permanently slow, because a call timed out.
 	 */
-	public void isNeverSmall() {
+	public void markSlow() {
 		this.estimateNanos = Long.MAX_VALUE;
 	}
 
-	public void took(long nanos) {
+	public void record(long nanos) {
 		if (this.estimateNanos == Long.MAX_VALUE) {
 			return;
 		}
-		boolean quick = nanos < this.smallNanos;
-		int left = this.quickOnesLeft;
-		if (left > 0 || !quick) {
-			this.quickOnesLeft = quick ? left - 1 : QUICK_ONES;
+		boolean fast = nanos < this.fastNanos;
+		int left = this.fastCallsLeft;
+		if (left > 0 || !fast) {
+			this.fastCallsLeft = fast ? left - 1 : FAST_CALLS;
 		}
-		if (left == 0 && isSmall()) {
+		if (left == 0 && isFast()) {
 			return;
 		}
 		long estimate = this.estimateNanos;

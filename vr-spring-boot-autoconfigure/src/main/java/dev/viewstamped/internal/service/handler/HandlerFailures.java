@@ -29,7 +29,7 @@ public final class HandlerFailures {
 	/**
 	 * Report that the process needs a restart.
 	 */
-	public void wornOut() {
+	public void reportFatalError() {
 		try {
 			this.onFatalError.run();
 		}
@@ -43,7 +43,7 @@ public final class HandlerFailures {
 	 */
 	public byte[] of(HandlerKind kind, Handler handler, Throwable failure) {
 		if (failure instanceof OutOfMemoryError) {
-			wornOut();
+			reportFatalError();
 		}
 		try {
 			byte[] result = describe(kind, handler, failure);
@@ -52,18 +52,18 @@ public final class HandlerFailures {
 		}
 		catch (RuntimeException | Error ex) {
 			// An application exception may itself throw from getMessage()
-			return logged(kind, handler, failure.getClass(), ex);
+			return logUndescribable(kind, handler, failure.getClass(), ex);
 		}
 	}
 
-	private byte[] logged(HandlerKind kind, Handler handler, Class<?> failure, Throwable ex) {
+	private byte[] logUndescribable(HandlerKind kind, Handler handler, Class<?> failure, Throwable ex) {
 		try {
 			logger.warn("The %s '%s' failed in %s with a %s, and logging that failure threw a %s".formatted(kind,
 					handler.name(), handler, failure.getName(), ex.getClass().getName()));
 		}
 		catch (RuntimeException | Error ignored) {
 			// There is not even enough memory to log, so the process needs a restart
-			wornOut();
+			reportFatalError();
 		}
 		return this.unknown;
 	}
@@ -107,25 +107,25 @@ public final class HandlerFailures {
 	/**
 	 * Return the result for a command whose return value exceeds the size limit.
 	 */
-	public byte[] resultTooLarge(Handler handler, int bytes, int mostBytes) {
+	public byte[] resultTooLarge(Handler handler, int bytes, int maxBytes) {
 		return this.mapper.encodeFailure("result-too-large",
 				("The result of the command '%s' has %s bytes, but the "
 						+ "limit is %s (vr.limits.command-size). Nothing was changed. "
 						+ "Return a smaller result, and fetch the rest with a query")
-					.formatted(handler.name(), bytes, mostBytes));
+					.formatted(handler.name(), bytes, maxBytes));
 	}
 
 	/**
 	 * Return whether a result reports that its command timed out.
 	 */
-	public boolean isTookTooLong(byte[] result) {
+	public boolean isTimeout(byte[] result) {
 		return this.mapper.isFailure(result, PayloadMapper.TIMEOUT);
 	}
 
 	/**
 	 * Return the result for a command that timed out.
 	 */
-	public byte[] tookTooLong(Handler handler) {
+	public byte[] timedOut(Handler handler) {
 		return failed(PayloadMapper.TIMEOUT, "The %s '%s' was aborted because it exceeded its time limit",
 				HandlerKind.COMMAND, handler);
 	}
@@ -133,7 +133,7 @@ public final class HandlerFailures {
 	/**
 	 * Log that a command is being interrupted, with the handler's current stack trace.
 	 */
-	public void interrupted(Handler handler, StackTraceElement[] stack) {
+	public void logInterrupt(Handler handler, StackTraceElement[] stack) {
 		RuntimeException where = new RuntimeException("Stack trace of the handler");
 		where.setStackTrace(stack);
 		logger.error(("Interrupting the command '%s' in %s: it exceeded vr.limits.command-time, or another replica "

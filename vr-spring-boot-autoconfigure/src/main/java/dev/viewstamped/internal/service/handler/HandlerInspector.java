@@ -114,7 +114,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	private void checkJson(JavaType type) {
 		String problem = new JsonCheck(this.mapper.json()).problemWith(type);
 		if (problem != null) {
-			throw invalid(problem, JsonCheck.CURE);
+			throw invalid(problem, JsonCheck.REMEDY);
 		}
 	}
 

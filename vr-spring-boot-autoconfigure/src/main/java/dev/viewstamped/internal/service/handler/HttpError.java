@@ -31,13 +31,13 @@ record HttpError(int status, String reason) {
 	private static final int MAX_CAUSES = 20;
 
 	static HttpError of(Throwable failure) {
-		Throwable each = failure;
-		for (int i = 0; WEB_PRESENT && each != null && i < MAX_CAUSES; i++) {
-			HttpError error = Web.find(each);
+		Throwable current = failure;
+		for (int i = 0; WEB_PRESENT && current != null && i < MAX_CAUSES; i++) {
+			HttpError error = Web.find(current);
 			if (error != null) {
 				return error;
 			}
-			each = each.getCause();
+			current = current.getCause();
 		}
 		return NONE;
 	}

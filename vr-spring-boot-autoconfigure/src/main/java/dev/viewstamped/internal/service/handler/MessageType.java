@@ -39,12 +39,12 @@ public record MessageType(HandlerKind kind, JsonType message, JsonType result) {
 
 	/**
 	 * Serialize a command or query losslessly.
-	 * @param before the bytes that precede the JSON
+	 * @param prefix the bytes that precede the JSON
 	 * @return those bytes, followed by the JSON
 	 * @throws IllegalArgumentException if the value cannot be serialized
 	 */
-	byte[] write(byte[] before, Object value) {
-		return this.message.writeExactly(before, value,
+	byte[] write(byte[] prefix, Object value) {
+		return this.message.writeLossless(prefix, value,
 				(this.kind == HandlerKind.COMMAND) ? RoundTripCheck.Purpose.STORE : RoundTripCheck.Purpose.READ);
 	}
 

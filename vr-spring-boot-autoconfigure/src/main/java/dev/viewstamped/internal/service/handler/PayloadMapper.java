@@ -119,7 +119,7 @@ public final class PayloadMapper {
 	/**
 	 * Return whether a command or query can be deserialized.
 	 */
-	public boolean reads(byte[] payload, MessageType type) {
+	public boolean canDecode(byte[] payload, MessageType type) {
 		try {
 			decode(payload, type);
 			return true;
@@ -134,7 +134,7 @@ public final class PayloadMapper {
 	 */
 	public boolean readsAll(byte[] payload, MessageType type) {
 		try {
-			return type.message().unknownMembers(payload, startOfJson(payload)).isEmpty();
+			return type.message().unknownProperties(payload, startOfJson(payload)).isEmpty();
 		}
 		catch (JacksonException ex) {
 			return false;
@@ -146,7 +146,7 @@ public final class PayloadMapper {
 			return type.read(bytes, start);
 		}
 		catch (JacksonException ex) {
-			throw new UnreadableJsonException(type.simpleName() + " cannot be read from JSON" + place(ex));
+			throw new UnreadableJsonException(type.simpleName() + " cannot be read from JSON" + describePath(ex));
 		}
 	}
 
@@ -156,10 +156,10 @@ public final class PayloadMapper {
 	 */
 	public byte[] encodeResult(MessageType type, @Nullable Object value) {
 		if (value == null) {
-			return encodeNothing();
+			return encodeVoid();
 		}
 		try {
-			return type.result().writeExactly(SUCCESS, value, RoundTripCheck.Purpose.READ);
+			return type.result().writeLossless(SUCCESS, value, RoundTripCheck.Purpose.READ);
 		}
 		catch (UnwritableJsonException ex) {
 			throw new UnwritableResultException(ex.getReason(), ex);
@@ -172,7 +172,7 @@ public final class PayloadMapper {
 	/**
 	 * Encode a successful result without a value.
 	 */
-	public byte[] encodeNothing() {
+	public byte[] encodeVoid() {
 		return SUCCESS.clone();
 	}
 
@@ -244,12 +244,12 @@ public final class PayloadMapper {
 		if (code.equals(TIMEOUT)) {
 			return new CommandFailedException("timeout", message);
 		}
-		int blank = code.indexOf(' ');
-		if (blank < 0) {
+		int space = code.indexOf(' ');
+		if (space < 0) {
 			return new CommandFailedException(code, message);
 		}
-		int status = Integer.parseInt(code, blank + 1, code.length(), 10);
-		return new CommandFailedException(code.substring(0, blank), message, HttpError.exception(status, message));
+		int status = Integer.parseInt(code, space + 1, code.length(), 10);
+		return new CommandFailedException(code.substring(0, space), message, HttpError.exception(status, message));
 	}
 
 	private static int startOfJson(byte[] payload) {
@@ -260,7 +260,7 @@ public final class PayloadMapper {
 		return (start <= payload.length) ? start : -1;
 	}
 
-	private static String place(JacksonException ex) {
+	private static String describePath(JacksonException ex) {
 		// Report only the path, because Jackson's own message contains class names
 		String path = (ex instanceof DatabindException) ? ExactJson.pathOf(ex) : "";
 		return path.isEmpty() ? "" : " at " + path;

@@ -62,7 +62,7 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 			if (type == DelayQueue.class || name.equals("java.util.Collections$AsLIFOQueue")) {
 				return true;
 			}
-			if (RoundTripCheck.isOfPlatform(type)
+			if (RoundTripCheck.isJdkClass(type)
 					|| (name.startsWith("kotlin.collections.") && !name.contains("WithDefault"))
 					|| name.matches("com\\.google\\.common\\.collect\\..*Immutable.*")) {
 				return false;
@@ -177,7 +177,7 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 			@Override
 			protected @Nullable Object replaceObject(Object part) {
 				parts.add(part);
-				boolean descend = parts.size() < limit && RoundTripCheck.isOfPlatform(part.getClass())
+				boolean descend = parts.size() < limit && RoundTripCheck.isJdkClass(part.getClass())
 						&& part instanceof Serializable
 						&& (parts.size() == 1 || !(part instanceof Map || part instanceof Collection));
 				return descend ? part : null;

@@ -10,11 +10,11 @@ import org.springframework.util.StringUtils;
  *
  * @param path the path to the mismatch
  * @param problem a description of the mismatch
- * @param cure the suggested fix
+ * @param remedy the suggested fix
  */
-record Difference(String path, String problem, String cure) {
+record Difference(String path, String problem, String remedy) {
 
-	private static final int MOST_CHARACTERS = 50;
+	private static final int MAX_VALUE_LENGTH = 50;
 
 	static Difference ofClass(Class<?> written, Class<?> read) {
 		String name = written.getSimpleName();
@@ -32,7 +32,7 @@ record Difference(String path, String problem, String cure) {
 
 	static Difference ofKey(Object written, Object read) {
 		return new Difference("",
-				"has the key %s of type %s, which would be read back as a %s".formatted(text(written),
+				"has the key %s of type %s, which would be read back as a %s".formatted(quote(written),
 						written.getClass().getTypeName(), read.getClass().getTypeName()),
 				"Declare the type of the keys, as in Map<%s, ...>".formatted(written.getClass().getSimpleName()));
 	}
@@ -40,24 +40,24 @@ record Difference(String path, String problem, String cure) {
 	static Difference ofValue(@Nullable Object written, @Nullable Object read) {
 		// Omit the value, because a field that is hidden from Jackson is often a secret
 		String problem = (read == null) ? "would be read back as null"
-				: "is %s but would be read back as %s".formatted(text(written), text(read));
+				: "is %s but would be read back as %s".formatted(quote(written), quote(read));
 		return new Difference("", problem, "Make sure that Jackson can write the field and can set it through a "
 				+ "constructor parameter, a setter or a non-final field. If the field does not need to be stored, "
 				+ "make it transient");
 	}
 
-	private static String text(@Nullable Object value) {
-		return (value != null) ? "'" + StringUtils.truncate(value.toString(), MOST_CHARACTERS) + "'" : "null";
+	private static String quote(@Nullable Object value) {
+		return (value != null) ? "'" + StringUtils.truncate(value.toString(), MAX_VALUE_LENGTH) + "'" : "null";
 	}
 
 	Difference in(String step) {
-		return new Difference(step + this.path, this.problem, this.cure);
+		return new Difference(step + this.path, this.problem, this.remedy);
 	}
 
 	@Override
 	public String toString() {
-		String place = this.path.isEmpty() ? "it" : this.path.startsWith(".") ? this.path.substring(1) : this.path;
-		return "%s %s. %s".formatted(place, this.problem, this.cure);
+		String subject = this.path.isEmpty() ? "it" : this.path.startsWith(".") ? this.path.substring(1) : this.path;
+		return "%s %s. %s".formatted(subject, this.problem, this.remedy);
 	}
 
 }

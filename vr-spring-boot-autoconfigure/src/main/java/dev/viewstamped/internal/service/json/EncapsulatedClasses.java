@@ -44,8 +44,8 @@ final class EncapsulatedClasses extends ValueDeserializerModifier {
 	private static boolean holdsData(BeanPropertyDefinition property) {
 		Class<?> type = property.getRawPrimaryType();
 		return property.getPrimaryType().isContainerType() || property.getPrimaryType().isReferenceType()
-				|| BeanUtils.isSimpleValueType(type) || (!RoundTripCheck.isOfPlatform(type)
-						&& (type.isSealed() || !Modifier.isAbstract(type.getModifiers())));
+				|| BeanUtils.isSimpleValueType(type)
+				|| (!RoundTripCheck.isJdkClass(type) && (type.isSealed() || !Modifier.isAbstract(type.getModifiers())));
 	}
 
 	@Override
@@ -58,7 +58,7 @@ final class EncapsulatedClasses extends ValueDeserializerModifier {
 				&& standard.getClass() == StdValueInstantiator.class && standard.canCreateFromObjectWith()) {
 			builder.setValueInstantiator(new DeclaredDefaults(standard));
 		}
-		if (KotlinHolders.include(description.getBeanClass()) && !builder.getValueInstantiator().canInstantiate()) {
+		if (KotlinHolders.supports(description.getBeanClass()) && !builder.getValueInstantiator().canInstantiate()) {
 			builder.setValueInstantiator(new KotlinHolders(description.getBeanClass()));
 		}
 		for (BeanPropertyDefinition definition : description.get().findProperties()) {

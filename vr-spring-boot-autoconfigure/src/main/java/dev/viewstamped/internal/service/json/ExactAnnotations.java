@@ -32,10 +32,10 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	private static final long serialVersionUID = 1L;
 
 	/** The default name of the property that identifies an object's class. */
-	static final String TYPE = "@type";
+	static final String TYPE_PROPERTY = "@type";
 
 	private static final JsonTypeInfo.Value SIMPLE_NAME = JsonTypeInfo.Value.construct(Id.SIMPLE_NAME, As.PROPERTY,
-			TYPE, null, false, null);
+			TYPE_PROPERTY, null, false, null);
 
 	/**
 	 * Distinguish the permitted subclasses of a sealed type by their simple names.
@@ -106,7 +106,7 @@ final class ExactAnnotations extends JacksonAnnotationIntrospector {
 			PotentialCreator only = constructors.get(0).introspectParamNames(config);
 			return only.hasNameOrInjectForAllParams(config) ? only : null;
 		}
-		if (type.getRawType().isRecord() || RoundTripCheck.isOfPlatform(type.getRawType())
+		if (type.getRawType().isRecord() || RoundTripCheck.isJdkClass(type.getRawType())
 				|| isWrittenAsValue(config, type)) {
 			return null;
 		}

@@ -123,7 +123,7 @@ public final class ExactJson {
 		if (failure instanceof JacksonException ex && !(failure instanceof StreamConstraintsException)) {
 			JavaType type = (ex instanceof InvalidDefinitionException definition) ? definition.getType() : null;
 			String missingNames = (type != null) ? JsonCheck.missingNames(type.getRawClass()) : "";
-			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.CURE);
+			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.REMEDY);
 		}
 		return "it contains itself or is nested more than %s levels deep. Refer to objects by their IDs"
 			.formatted(MAX_DEPTH);

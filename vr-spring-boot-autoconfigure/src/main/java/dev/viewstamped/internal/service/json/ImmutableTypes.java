@@ -17,7 +17,7 @@ final class ImmutableTypes {
 
 	private static final Set<Class<?>> SCALARS = Set.of(String.class, BigDecimal.class, BigInteger.class, UUID.class);
 
-	private static final ClassValue<Boolean> KNOWN = new ClassValue<>() {
+	private static final ClassValue<Boolean> CACHE = new ClassValue<>() {
 
 		@Override
 		protected Boolean computeValue(Class<?> type) {
@@ -29,8 +29,8 @@ final class ImmutableTypes {
 	private ImmutableTypes() {
 	}
 
-	static boolean contain(Class<?> type) {
-		return KNOWN.get(type);
+	static boolean isImmutableType(Class<?> type) {
+		return CACHE.get(type);
 	}
 
 	private static boolean isImmutable(Class<?> type, Set<Class<?>> seen) {
@@ -41,8 +41,8 @@ final class ImmutableTypes {
 		return type.isRecord()
 				? Arrays.stream(type.getRecordComponents())
 					.allMatch((component) -> isImmutable(component.getType(), seen))
-				: type.isInterface() && type.isSealed()
-						&& Arrays.stream(type.getPermittedSubclasses()).allMatch((each) -> isImmutable(each, seen));
+				: type.isInterface() && type.isSealed() && Arrays.stream(type.getPermittedSubclasses())
+					.allMatch((permitted) -> isImmutable(permitted, seen));
 	}
 
 }

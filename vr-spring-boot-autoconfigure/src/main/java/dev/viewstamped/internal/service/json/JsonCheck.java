@@ -31,7 +31,7 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 public final class JsonCheck {
 
 	/** The suggested fix for a type that Jackson cannot serialize or deserialize. */
-	public static final String CURE = "Make it a record, or add Jackson annotations that describe how to write and read it";
+	public static final String REMEDY = "Make it a record, or add Jackson annotations that describe how to write and read it";
 
 	/** Generic types can expand indefinitely. */
 	private static final int MAX_TYPES = 1000;
@@ -132,7 +132,7 @@ public final class JsonCheck {
 	}
 
 	private @Nullable Problem problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
-		if (type.getRawClass().isSealed() && !type.isEnumType() && !RoundTripCheck.isOfPlatform(type.getRawClass())
+		if (type.getRawClass().isSealed() && !type.isEnumType() && !RoundTripCheck.isJdkClass(type.getRawClass())
 				&& deserializer instanceof TypeWrappedDeserializer) {
 			for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
 				boolean concrete = permitted.isSealed() || !Modifier.isAbstract(permitted.getModifiers());

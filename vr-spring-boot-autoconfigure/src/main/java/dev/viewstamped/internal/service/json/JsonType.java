@@ -29,7 +29,7 @@ public final class JsonType {
 	/** Extra capacity for a value that is slightly larger than the previous one. */
 	private static final int SPARE_BYTES = 32;
 
-	private static final int MOST_EXPECTED_BYTES = 512;
+	private static final int MAX_EXPECTED_BYTES = 512;
 
 	private final JavaType type;
 
@@ -65,36 +65,36 @@ public final class JsonType {
 
 	/**
 	 * Serialize a value.
-	 * @param before the bytes that precede the JSON
+	 * @param prefix the bytes that precede the JSON
 	 * @return those bytes, followed by the JSON
 	 */
-	byte[] write(byte[] before, Object value) {
-		byte[] plainJson = writePlain(before, value);
+	byte[] write(byte[] prefix, Object value) {
+		byte[] plainJson = writePlain(prefix, value);
 		if (plainJson != null) {
 			return plainJson;
 		}
 		byte[] json = this.writer.writeValueAsBytes(value);
-		if (before.length == 0) {
+		if (prefix.length == 0) {
 			return json;
 		}
-		byte[] bytes = new byte[before.length + json.length];
-		System.arraycopy(before, 0, bytes, 0, before.length);
-		System.arraycopy(json, 0, bytes, before.length, json.length);
+		byte[] bytes = new byte[prefix.length + json.length];
+		System.arraycopy(prefix, 0, bytes, 0, prefix.length);
+		System.arraycopy(json, 0, bytes, prefix.length, json.length);
 		return bytes;
 	}
 
 	/**
 	 * Serialize a value that must survive the round trip unchanged.
-	 * @param before the bytes that precede the JSON
+	 * @param prefix the bytes that precede the JSON
 	 * @return those bytes, followed by the JSON
 	 * @throws IllegalArgumentException if the value would change; the message gives the
 	 * JSON path, the problem and a fix
 	 */
-	public byte[] writeExactly(byte[] before, Object value, Purpose purpose) {
-		byte[] plainJson = writePlain(before, value);
-		return (plainJson != null) ? plainJson : orRefuse(() -> {
-			byte[] bytes = write(before, value);
-			checkWritten(value, bytes, before.length, purpose);
+	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
+		byte[] plainJson = writePlain(prefix, value);
+		return (plainJson != null) ? plainJson : translatingFailures(() -> {
+			byte[] bytes = write(prefix, value);
+			checkWritten(value, bytes, prefix.length, purpose);
 			return bytes;
 		});
 	}
@@ -127,9 +127,9 @@ public final class JsonType {
 	 * @throws IllegalArgumentException if the value cannot be serialized, or cannot be
 	 * deserialized for verification
 	 */
-	byte[] orRefuse(Supplier<byte[]> writing) {
+	byte[] translatingFailures(Supplier<byte[]> step) {
 		try {
-			return writing.get();
+			return step.get();
 		}
 		catch (JacksonException | StackOverflowError ex) {
 			throw new UnwritableJsonException(this, ExactJson.explain(ex), ex);
@@ -138,22 +138,22 @@ public final class JsonType {
 
 	/**
 	 * Serialize a value on the fast path, which is always lossless.
-	 * @param before the bytes that precede the JSON
+	 * @param prefix the bytes that precede the JSON
 	 * @return those bytes followed by the JSON, or {@code null} if the value requires
 	 * Jackson
 	 */
-	byte @Nullable [] writePlain(byte[] before, Object value) {
+	byte @Nullable [] writePlain(byte[] prefix, Object value) {
 		PlainType plainType = plainTypeOf(value);
 		if (plainType == null) {
 			return null;
 		}
 		ByteWriter out = new ByteWriter(this.expectedBytes);
-		out.writeRaw(before);
+		out.writeRaw(prefix);
 		if (!plainType.write(value, out)) {
 			return null;
 		}
 		if (out.position() > this.expectedBytes) {
-			this.expectedBytes = Math.min(MOST_EXPECTED_BYTES, out.position() + SPARE_BYTES);
+			this.expectedBytes = Math.min(MAX_EXPECTED_BYTES, out.position() + SPARE_BYTES);
 		}
 		return out.toByteArray();
 	}
@@ -178,13 +178,13 @@ public final class JsonType {
 		}
 		PlainInput in = new PlainInput(bytes, start);
 		Object value = this.plain.read(in);
-		return (value != PlainType.OTHER && in.isAtEnd()) ? value : null;
+		return (value != PlainType.UNSUPPORTED && in.isAtEnd()) ? value : null;
 	}
 
 	/**
 	 * Return the names of the JSON properties that the target classes do not know.
 	 */
-	public Set<String> unknownMembers(byte[] bytes, int start) {
+	public Set<String> unknownProperties(byte[] bytes, int start) {
 		Set<String> names = new HashSet<>();
 		this.reader.withHandler(new DeserializationProblemHandler() {
 

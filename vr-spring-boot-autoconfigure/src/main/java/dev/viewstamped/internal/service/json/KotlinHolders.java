@@ -23,7 +23,7 @@ final class KotlinHolders extends ValueInstantiator.Base {
 		super(type);
 	}
 
-	static boolean include(Class<?> type) {
+	static boolean supports(Class<?> type) {
 		return TUPLES.contains(type.getName())
 				|| Arrays.stream(type.getDeclaredMethods()).anyMatch((method) -> method.getName().equals("box-impl"));
 	}

@@ -51,7 +51,7 @@ public final class LosslessValues {
 	public Predicate<Object> of(JavaType type) {
 		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
 		if (raw == String.class) {
-			return (value) -> value instanceof String text && hasNoSurrogates(text);
+			return (value) -> value instanceof String string && hasNoSurrogates(string);
 		}
 		if (raw == List.class || raw == Set.class) {
 			Predicate<@Nullable Object> element = orNull(type.getContentType());
@@ -126,9 +126,9 @@ public final class LosslessValues {
 		return true;
 	}
 
-	private static boolean hasNoSurrogates(String text) {
-		for (int i = 0; i < text.length(); i++) {
-			if (Character.isSurrogate(text.charAt(i))) {
+	private static boolean hasNoSurrogates(String string) {
+		for (int i = 0; i < string.length(); i++) {
+			if (Character.isSurrogate(string.charAt(i))) {
 				return false;
 			}
 		}

@@ -23,13 +23,13 @@ final class PlainBytes implements PlainType {
 
 	@Override
 	public Object read(PlainInput in) {
-		String text = in.takeText();
+		String base64 = in.takeString();
 		try {
-			return (text != null) ? Base64.getDecoder().decode(text) : OTHER;
+			return (base64 != null) ? Base64.getDecoder().decode(base64) : UNSUPPORTED;
 		}
 		catch (IllegalArgumentException ex) {
 			// Fall back to Jackson, which either accepts the input or reports the error
-			return OTHER;
+			return UNSUPPORTED;
 		}
 	}
 

@@ -13,7 +13,7 @@ final class PlainInput {
 
 	private final byte[] bytes;
 
-	private int at;
+	private int position;
 
 	/**
 	 * Create a new tokenizer.
@@ -21,27 +21,27 @@ final class PlainInput {
 	 */
 	PlainInput(byte[] bytes, int start) {
 		this.bytes = bytes;
-		this.at = start;
+		this.position = start;
 	}
 
 	boolean isAtEnd() {
-		return this.at == this.bytes.length;
+		return this.position == this.bytes.length;
 	}
 
 	/**
 	 * Consume the given bytes if they come next.
 	 */
 	boolean take(byte[] expected) {
-		int end = this.at + expected.length;
+		int end = this.position + expected.length;
 		boolean found = end <= this.bytes.length
-				&& Arrays.equals(this.bytes, this.at, end, expected, 0, expected.length);
-		this.at = found ? end : this.at;
+				&& Arrays.equals(this.bytes, this.position, end, expected, 0, expected.length);
+		this.position = found ? end : this.position;
 		return found;
 	}
 
 	boolean take(char expected) {
-		boolean found = this.at < this.bytes.length && this.bytes[this.at] == expected;
-		this.at += found ? 1 : 0;
+		boolean found = this.position < this.bytes.length && this.bytes[this.position] == expected;
+		this.position += found ? 1 : 0;
 		return found;
 	}
 
@@ -49,27 +49,28 @@ final class PlainInput {
 	 * Consume a string that contains no escape sequences.
 	 * @return the string, or {@code null} if the next token is anything else
 	 */
-	@Nullable String takeText() {
+	@Nullable String takeString() {
 		if (!take('"')) {
 			return null;
 		}
-		int start = this.at;
-		this.at = PlainString.plainUntil(this.bytes, start, this.bytes.length);
-		String text = new String(this.bytes, start, this.at - start, StandardCharsets.UTF_8);
+		int start = this.position;
+		this.position = PlainString.plainUntil(this.bytes, start, this.bytes.length);
+		String string = new String(this.bytes, start, this.position - start, StandardCharsets.UTF_8);
 		// Malformed UTF-8 has been decoded to the replacement character
-		return (take('"') && text.indexOf('\uFFFD') == -1) ? text : null;
+		return (take('"') && string.indexOf('\uFFFD') == -1) ? string : null;
 	}
 
 	/**
 	 * Consume an unquoted token, such as a number or boolean, up to the end of the
 	 * property.
 	 */
-	String takeWord() {
-		int start = this.at;
-		while (this.at < this.bytes.length && this.bytes[this.at] != ',' && this.bytes[this.at] != '}') {
-			this.at++;
+	String takeLiteral() {
+		int start = this.position;
+		while (this.position < this.bytes.length && this.bytes[this.position] != ','
+				&& this.bytes[this.position] != '}') {
+			this.position++;
 		}
-		return new String(this.bytes, start, this.at - start, StandardCharsets.US_ASCII);
+		return new String(this.bytes, start, this.position - start, StandardCharsets.US_ASCII);
 	}
 
 	/**
@@ -82,11 +83,12 @@ final class PlainInput {
 			return 0;
 		}
 		long number = 0;
-		while (this.at < this.bytes.length && this.bytes[this.at] >= '0' && this.bytes[this.at] <= '9') {
+		while (this.position < this.bytes.length && this.bytes[this.position] >= '0'
+				&& this.bytes[this.position] <= '9') {
 			if (number < 0 || number > Long.MAX_VALUE / 10) {
 				return -1;
 			}
-			number = 10 * number + (this.bytes[this.at++] - '0');
+			number = 10 * number + (this.bytes[this.position++] - '0');
 		}
 		return (number > 0) ? number : -1;
 	}

@@ -22,13 +22,13 @@ enum PlainInteger implements PlainType {
 		boolean negative = in.take('-');
 		long magnitude = in.takeDigits();
 		if (magnitude < 0) {
-			return OTHER;
+			return UNSUPPORTED;
 		}
 		long value = negative ? -magnitude : magnitude;
 		if (this == LONG) {
 			return value;
 		}
-		return (value == (int) value) ? Integer.valueOf((int) value) : OTHER;
+		return (value == (int) value) ? Integer.valueOf((int) value) : UNSUPPORTED;
 	}
 
 }

@@ -44,22 +44,22 @@ record PlainRecord(RecordAccess access, List<Property> properties) implements Pl
 	@Override
 	public Object read(PlainInput in) {
 		if (!in.take('{')) {
-			return OTHER;
+			return UNSUPPORTED;
 		}
 		@Nullable Object[] components = new @Nullable Object[this.properties.size()];
 		boolean first = true;
 		for (Property property : this.properties) {
 			if ((!first && !in.take(',')) || !in.take(property.name)) {
-				return OTHER;
+				return UNSUPPORTED;
 			}
 			first = false;
 			Object component = (property.nullable && in.take(NULL)) ? null : property.type.read(in);
-			if (component == OTHER) {
-				return OTHER;
+			if (component == UNSUPPORTED) {
+				return UNSUPPORTED;
 			}
 			components[property.index] = component;
 		}
-		return in.take('}') ? create(components) : OTHER;
+		return in.take('}') ? create(components) : UNSUPPORTED;
 	}
 
 	private Object create(@Nullable Object[] components) {
@@ -68,7 +68,7 @@ record PlainRecord(RecordAccess access, List<Property> properties) implements Pl
 		}
 		catch (Exception ex) {
 			// Fall back to Jackson, which reports the error
-			return OTHER;
+			return UNSUPPORTED;
 		}
 	}
 

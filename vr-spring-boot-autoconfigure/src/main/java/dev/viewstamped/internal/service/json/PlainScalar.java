@@ -22,7 +22,8 @@ import org.springframework.util.ClassUtils;
  */
 record PlainScalar(boolean quoted, Function<String, Object> parser) implements PlainType {
 
-	private static final Map<Class<?>, PlainType> KNOWN = Map.of(String.class, new PlainScalar(true, (text) -> text), //
+	private static final Map<Class<?>, PlainType> KNOWN = Map.of(String.class,
+			new PlainScalar(true, (string) -> string), //
 			Long.class, PlainInteger.LONG, //
 			Integer.class, PlainInteger.INT, //
 			Boolean.class, new PlainScalar(false, Boolean::valueOf), //
@@ -49,8 +50,8 @@ record PlainScalar(boolean quoted, Function<String, Object> parser) implements P
 
 	@Override
 	public boolean write(Object value, ByteWriter out) {
-		String text = (value instanceof Enum<?> constant) ? constant.name() : value.toString();
-		byte[] bytes = this.quoted ? PlainString.bytesOf(text) : text.getBytes(StandardCharsets.US_ASCII);
+		String string = (value instanceof Enum<?> constant) ? constant.name() : value.toString();
+		byte[] bytes = this.quoted ? PlainString.bytesOf(string) : string.getBytes(StandardCharsets.US_ASCII);
 		if (bytes == null || (value instanceof Double number && !Double.isFinite(number))) {
 			return false;
 		}
@@ -66,15 +67,15 @@ record PlainScalar(boolean quoted, Function<String, Object> parser) implements P
 
 	@Override
 	public Object read(PlainInput in) {
-		String text = this.quoted ? in.takeText() : in.takeWord();
+		String string = this.quoted ? in.takeString() : in.takeLiteral();
 		try {
-			Object value = (text != null) ? this.parser.apply(text) : OTHER;
+			Object value = (string != null) ? this.parser.apply(string) : UNSUPPORTED;
 			// Java's parsers accept number formats that JSON does not
-			return (this.quoted || value.toString().equals(text)) ? value : OTHER;
+			return (this.quoted || value.toString().equals(string)) ? value : UNSUPPORTED;
 		}
 		catch (RuntimeException ex) {
 			// Fall back to Jackson, which reports the error
-			return OTHER;
+			return UNSUPPORTED;
 		}
 	}
 

@@ -20,7 +20,7 @@ final class PlainString {
 
 	private static final long HIGH_BITS = 0x8080808080808080L;
 
-	private static final long BLANKS = ' ' * ONES;
+	private static final long SPACES = ' ' * ONES;
 
 	private static final long QUOTES = '"' * ONES;
 
@@ -36,12 +36,12 @@ final class PlainString {
 	 * @return the bytes, or {@code null} if the string needs escaping or has an unpaired
 	 * surrogate
 	 */
-	static byte @Nullable [] bytesOf(String text) {
-		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-		int at = until(QUESTION_MARKS, bytes, 0, bytes.length);
+	static byte @Nullable [] bytesOf(String string) {
+		byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
+		int index = scan(QUESTION_MARKS, bytes, 0, bytes.length);
 		// An unpaired surrogate is encoded as a question mark
-		boolean plain = at == bytes.length || (plainUntil(bytes, at, bytes.length) == bytes.length
-				&& text.equals(new String(bytes, StandardCharsets.UTF_8)));
+		boolean plain = index == bytes.length || (plainUntil(bytes, index, bytes.length) == bytes.length
+				&& string.equals(new String(bytes, StandardCharsets.UTF_8)));
 		return plain ? bytes : null;
 	}
 
@@ -51,7 +51,7 @@ final class PlainString {
 	 * none
 	 */
 	static int plainUntil(byte[] bytes, int from, int end) {
-		return until(QUOTES, bytes, from, end);
+		return scan(QUOTES, bytes, from, end);
 	}
 
 	/**
@@ -61,22 +61,22 @@ final class PlainString {
 	 * zeroed. The borrow may also flag later bytes, which is harmless because only the
 	 * first match counts.
 	 */
-	private static int until(long others, byte[] bytes, int from, int end) {
-		int at = from;
-		for (; at <= end - Long.BYTES; at += Long.BYTES) {
-			long word = (long) WORD.get(bytes, at);
-			long borrows = (word - BLANKS) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES)
+	private static int scan(long others, byte[] bytes, int from, int end) {
+		int index = from;
+		for (; index <= end - Long.BYTES; index += Long.BYTES) {
+			long word = (long) WORD.get(bytes, index);
+			long borrows = (word - SPACES) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES)
 					| ((word ^ others) - ONES);
 			long found = borrows & ~word & HIGH_BITS;
 			if (found != 0) {
-				return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+				return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
 			}
 		}
-		while (at < end && (bytes[at] & 0xff) >= ' ' && bytes[at] != '"' && bytes[at] != '\\'
-				&& bytes[at] != (byte) others) {
-			at++;
+		while (index < end && (bytes[index] & 0xff) >= ' ' && bytes[index] != '"' && bytes[index] != '\\'
+				&& bytes[index] != (byte) others) {
+			index++;
 		}
-		return at;
+		return index;
 	}
 
 }

@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 interface PlainType {
 
 	/** Sentinel for a value that only Jackson can deserialize. */
-	Object OTHER = new Object();
+	Object UNSUPPORTED = new Object();
 
 	/**
 	 * Serialize a value.

@@ -26,7 +26,7 @@ import org.springframework.util.Assert;
  */
 final class PlainTypes {
 
-	private static final List<String> ANNOTATIONS_OF_JACKSON = List.of("com.fasterxml.jackson.", "tools.jackson.",
+	private static final List<String> JACKSON_ANNOTATION_PACKAGES = List.of("com.fasterxml.jackson.", "tools.jackson.",
 			"java.beans.");
 
 	private final JsonMapper mapper;
@@ -43,22 +43,22 @@ final class PlainTypes {
 		return of(type, List.of());
 	}
 
-	private @Nullable PlainType of(Class<?> type, List<Class<?>> around) {
+	private @Nullable PlainType of(Class<?> type, List<Class<?>> enclosing) {
 		PlainType scalar = (type == byte[].class) ? new PlainBytes() : PlainScalar.of(type);
-		if (scalar != null || !(type.isRecord() || type.isEnum()) || around.contains(type) || isAnnotated(type)) {
+		if (scalar != null || !(type.isRecord() || type.isEnum()) || enclosing.contains(type) || isAnnotated(type)) {
 			return scalar;
 		}
 		return type.isEnum() ? PlainScalar.ofEnum(type)
-				: recordOf(type, Stream.concat(around.stream(), Stream.of(type)).toList());
+				: recordOf(type, Stream.concat(enclosing.stream(), Stream.of(type)).toList());
 	}
 
-	private @Nullable PlainRecord recordOf(Class<?> type, List<Class<?>> around) {
+	private @Nullable PlainRecord recordOf(Class<?> type, List<Class<?>> enclosing) {
 		List<Field> fields = Arrays.stream(type.getRecordComponents()).map(RecordAccess::field).toList();
 		List<PlainRecord.Property> properties = new ArrayList<>();
 		try {
 			for (PropertyWriter written : writtenProperties(this.mapper.constructType(type))) {
 				int index = fields.indexOf(written.getMember().getMember());
-				PlainType component = (index >= 0) ? of(fields.get(index).getType(), around) : null;
+				PlainType component = (index >= 0) ? of(fields.get(index).getType(), enclosing) : null;
 				if (component == null || PlainString.bytesOf(written.getName()) == null) {
 					return null;
 				}
@@ -99,7 +99,7 @@ final class PlainTypes {
 			.flatMap((elements) -> elements)
 			.flatMap((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream())
 			.map(MergedAnnotation::getType)
-			.anyMatch((annotation) -> ANNOTATIONS_OF_JACKSON.stream().anyMatch(annotation.getName()::startsWith));
+			.anyMatch((annotation) -> JACKSON_ANNOTATION_PACKAGES.stream().anyMatch(annotation.getName()::startsWith));
 	}
 
 	private static Stream<AnnotatedElement> withParameters(Constructor<?> constructor) {

@@ -105,7 +105,7 @@ public final class RoundTripCheck {
 			return difference(reference.get(), other.get());
 		}
 		Class<?> type = written.getClass();
-		if (!kindOf(written).isInstance(read) && !servesReaders(written, read)) {
+		if (!kindOf(written).isInstance(read) && !isEquivalentForReading(written, read)) {
 			return Difference.ofClass(type, read.getClass());
 		}
 		Optional<List<Field>> fields = FIELDS.get(type);
@@ -126,18 +126,18 @@ public final class RoundTripCheck {
 							+ "would be read back as a separate object",
 					"Refer to it by its ID, copy it, or add @JsonIdentityInfo to its class");
 		}
-		Difference inside = ofContents(written, read);
+		Difference inside = compareContents(written, read);
 		boolean onlyElements = (written instanceof Map || written instanceof Collection)
 				&& !CollectionTraits.isCustom(written);
 		return (inside != null || onlyElements || type != read.getClass()) ? inside
-				: ofFields(fields.get(), written, read);
+				: compareFields(fields.get(), written, read);
 	}
 
 	/**
 	 * A read-only consumer sees only the declared interface, unless the declared type is
 	 * {@code Object}.
 	 */
-	private boolean servesReaders(Object written, Object read) {
+	private boolean isEquivalentForReading(Object written, Object read) {
 		if (this.purpose == Purpose.READ && written instanceof Collection && read instanceof List) {
 			return true;
 		}
@@ -159,13 +159,13 @@ public final class RoundTripCheck {
 			return false;
 		}
 		// URL.equals does a DNS lookup, and the other types inherit equals from Object
-		boolean byText = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
+		boolean byString = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
 				|| written instanceof JsonNode
 				|| written.getClass().getPackageName().equals("java.util.concurrent.atomic");
-		return byText ? written.toString().equals(read.toString()) : Objects.deepEquals(written, read);
+		return byString ? written.toString().equals(read.toString()) : Objects.deepEquals(written, read);
 	}
 
-	private @Nullable Difference ofFields(List<Field> fields, Object written, Object read) {
+	private @Nullable Difference compareFields(List<Field> fields, Object written, Object read) {
 		for (Field field : fields) {
 			Difference inside = difference(ReflectionUtils.getField(field, written),
 					ReflectionUtils.getField(field, read));
@@ -176,9 +176,9 @@ public final class RoundTripCheck {
 		return null;
 	}
 
-	private @Nullable Difference ofContents(Object written, Object read) {
+	private @Nullable Difference compareContents(Object written, Object read) {
 		if (written instanceof Map || written instanceof Collection) {
-			return ofContainer(written, read);
+			return compareContainer(written, read);
 		}
 		if (written instanceof Map.Entry<?, ?> entry && read instanceof Map.Entry<?, ?> other) {
 			Difference key = difference(entry.getKey(), other.getKey());
@@ -190,10 +190,10 @@ public final class RoundTripCheck {
 			return difference(entry.getValue(), other.getValue());
 		}
 		return (written instanceof Object[] array)
-				? inOrder(Arrays.asList(array), Arrays.asList((Object[]) read), false) : null;
+				? compareInOrder(Arrays.asList(array), Arrays.asList((Object[]) read), false) : null;
 	}
 
-	private @Nullable Difference ofContainer(Object written, Object read) {
+	private @Nullable Difference compareContainer(Object written, Object read) {
 		CollectionTraits traits = CollectionTraits.of(written);
 		CollectionTraits others = CollectionTraits.of(read);
 		boolean same = !traits.isPlain() && traits.behaviour().equals(others.behaviour())
@@ -212,7 +212,7 @@ public final class RoundTripCheck {
 		// Jackson writes in iteration order, so an ordered copy has the same order
 		boolean aligned = traits.ordered()
 				|| (this.purpose != Purpose.DIRTY_CHECK && others.ordered() && others.isPlain());
-		return aligned ? inOrder(elements, copies, map) : inAnyOrder(elements, copies, map);
+		return aligned ? compareInOrder(elements, copies, map) : compareInAnyOrder(elements, copies, map);
 	}
 
 	private boolean areAlike(@Nullable Comparator<?> written, @Nullable Comparator<?> read) {
@@ -224,20 +224,20 @@ public final class RoundTripCheck {
 		boolean alike = written.getClass() == read.getClass() && parts.size() == others.size();
 		for (int i = 0; alike && i < parts.size(); i++) {
 			Class<?> type = parts.get(i).getClass();
-			alike = type == others.get(i).getClass() && ((isOfPlatform(type) && type != String.class)
-					|| difference(parts.get(i), others.get(i)) == null);
+			alike = type == others.get(i).getClass()
+					&& ((isJdkClass(type) && type != String.class) || difference(parts.get(i), others.get(i)) == null);
 		}
 		return alike;
 	}
 
-	private @Nullable Difference inOrder(Collection<?> written, Collection<?> read, boolean entries) {
+	private @Nullable Difference compareInOrder(Collection<?> written, Collection<?> read, boolean entries) {
 		if (written.size() != read.size()) {
 			return Difference.ofValue(written, read);
 		}
 		Iterator<?> others = read.iterator();
 		int index = 0;
 		for (Object element : written) {
-			Difference inside = ofElement(element, others.next(), entries, index++);
+			Difference inside = compareElement(element, others.next(), entries, index++);
 			if (inside != null) {
 				return inside;
 			}
@@ -245,9 +245,10 @@ public final class RoundTripCheck {
 		return null;
 	}
 
-	private @Nullable Difference ofElement(@Nullable Object written, @Nullable Object read, boolean entry, int index) {
+	private @Nullable Difference compareElement(@Nullable Object written, @Nullable Object read, boolean entry,
+			int index) {
 		if (entry && written instanceof Map.Entry<?, ?> pair && read instanceof Map.Entry<?, ?> other) {
-			Difference inside = ofContents(pair, other);
+			Difference inside = compareContents(pair, other);
 			return (inside != null && Objects.equals(pair.getKey(), other.getKey())) ? inside.in("." + pair.getKey())
 					: inside;
 		}
@@ -255,7 +256,7 @@ public final class RoundTripCheck {
 		return (inside != null) ? inside.in("[" + index + "]") : null;
 	}
 
-	private @Nullable Difference inAnyOrder(Collection<?> written, Collection<?> read, boolean entries) {
+	private @Nullable Difference compareInAnyOrder(Collection<?> written, Collection<?> read, boolean entries) {
 		Map<Integer, List<Object>> unmatched = new HashMap<>();
 		for (Object copy : read) {
 			unmatched.computeIfAbsent(fingerprint(copy, FINGERPRINT_DEPTH), (key) -> new ArrayList<>()).add(copy);
@@ -267,8 +268,8 @@ public final class RoundTripCheck {
 			int match = candidates.size() - 1;
 			// Use a fresh scope for each attempt, so that a failed one is not recorded as
 			// compared
-			while (match >= 0 && (last = new RoundTripCheck(this).ofElement(element, candidates.get(match), entries,
-					index)) != null) {
+			while (match >= 0 && (last = new RoundTripCheck(this).compareElement(element, candidates.get(match),
+					entries, index)) != null) {
 				match--;
 			}
 			if (match < 0) {
@@ -314,7 +315,7 @@ public final class RoundTripCheck {
 		}
 		List<Field> fields = new ArrayList<>();
 		Class<?> current = type;
-		for (; !isOfPlatform(current); current = current.getSuperclass()) {
+		for (; !isJdkClass(current); current = current.getSuperclass()) {
 			for (Field field : current.getDeclaredFields()) {
 				if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())
 						&& !field.isSynthetic()) {
@@ -329,7 +330,7 @@ public final class RoundTripCheck {
 		return complete ? Optional.of(fields) : Optional.empty();
 	}
 
-	static boolean isOfPlatform(Class<?> type) {
+	static boolean isJdkClass(Class<?> type) {
 		ClassLoader loader = type.getClassLoader();
 		return loader == null || loader == ClassLoader.getPlatformClassLoader();
 	}

@@ -36,16 +36,16 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 	 * @param changed the new JSON
 	 * @return the new JSON with all unknown properties of {@code stored}
 	 */
-	JsonNode keep(JsonNode stored, JsonNode known, JsonNode changed) {
+	JsonNode merge(JsonNode stored, JsonNode known, JsonNode changed) {
 		if (stored instanceof ObjectNode object && changed instanceof ObjectNode other) {
-			return keepInObject(object, known, other);
+			return mergeObject(object, known, other);
 		}
 		boolean lists = stored.isArray() && changed.isArray() && stored.size() == known.size();
-		return lists ? keepInElements(inOrderOf(known, stored), known, changed) : changed;
+		return lists ? mergeElements(inOrderOf(known, stored), known, changed) : changed;
 	}
 
-	private JsonNode keepInObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
-		if (!stored.path(ExactAnnotations.TYPE).equals(changed.path(ExactAnnotations.TYPE))) {
+	private JsonNode mergeObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
+		if (!stored.path(ExactAnnotations.TYPE_PROPERTY).equals(changed.path(ExactAnnotations.TYPE_PROPERTY))) {
 			// The object now has a different class
 			return changed;
 		}
@@ -64,7 +64,7 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 		changed.forEachEntry((name, value) -> {
 			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
 			if (!this.omitAbsent || !absentAndUnchanged || (hasAlias && !value.isNull())) {
-				merged.set(name, keep(stored.path(name), known.path(name), value));
+				merged.set(name, merge(stored.path(name), known.path(name), value));
 			}
 		});
 		return merged;
@@ -99,12 +99,12 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 		return arranged;
 	}
 
-	private JsonNode keepInElements(JsonNode stored, JsonNode known, JsonNode changed) {
+	private JsonNode mergeElements(JsonNode stored, JsonNode known, JsonNode changed) {
 		int[] origins = origins(known, changed);
 		ArrayNode merged = JsonNodeFactory.instance.arrayNode(changed.size());
 		for (int i = 0; i < origins.length; i++) {
 			JsonNode element = changed.get(i);
-			merged.add((origins[i] != -1) ? keep(stored.get(origins[i]), known.get(origins[i]), element) : element);
+			merged.add((origins[i] != -1) ? merge(stored.get(origins[i]), known.get(origins[i]), element) : element);
 		}
 		return merged;
 	}
@@ -117,13 +117,13 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 		for (int i = 0; i < known.size(); i++) {
 			indexes.computeIfAbsent(known.get(i), (element) -> new ArrayDeque<>()).add(i);
 		}
-		BitSet gone = new BitSet();
-		gone.set(0, known.size());
+		BitSet unmatched = new BitSet();
+		unmatched.set(0, known.size());
 		int[] origins = new int[changed.size()];
 		for (int i = 0; i < origins.length; i++) {
 			Integer same = indexes.getOrDefault(changed.get(i), new ArrayDeque<>()).poll();
 			origins[i] = (same != null) ? same : -1;
-			gone.clear((same != null) ? same : known.size());
+			unmatched.clear((same != null) ? same : known.size());
 		}
 		for (int start = 0, end; start < origins.length; start = end + 1) {
 			end = start;
@@ -132,7 +132,7 @@ record UnknownProperties(Set<String> names, boolean omitAbsent) {
 			}
 			int first = (start == 0) ? 0 : origins[start - 1] + 1;
 			int next = (end == origins.length) ? known.size() : origins[end];
-			if (next - first == end - start && gone.nextClearBit(first) >= next) {
+			if (next - first == end - start && unmatched.nextClearBit(first) >= next) {
 				for (int i = start; i < end; i++) {
 					origins[i] = first + i - start;
 				}

@@ -20,7 +20,7 @@ import org.springframework.util.Assert;
  */
 public final class ValueCodec<V> {
 
-	private static final byte[] NOTHING = {};
+	private static final byte[] NO_PREFIX = {};
 
 	private final JsonMapper mapper;
 
@@ -40,7 +40,7 @@ public final class ValueCodec<V> {
 	public static <V> ValueCodec<V> of(Type type, JsonMapper mapper) {
 		JavaType javaType = mapper.constructType(type);
 		String problem = javaType.hasRawClass(Object.class) ? null : new JsonCheck(mapper).problemWith(javaType);
-		Assert.isTrue(problem == null, () -> problem + ". " + JsonCheck.CURE);
+		Assert.isTrue(problem == null, () -> problem + ". " + JsonCheck.REMEDY);
 		return new ValueCodec<>(mapper, javaType);
 	}
 
@@ -59,7 +59,7 @@ public final class ValueCodec<V> {
 	}
 
 	public byte[] encode(V value, Purpose purpose) {
-		return this.type.writeExactly(NOTHING, value, purpose);
+		return this.type.writeLossless(NO_PREFIX, value, purpose);
 	}
 
 	/**
@@ -89,7 +89,7 @@ public final class ValueCodec<V> {
 	 * @return a new value, or {@code null} if {@link #decode} is required
 	 */
 	@SuppressWarnings("unchecked")
-	public @Nullable V decodeWhole(byte[] bytes) {
+	public @Nullable V decodePlain(byte[] bytes) {
 		try {
 			return (V) this.type.readPlain(bytes, 0);
 		}
@@ -104,7 +104,7 @@ public final class ValueCodec<V> {
 	 * @return {@code false} if the value is or may be mutable
 	 */
 	public boolean isImmutable(V value) {
-		return ImmutableTypes.contain(value.getClass());
+		return ImmutableTypes.isImmutableType(value.getClass());
 	}
 
 	/**
@@ -117,24 +117,24 @@ public final class ValueCodec<V> {
 	 * @throws IllegalArgumentException in the same cases as {@link #encode}
 	 */
 	public byte[] update(byte[] before, V value) {
-		if (decodeWhole(before) != null) {
-			return updateWhole(before, value);
+		if (decodePlain(before) != null) {
+			return updatePlain(before, value);
 		}
-		V untouched = decode(before);
-		return this.type.orRefuse(() -> {
-			byte[] known = this.type.write(NOTHING, untouched);
-			byte[] json = this.type.write(NOTHING, value);
-			if (Arrays.equals(known, json) && !isForgotten(before, untouched, value)) {
+		V original = decode(before);
+		return this.type.translatingFailures(() -> {
+			byte[] known = this.type.write(NO_PREFIX, original);
+			byte[] json = this.type.write(NO_PREFIX, value);
+			if (Arrays.equals(known, json) && !hasUnserializedChange(before, original, value)) {
 				return before;
 			}
-			if (isPermutation(known, json) && RoundTripCheck.compare(value, untouched, Purpose.DIRTY_CHECK) == null) {
+			if (isPermutation(known, json) && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null) {
 				// Only the iteration order of unordered collections differs
 				return before;
 			}
 			this.type.checkWritten(value, json, 0, Purpose.STORE);
 			// The properties of a different class have a different meaning
-			boolean sameClass = untouched.getClass() == value.getClass();
-			return sameClass ? withUnknownMembers(before, known, value, json) : json;
+			boolean sameClass = original.getClass() == value.getClass();
+			return sameClass ? withUnknownProperties(before, known, value, json) : json;
 		});
 	}
 
@@ -142,24 +142,24 @@ public final class ValueCodec<V> {
 	 * Return whether a value has a modification that its JSON does not reflect. Data that
 	 * the class generates on each deserialization, such as a timestamp, does not count.
 	 */
-	private boolean isForgotten(byte[] before, V untouched, V value) {
-		return RoundTripCheck.compare(value, untouched) != null
-				&& RoundTripCheck.compare(decode(before), untouched) == null;
+	private boolean hasUnserializedChange(byte[] before, V original, V value) {
+		return RoundTripCheck.compare(value, original) != null
+				&& RoundTripCheck.compare(decode(before), original) == null;
 	}
 
 	/**
-	 * Variant of {@link #update} for an old value that {@link #decodeWhole} could decode.
+	 * Variant of {@link #update} for an old value that {@link #decodePlain} could decode.
 	 */
-	public byte[] updateWhole(byte[] before, V value) {
+	public byte[] updatePlain(byte[] before, V value) {
 		byte[] json = encode(value);
 		return Arrays.equals(json, before) ? before : json;
 	}
 
-	private byte[] withUnknownMembers(byte[] before, byte[] known, V value, byte[] json) {
+	private byte[] withUnknownProperties(byte[] before, byte[] known, V value, byte[] json) {
 		if (Arrays.equals(known, before)) {
 			return json;
 		}
-		Set<String> unknown = this.type.unknownMembers(before, 0);
+		Set<String> unknown = this.type.unknownProperties(before, 0);
 		if (unknown.isEmpty() && isPermutation(known, before)) {
 			return json;
 		}
@@ -173,9 +173,9 @@ public final class ValueCodec<V> {
 		return merged;
 	}
 
-	private byte[] merge(UnknownProperties members, byte[] before, byte[] known, byte[] json) {
-		return this.mapper.writeValueAsBytes(
-				members.keep(this.mapper.readTree(before), this.mapper.readTree(known), this.mapper.readTree(json)));
+	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, byte[] json) {
+		return this.mapper.writeValueAsBytes(properties.merge(this.mapper.readTree(before), this.mapper.readTree(known),
+				this.mapper.readTree(json)));
 	}
 
 	private static boolean isPermutation(byte[] first, byte[] second) {

@@ -43,8 +43,8 @@ public final class KeyCodec<K> {
 			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
 				.formatted(key, key.getClass().getName(), this.type.getName()));
 		}
-		if (key instanceof String text) {
-			return KeyOutput.utf8(text);
+		if (key instanceof String string) {
+			return KeyOutput.utf8(string);
 		}
 		KeyOutput out = new KeyOutput();
 		this.format.write(key, out);

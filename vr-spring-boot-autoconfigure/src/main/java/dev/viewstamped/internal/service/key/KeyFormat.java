@@ -28,11 +28,11 @@ interface KeyFormat<T> {
 		if (scalar != null) {
 			return scalar;
 		}
-		boolean endless = path.stream().anyMatch((component) -> component.getDeclaringRecord() == type);
-		if (type.isRecord() && !endless) {
+		boolean recursive = path.stream().anyMatch((component) -> component.getDeclaringRecord() == type);
+		if (type.isRecord() && !recursive) {
 			return KeyRecord.of(type, path);
 		}
-		String reason = endless ? "which contains itself" : "which has no deterministic order across replicas";
+		String reason = recursive ? "which contains itself" : "which has no deterministic order across replicas";
 		String keys = "keys of " + type.getTypeName();
 		if (!path.isEmpty()) {
 			keys = "keys of %s: '%s' has the type %s".formatted(path.get(0).getDeclaringRecord().getName(),

@@ -33,7 +33,7 @@ final class KeyInput {
 		return new UUID(this.in.getLong(), this.in.getLong());
 	}
 
-	String readText() {
+	String readString() {
 		ByteWriter bytes = new ByteWriter(this.in.remaining());
 		for (int character = readByte(); character != 0; character = readByte()) {
 			bytes.writeByte(character - 1);

@@ -37,17 +37,17 @@ final class KeyOutput {
 	 * @throws IllegalArgumentException if the string has an unpaired surrogate, which
 	 * would be encoded as a question mark
 	 */
-	static byte[] utf8(String text) {
-		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-		int at = 0;
-		while (at < bytes.length && bytes[at] != '?') {
-			at++;
+	static byte[] utf8(String string) {
+		byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
+		int index = 0;
+		while (index < bytes.length && bytes[index] != '?') {
+			index++;
 		}
-		if (at < bytes.length && !text.equals(new String(bytes, StandardCharsets.UTF_8))) {
+		if (index < bytes.length && !string.equals(new String(bytes, StandardCharsets.UTF_8))) {
 			throw new IllegalArgumentException(("The string '%s' cannot be used in a key because it contains an "
 					+ "unpaired surrogate. Split strings only at character boundaries, for example with "
 					+ "BreakIterator")
-				.formatted(text));
+				.formatted(string));
 		}
 		return bytes;
 	}
@@ -70,8 +70,8 @@ final class KeyOutput {
 	 * Write a string that other components may follow. Each byte is incremented, so that
 	 * 0 can serve as the terminator.
 	 */
-	void writeText(String text) {
-		byte[] bytes = utf8(text);
+	void writeString(String string) {
+		byte[] bytes = utf8(string);
 		for (int i = 0; i < bytes.length; i++) {
 			bytes[i]++;
 		}

@@ -25,7 +25,7 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 	private static final Map<Class<?>, KeyScalar<?>> KNOWN = new HashMap<>();
 
 	static {
-		add(String.class, (value, out) -> out.writeText(value), KeyInput::readText);
+		add(String.class, (value, out) -> out.writeString(value), KeyInput::readString);
 		add(Long.class, (value, out) -> out.writeNumber(value), KeyInput::readLong);
 		add(Integer.class, (value, out) -> out.writeNumber(value), (in) -> Math.toIntExact(in.readLong()));
 		add(Short.class, (value, out) -> out.writeNumber(value), (in) -> in.readBigInteger().shortValueExact());
@@ -61,7 +61,8 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 	 * Constants are encoded by name, so that a later release can add or reorder them.
 	 */
 	private static <E extends Enum<E>> KeyScalar<E> ofEnum(Class<E> type) {
-		return new KeyScalar<>((value, out) -> out.writeText(value.name()), (in) -> Enum.valueOf(type, in.readText()));
+		return new KeyScalar<>((value, out) -> out.writeString(value.name()),
+				(in) -> Enum.valueOf(type, in.readString()));
 	}
 
 	@Override

@@ -38,7 +38,7 @@ public final class CurrentHandler {
 	 * Return the view from which this thread's handler reads.
 	 * @throws IllegalStateException if no handler is running on this thread
 	 */
-	StateView reading(String map) {
+	StateView forReading(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
 			throw new IllegalStateException(("'%s' can only be read inside a command or query, but thread '%s' is "
@@ -53,7 +53,7 @@ public final class CurrentHandler {
 	 * Return the unit of work of this thread's command.
 	 * @throws IllegalStateException if no command is running on this thread
 	 */
-	UnitOfWork changing(String map) {
+	UnitOfWork forWriting(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
 			throw new IllegalStateException(("'%s' can only be changed inside a command, but thread '%s' is not "

@@ -66,10 +66,10 @@ final class EntrySpliterator<K, V> extends Spliterators.AbstractSpliterator<Map.
 	 * @return the entry, or {@code null} if the command has removed it
 	 */
 	private Map.@Nullable Entry<K, V> next() {
-		Map.@Nullable Entry<byte[], @Nullable V> present = this.nextManaged;
-		int order = (present == null) ? -1
-				: this.hasStored ? Arrays.compareUnsigned(this.cursor.key(), present.getKey()) : 1;
-		if (present == null || order < 0) {
+		Map.@Nullable Entry<byte[], @Nullable V> current = this.nextManaged;
+		int order = (current == null) ? -1
+				: this.hasStored ? Arrays.compareUnsigned(this.cursor.key(), current.getKey()) : 1;
+		if (current == null || order < 0) {
 			byte[] key = this.cursor.key();
 			V value = this.view.valueOf(this.map, key, this.cursor.value());
 			this.hasStored = this.cursor.next();
@@ -77,8 +77,8 @@ final class EntrySpliterator<K, V> extends Spliterators.AbstractSpliterator<Map.
 		}
 		this.hasStored = (order == 0) ? this.cursor.next() : this.hasStored;
 		this.nextManaged = this.managed.hasNext() ? this.managed.next() : null;
-		V value = present.getValue();
-		return (value != null) ? Map.entry(this.map.keys().decode(present.getKey()), value) : null;
+		V value = current.getValue();
+		return (value != null) ? Map.entry(this.map.keys().decode(current.getKey()), value) : null;
 	}
 
 }

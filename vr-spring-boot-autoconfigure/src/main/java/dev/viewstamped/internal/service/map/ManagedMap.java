@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ManagedMap<V> {
 
 	/** Sorts before all other keys. */
-	static final byte[] LEAST_KEY = {};
+	static final byte[] MIN_KEY = {};
 
 	private final TypedMap<?, V> map;
 
@@ -29,10 +29,10 @@ final class ManagedMap<V> {
 	/**
 	 * The inclusive start of a key range in which the command has removed all entries.
 	 */
-	private byte[] emptyFrom = LEAST_KEY;
+	private byte[] emptyFrom = MIN_KEY;
 
 	/** The exclusive end of that range. */
-	private byte[] emptyTo = LEAST_KEY;
+	private byte[] emptyTo = MIN_KEY;
 
 	ManagedMap(TypedMap<?, V> map, PageTree stored) {
 		this.map = map;
@@ -69,7 +69,7 @@ final class ManagedMap<V> {
 	 * from another entry
 	 */
 	void put(byte[] key, V value, byte @Nullable [] origin) {
-		takeOut(key).set(value, origin);
+		detach(key).set(value, origin);
 		this.size++;
 		if (isInEmptyRange(key)) {
 			this.emptyTo = key;
@@ -77,14 +77,14 @@ final class ManagedMap<V> {
 	}
 
 	void remove(byte[] key) {
-		takeOut(key).remove();
+		detach(key).remove();
 	}
 
 	/**
 	 * Return the entry that is about to be replaced or removed, and subtract it from the
 	 * size.
 	 */
-	private ManagedValue<V> takeOut(byte[] key) {
+	private ManagedValue<V> detach(byte[] key) {
 		ManagedValue<V> value = this.values.computeIfAbsent(key,
 				(absent) -> ManagedValue.unread(this.stored.get(absent)));
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
@@ -99,16 +99,16 @@ final class ManagedMap<V> {
 	 * @return a start key that yields the same entries
 	 */
 	byte[] skipRemoved(byte[] from, byte @Nullable [] to) {
-		byte[] begin = isInEmptyRange(from) ? this.emptyTo : from;
-		for (Map.Entry<byte[], ManagedValue<V>> next : range(begin, to).entrySet()) {
-			if (next.getValue().value() != null || this.stored.cursor(begin, next.getKey()).next()) {
+		byte[] start = isInEmptyRange(from) ? this.emptyTo : from;
+		for (Map.Entry<byte[], ManagedValue<V>> next : range(start, to).entrySet()) {
+			if (next.getValue().value() != null || this.stored.cursor(start, next.getKey()).next()) {
 				break;
 			}
-			begin = Arrays.copyOf(next.getKey(), next.getKey().length + 1);
+			start = Arrays.copyOf(next.getKey(), next.getKey().length + 1);
 			this.emptyFrom = from;
-			this.emptyTo = begin;
+			this.emptyTo = start;
 		}
-		return begin;
+		return start;
 	}
 
 	private boolean isInEmptyRange(byte[] key) {
@@ -121,9 +121,9 @@ final class ManagedMap<V> {
 	 * @return a copy, with {@code null} values for removed entries
 	 */
 	TreeMap<byte[], @Nullable V> touched(byte[] from, byte @Nullable [] to) {
-		TreeMap<byte[], @Nullable V> now = new TreeMap<>(Arrays::compareUnsigned);
-		range(from, to).forEach((key, value) -> now.put(key, value.value()));
-		return now;
+		TreeMap<byte[], @Nullable V> snapshot = new TreeMap<>(Arrays::compareUnsigned);
+		range(from, to).forEach((key, value) -> snapshot.put(key, value.value()));
+		return snapshot;
 	}
 
 	private Map<byte[], ManagedValue<V>> range(byte[] from, byte @Nullable [] to) {

@@ -19,7 +19,7 @@ final class ManagedValue<V> {
 	private byte @Nullable [] readFrom;
 
 	/** Whether those bytes are known to have no unknown properties. */
-	private boolean whole;
+	private boolean fullyKnown;
 
 	private @Nullable V value;
 
@@ -37,9 +37,9 @@ final class ManagedValue<V> {
 	 */
 	static <V> ManagedValue<V> read(byte @Nullable [] stored, byte[] readFrom, ValueCodec<V> codec) {
 		ManagedValue<V> managed = new ManagedValue<>(stored);
-		V plain = codec.decodeWhole(readFrom);
+		V plain = codec.decodePlain(readFrom);
 		managed.readFrom = readFrom;
-		managed.whole = plain != null;
+		managed.fullyKnown = plain != null;
 		managed.value = (plain != null) ? plain : codec.decode(readFrom);
 		return managed;
 	}
@@ -62,7 +62,7 @@ final class ManagedValue<V> {
 	 * properties.
 	 */
 	byte @Nullable [] unknownOrigin() {
-		return this.whole ? null : this.readFrom;
+		return this.fullyKnown ? null : this.readFrom;
 	}
 
 	/**
@@ -86,7 +86,7 @@ final class ManagedValue<V> {
 		this.set = true;
 		if (origin != null) {
 			this.readFrom = origin;
-			this.whole = false;
+			this.fullyKnown = false;
 		}
 	}
 
@@ -103,18 +103,18 @@ final class ManagedValue<V> {
 	 * @throws IllegalArgumentException if the value would not survive a JSON round trip
 	 */
 	byte @Nullable [] encode(ValueCodec<V> codec) {
-		V present = this.value;
+		V current = this.value;
 		byte[] before = this.readFrom;
-		if (present == null) {
+		if (current == null) {
 			return null;
 		}
 		if (before == null) {
-			return codec.encode(present);
+			return codec.encode(current);
 		}
-		if (!this.set && codec.isImmutable(present)) {
+		if (!this.set && codec.isImmutable(current)) {
 			return this.stored;
 		}
-		byte[] after = this.whole ? codec.updateWhole(before, present) : codec.update(before, present);
+		byte[] after = this.fullyKnown ? codec.updatePlain(before, current) : codec.update(before, current);
 		return (after == before && !this.set) ? this.stored : after;
 	}
 

@@ -84,7 +84,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * @throws StartupException if there is no such map, or if its key or value type does
 	 * not match
 	 */
-	public synchronized ReplicatedMap<?, ?> listenedTo(String name, ResolvableType change, boolean declare) {
+	public synchronized ReplicatedMap<?, ?> resolveForListener(String name, ResolvableType change, boolean declare) {
 		Declared known = this.declared.get(name);
 		if (known == null && declare) {
 			if (change.hasUnresolvableGenerics()) {
@@ -143,7 +143,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		checkType(name, "valueType", valueType);
 		KeyCodec<K> keys = create(name, "keyType", keyType, () -> new KeyCodec<>(keyType));
 		ValueCodec<V> values = create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper));
-		return take(new TypedMap<>(name, keys, values, this.handlers), keyType, valueType);
+		return register(new TypedMap<>(name, keys, values, this.handlers), keyType, valueType);
 	}
 
 	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {
@@ -152,20 +152,20 @@ public final class ReplicatedMaps implements ReplicatedState {
 		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper));
 		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
 		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers);
-		return new TypedValue<>(take(map, String.class, type), encoded);
+		return new TypedValue<>(register(map, String.class, type), encoded);
 	}
 
-	private static <T> T create(String name, String what, Type type, Supplier<T> factory) {
+	private static <T> T create(String name, String parameter, Type type, Supplier<T> factory) {
 		try {
 			return factory.get();
 		}
 		catch (IllegalArgumentException ex) {
 			throw new StartupException("The replicated map or value '%s' cannot use %s as its '%s' argument"
-				.formatted(name, type.getTypeName(), what), ex.getMessage() + ".", ex);
+				.formatted(name, type.getTypeName(), parameter), ex.getMessage() + ".", ex);
 		}
 	}
 
-	private synchronized <K, V> TypedMap<K, V> take(TypedMap<K, V> map, Class<K> keyType, Type valueType) {
+	private synchronized <K, V> TypedMap<K, V> register(TypedMap<K, V> map, Class<K> keyType, Type valueType) {
 		String name = map.name();
 		checkName(name);
 		if (this.sealed) {
@@ -195,12 +195,12 @@ public final class ReplicatedMaps implements ReplicatedState {
 		}
 	}
 
-	private static void checkType(String name, String what, Type type) {
-		Objects.requireNonNull(type, () -> "'%s' of '%s' must not be null".formatted(what, name));
+	private static void checkType(String name, String parameter, Type type) {
+		Objects.requireNonNull(type, () -> "'%s' of '%s' must not be null".formatted(parameter, name));
 		if (type instanceof Class<?> raw && raw.isPrimitive()) {
 			throw new StartupException(
 					"The replicated map or value '%s' cannot use the primitive type %s as its '%s' argument"
-						.formatted(name, raw, what),
+						.formatted(name, raw, parameter),
 					"Use the wrapper class of %s.".formatted(raw));
 		}
 	}

@@ -25,54 +25,54 @@ public record TypedMap<K, V>(String name, KeyCodec<K> keys, ValueCodec<V> values
 
 	@Override
 	public @Nullable V get(K key) {
-		return this.handlers.reading(this.name).get(this, encode("key", key));
+		return this.handlers.forReading(this.name).get(this, encode("key", key));
 	}
 
 	@Override
 	public boolean containsKey(K key) {
-		return this.handlers.reading(this.name).contains(this, encode("key", key));
+		return this.handlers.forReading(this.name).contains(this, encode("key", key));
 	}
 
 	@Override
 	public void put(K key, V value) {
 		Objects.requireNonNull(value, () -> "'value' must not be null in map '%s'".formatted(this.name));
-		this.handlers.changing(this.name).put(this, encode("key", key), value);
+		this.handlers.forWriting(this.name).put(this, encode("key", key), value);
 	}
 
 	@Override
 	public void remove(K key) {
-		this.handlers.changing(this.name).remove(this, encode("key", key));
+		this.handlers.forWriting(this.name).remove(this, encode("key", key));
 	}
 
 	@Override
 	public long size() {
-		return this.handlers.reading(this.name).size(this);
+		return this.handlers.forReading(this.name).size(this);
 	}
 
 	@Override
 	public Stream<Map.Entry<K, V>> entries() {
-		return this.handlers.reading(this.name).entries(this, null, null);
+		return this.handlers.forReading(this.name).entries(this, null, null);
 	}
 
 	@Override
 	public Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive) {
-		return this.handlers.reading(this.name).entries(this, encode("fromInclusive", fromInclusive), null);
+		return this.handlers.forReading(this.name).entries(this, encode("fromInclusive", fromInclusive), null);
 	}
 
 	@Override
 	public Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive) {
-		return this.handlers.reading(this.name)
+		return this.handlers.forReading(this.name)
 			.entries(this, encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive));
 	}
 
-	private byte[] encode(String what, K key) {
-		Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(what, this.name));
+	private byte[] encode(String parameter, K key) {
+		Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(parameter, this.name));
 		try {
 			return this.keys.encode(key);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException(
-					"'%s' cannot be a key of map '%s': %s".formatted(what, this.name, ex.getMessage()), ex);
+					"'%s' cannot be a key of map '%s': %s".formatted(parameter, this.name, ex.getMessage()), ex);
 		}
 	}
 

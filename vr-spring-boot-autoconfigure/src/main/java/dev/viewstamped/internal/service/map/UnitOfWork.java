@@ -31,7 +31,7 @@ public final class UnitOfWork extends StateView {
 	 */
 	private final Map<Object, Origin> origins = new IdentityHashMap<>(0);
 
-	private volatile boolean givenUp;
+	private volatile boolean aborted;
 
 	/**
 	 * Create the unit of work for a command.
@@ -45,8 +45,8 @@ public final class UnitOfWork extends StateView {
 	/**
 	 * Revoke the command's access to the state. Called from another thread.
 	 */
-	public void giveUp() {
-		this.givenUp = true;
+	public void abort() {
+		this.aborted = true;
 	}
 
 	/**
@@ -77,8 +77,8 @@ public final class UnitOfWork extends StateView {
 
 	@Override
 	<V> V get(TypedMap<?, V> map, byte[] key, byte[] initial) {
-		V present = get(map, key);
-		return (present != null) ? present : manage(map, key, null, initial);
+		V current = get(map, key);
+		return (current != null) ? current : manage(map, key, null, initial);
 	}
 
 	@Override
@@ -95,9 +95,9 @@ public final class UnitOfWork extends StateView {
 	@Override
 	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
 		ManagedMap<V> managed = managed(map);
-		byte[] begin = managed.skipRemoved((from != null) ? from : ManagedMap.LEAST_KEY, to);
+		byte[] start = managed.skipRemoved((from != null) ? from : ManagedMap.MIN_KEY, to);
 		return stream(
-				new EntrySpliterator<>(this, map, managed.stored().cursor(begin, to), managed.touched(begin, to)));
+				new EntrySpliterator<>(this, map, managed.stored().cursor(start, to), managed.touched(start, to)));
 	}
 
 	/**
@@ -110,11 +110,11 @@ public final class UnitOfWork extends StateView {
 		if (known == null) {
 			// A command may scan a whole map, so track only values that are mutable or
 			// have unknown properties
-			V whole = map.values().decodeWhole(stored);
-			return (whole != null && map.values().isImmutable(whole)) ? whole : manage(map, key, stored, stored);
+			V plain = map.values().decodePlain(stored);
+			return (plain != null && map.values().isImmutable(plain)) ? plain : manage(map, key, stored, stored);
 		}
-		V present = known.value();
-		return (present != null && !known.isSet()) ? present : decode(map, key, stored);
+		V current = known.value();
+		return (current != null && !known.isSet()) ? current : decode(map, key, stored);
 	}
 
 	<V> void put(TypedMap<?, V> map, byte[] key, V value) {
@@ -140,7 +140,7 @@ public final class UnitOfWork extends StateView {
 
 	@SuppressWarnings("unchecked")
 	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
-		if (this.givenUp) {
+		if (this.aborted) {
 			throw new IllegalStateException(("The command was aborted because it took too long. "
 					+ "Its further changes to '%s' have no effect")
 				.formatted(map.name()));

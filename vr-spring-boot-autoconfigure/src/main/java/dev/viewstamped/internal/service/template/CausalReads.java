@@ -31,25 +31,25 @@ final class CausalReads {
 
 	CompletableFuture<QueryReply> read(byte[] query, ReadToken token) {
 		if (token.groupId().equals(this.knownGroup)) {
-			return ask(query, token, token.opNumber());
+			return send(query, token, token.opNumber());
 		}
-		return ask(query, token, 0).thenCompose((answer) -> (answer.opNumber() >= token.opNumber())
-				? CompletableFuture.completedFuture(answer) : ask(query, token, token.opNumber()));
+		return send(query, token, 0).thenCompose((response) -> (response.opNumber() >= token.opNumber())
+				? CompletableFuture.completedFuture(response) : send(query, token, token.opNumber()));
 	}
 
-	private CompletableFuture<QueryReply> ask(byte[] query, ReadToken token, long afterOpNumber) {
+	private CompletableFuture<QueryReply> send(byte[] query, ReadToken token, long afterOpNumber) {
 		return this.client.query(query, Consistency.CAUSAL, afterOpNumber, this.timeout)
-			.whenComplete((answer, failure) -> this.knownGroup = (answer != null) ? answer.groupId() : null)
-			.thenApply((answer) -> checked(answer, token));
+			.whenComplete((response, failure) -> this.knownGroup = (response != null) ? response.groupId() : null)
+			.thenApply((response) -> checkGroup(response, token));
 	}
 
-	private static QueryReply checked(QueryReply answer, ReadToken token) {
-		if (!token.equals(ReadToken.NOTHING_SEEN) && !answer.groupId().equals(token.groupId())) {
+	private static QueryReply checkGroup(QueryReply response, ReadToken token) {
+		if (!token.equals(ReadToken.NOTHING_SEEN) && !response.groupId().equals(token.groupId())) {
 			throw new IllegalArgumentException(("The read token belongs to group %s, but group %s responded. "
 					+ "The group was recreated after the token was issued. Read without the token")
-				.formatted(token.groupId(), answer.groupId()));
+				.formatted(token.groupId(), response.groupId()));
 		}
-		return answer;
+		return response;
 	}
 
 }

@@ -72,19 +72,19 @@ final class PendingCall<A, T> {
 		CompletableFuture<T> future = new CompletableFuture<>();
 		this.reply.whenComplete((value, failure) -> {
 			if (failure != null) {
-				fail(future, withCure(unwrapped(failure)));
+				fail(future, withRemedy(unwrap(failure)));
 				return;
 			}
-			T ended;
+			T decoded;
 			try {
-				ended = this.result.apply(value);
+				decoded = this.result.apply(value);
 			}
 			catch (RuntimeException | Error ex) {
 				fail(future, ex);
 				return;
 			}
 			observe(SUCCESS);
-			future.complete(ended);
+			future.complete(decoded);
 		});
 		return future;
 	}
@@ -100,26 +100,27 @@ final class PendingCall<A, T> {
 	 */
 	T await(WaitingThreads threads, Duration timeout) {
 		try {
-			T ended = this.result.apply(threads.await(this.reply, timeout));
+			T decoded = this.result.apply(threads.await(this.reply, timeout));
 			observe(SUCCESS);
-			return ended;
+			return decoded;
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw giveUp("The thread was interrupted while waiting for the %s '%s'".formatted(this.kind, this.name));
+			throw abandon("The thread was interrupted while waiting for the %s '%s'".formatted(this.kind, this.name));
 		}
 		catch (TimeoutException ex) {
-			throw giveUp("No response to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
+			throw abandon(
+					"No response to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
 		}
 		catch (ExecutionException ex) {
-			throw failed(withCure(unwrapped(ex)));
+			throw failed(withRemedy(unwrap(ex)));
 		}
 		catch (RuntimeException | Error ex) {
 			throw failed(ex);
 		}
 	}
 
-	private VrException giveUp(String reason) {
+	private VrException abandon(String reason) {
 		VrException failure = (this.kind == HandlerKind.COMMAND)
 				? new CommandOutcomeUnknownException(reason + ". The command may have been applied")
 				: new ReplicaUnavailableException(reason);
@@ -164,7 +165,7 @@ final class PendingCall<A, T> {
 	/**
 	 * Add the name of the size limit property, which the protocol client does not know.
 	 */
-	private static Throwable withCure(Throwable failure) {
+	private static Throwable withRemedy(Throwable failure) {
 		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE) {
 			return new CommandRejectedException("%s. Send less data at a time, or raise %s on every instance"
 				.formatted(rejection.getMessage(), SIZE_PROPERTY), Reason.TOO_LARGE);
@@ -172,7 +173,7 @@ final class PendingCall<A, T> {
 		return failure;
 	}
 
-	private static Throwable unwrapped(Throwable failure) {
+	private static Throwable unwrap(Throwable failure) {
 		Throwable result = failure;
 		while ((result instanceof CompletionException || result instanceof ExecutionException)
 				&& result.getCause() != null) {

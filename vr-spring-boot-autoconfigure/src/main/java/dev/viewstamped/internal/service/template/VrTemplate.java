@@ -111,7 +111,7 @@ public class VrTemplate implements VrOperations {
 
 	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(VrClient client, Command<R> command,
 			Duration timeout) {
-		checkNotHandling();
+		checkNotInHandler();
 		Assert.notNull(command, "'command' must not be null");
 		String name = this.registry.nameOf(command.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
@@ -120,12 +120,12 @@ public class VrTemplate implements VrOperations {
 			this.registry.checkName(HandlerKind.COMMAND, command.getClass(), name);
 			PayloadMapper.checkSize(HandlerKind.COMMAND, name, payload, this.maxCommandBytes);
 			return client.submit(payload, timeout);
-		}, (executed) -> result(name, type, executed));
+		}, (reply) -> result(name, type, reply));
 	}
 
 	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(VrClient client, Query<R> query,
 			ReadOptions options) {
-		checkNotHandling();
+		checkNotInHandler();
 		Assert.notNull(query, "'query' must not be null");
 		ReadToken token = tokenOf(options);
 		String name = this.registry.nameOf(query.getClass());
@@ -173,7 +173,7 @@ public class VrTemplate implements VrOperations {
 		return (R) this.mapper.decodeResult(result, type);
 	}
 
-	private void checkNotHandling() {
+	private void checkNotInHandler() {
 		if (this.insideHandler.getAsBoolean()) {
 			throw new IllegalStateException("A handler cannot send commands or queries or acquire locks, because "
 					+ "its replica would deadlock. Call the other handler's method directly, or send the command "

@@ -18,17 +18,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class WaitingThreads {
 
-	private static final Executor LATER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+	private static final Executor TIMER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
 	/** The deadline of each awaited future. */
 	private final Map<CompletableFuture<?>, Long> deadlines = new ConcurrentHashMap<>();
 
-	private final AtomicBoolean looking = new AtomicBoolean();
+	private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
 	WaitingThreads() {
 		// Start the timer thread now, because the process may be unable to create threads
 		// later
-		lookLater();
+		scheduleCheck();
 	}
 
 	/**
@@ -44,13 +44,13 @@ final class WaitingThreads {
 			return future.get();
 		}
 		this.deadlines.put(future, System.nanoTime() + timeout.toNanos());
-		lookLater();
+		scheduleCheck();
 		try {
 			return future.get();
 		}
 		catch (ExecutionException ex) {
-			if (ex.getCause() instanceof TimeoutException timeUp) {
-				throw timeUp;
+			if (ex.getCause() instanceof TimeoutException timedOut) {
+				throw timedOut;
 			}
 			throw ex;
 		}
@@ -59,15 +59,15 @@ final class WaitingThreads {
 		}
 	}
 
-	private void lookLater() {
-		if (!this.looking.get() && this.looking.compareAndSet(false, true)) {
-			LATER.execute(this::look);
+	private void scheduleCheck() {
+		if (!this.checkScheduled.get() && this.checkScheduled.compareAndSet(false, true)) {
+			TIMER.execute(this::checkDeadlines);
 		}
 	}
 
-	private void look() {
+	private void checkDeadlines() {
 		// From here on, a new waiter schedules the next check itself
-		this.looking.set(false);
+		this.checkScheduled.set(false);
 		long now = System.nanoTime();
 		this.deadlines.forEach((future, deadline) -> {
 			if (now - deadline >= 0) {
@@ -75,7 +75,7 @@ final class WaitingThreads {
 			}
 		});
 		if (!this.deadlines.isEmpty()) {
-			lookLater();
+			scheduleCheck();
 		}
 	}
 

@@ -56,36 +56,36 @@ final class GroupOperations {
 
 	WebEndpointResponse<OperationResponseBody> reconfigure(@Nullable String expectedEpoch,
 			@Nullable List<String> members) {
-		String fault = fault(expectedEpoch, members);
-		if (fault != null || expectedEpoch == null || members == null) {
-			return sentence(UNPROCESSABLE, String.valueOf(fault));
+		String validationError = validationError(expectedEpoch, members);
+		if (validationError != null || expectedEpoch == null || members == null) {
+			return messageResponse(UNPROCESSABLE, String.valueOf(validationError));
 		}
 		List<String> addresses = members.stream().map(String::strip).toList();
 		OperatorReply reply;
 		try {
-			reply = ask(OperatorCommand.RECONFIGURE, Long.parseLong(expectedEpoch.strip()), addresses,
+			reply = send(OperatorCommand.RECONFIGURE, Long.parseLong(expectedEpoch.strip()), addresses,
 					RECONFIGURATION_TIMEOUT);
 		}
 		catch (VrException ex) {
-			return sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
+			return messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
 					+ ". The reconfiguration may still be in progress. Check GET …/reconfiguration; it is safe to "
 					+ "repeat the same request");
 		}
 		return switch (reply.outcome()) {
 			case ACCEPTED -> new WebEndpointResponse<>(new JsonObject().with("opNumber", reply.opNumber())
 				.with("members", configured(reply.change(), addresses)), ACCEPTED);
-			case CONFLICT -> sentence(CONFLICT, reply.message());
-			case INVALID -> sentence(UNPROCESSABLE, reply.message());
-			case NO_PRIMARY -> sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+			case CONFLICT -> messageResponse(CONFLICT, reply.message());
+			case INVALID -> messageResponse(UNPROCESSABLE, reply.message());
+			case NO_PRIMARY -> messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 
-	private static @Nullable String fault(@Nullable String expectedEpoch, @Nullable List<String> members) {
+	private static @Nullable String validationError(@Nullable String expectedEpoch, @Nullable List<String> members) {
 		if (expectedEpoch == null) {
 			return "expectedEpoch is missing. Set it to the current epoch, which GET …/epoch shows";
 		}
 		if (!expectedEpoch.strip().matches("\\d{1,18}")) {
-			return "expectedEpoch must be a non-negative number, but was '" + shortened(expectedEpoch) + "'";
+			return "expectedEpoch must be a non-negative number, but was '" + truncate(expectedEpoch) + "'";
 		}
 		if (members == null) {
 			return "members is missing. List the addresses of all members of the new group as host:port";
@@ -96,14 +96,14 @@ final class GroupOperations {
 		}
 		for (String member : members) {
 			if (member.isBlank() || member.length() > MAX_ADDRESS_LENGTH) {
-				return "members contains '" + shortened(member) + "', which is not an address of the form host:port";
+				return "members contains '" + truncate(member) + "', which is not an address of the form host:port";
 			}
 		}
 		return null;
 	}
 
-	private static String shortened(String text) {
-		return (text.length() > 50) ? text.substring(0, 50) + "…" : text;
+	private static String truncate(String value) {
+		return (value.length() > 50) ? value.substring(0, 50) + "…" : value;
 	}
 
 	/**
@@ -127,19 +127,19 @@ final class GroupOperations {
 	/**
 	 * Ask the primary to perform an operation that takes no arguments.
 	 */
-	WebEndpointResponse<OperationResponseBody> carryOut(OperatorCommand command) {
+	WebEndpointResponse<OperationResponseBody> perform(OperatorCommand command) {
 		OperatorReply reply;
 		try {
-			reply = ask(command, 0, List.of(), SHORT_TIMEOUT);
+			reply = send(command, 0, List.of(), SHORT_TIMEOUT);
 		}
 		catch (VrException ex) {
-			return sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
+			return messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
 		}
 		return switch (reply.outcome()) {
-			case ACCEPTED -> sentence(ACCEPTED, reply.message());
+			case ACCEPTED -> messageResponse(ACCEPTED, reply.message());
 			case CONFLICT, INVALID -> new WebEndpointResponse<>(new JsonObject().with("message", reply.message())
 				.with("retryable", reply.outcome() == OperatorReply.Outcome.CONFLICT), CONFLICT);
-			case NO_PRIMARY -> sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+			case NO_PRIMARY -> messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 
@@ -149,24 +149,24 @@ final class GroupOperations {
 	 */
 	WebEndpointResponse<OperationResponseBody> change() {
 		ReplicaReport replica = this.node.report().replica();
-		GroupChange here = (replica != null) ? replica.membership().change() : null;
-		if (here != null && replica != null && replica.role() == Role.PRIMARY) {
-			return new WebEndpointResponse<>(describe(here));
+		GroupChange local = (replica != null) ? replica.membership().change() : null;
+		if (local != null && replica != null && replica.role() == Role.PRIMARY) {
+			return new WebEndpointResponse<>(describe(local));
 		}
-		String unanswered;
+		String failureMessage;
 		try {
-			OperatorReply reply = ask(OperatorCommand.REPORT, 0, List.of(), REPORT_TIMEOUT);
+			OperatorReply reply = send(OperatorCommand.REPORT, 0, List.of(), REPORT_TIMEOUT);
 			if (reply.outcome() == OperatorReply.Outcome.ACCEPTED
-					&& (here == null || reply.change().epoch() >= here.epoch())) {
+					&& (local == null || reply.change().epoch() >= local.epoch())) {
 				return new WebEndpointResponse<>(describe(reply.change()));
 			}
-			unanswered = reply.message();
+			failureMessage = reply.message();
 		}
 		catch (VrException ex) {
-			unanswered = String.valueOf(ex.getMessage());
+			failureMessage = String.valueOf(ex.getMessage());
 		}
-		return (here != null) ? new WebEndpointResponse<>(describe(here))
-				: sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, unanswered);
+		return (local != null) ? new WebEndpointResponse<>(describe(local))
+				: messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, failureMessage);
 	}
 
 	private static JsonObject describe(GroupChange change) {
@@ -182,7 +182,7 @@ final class GroupOperations {
 			.with("lag", (progress.lag() >= 0) ? progress.lag() : null);
 	}
 
-	private OperatorReply ask(OperatorCommand command, long expectedEpoch, List<String> members, Duration timeout) {
+	private OperatorReply send(OperatorCommand command, long expectedEpoch, List<String> members, Duration timeout) {
 		try {
 			return this.node.operate(command, expectedEpoch, members, timeout)
 				.get(timeout.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
@@ -203,7 +203,7 @@ final class GroupOperations {
 		}
 	}
 
-	static WebEndpointResponse<OperationResponseBody> sentence(int status, String message) {
+	static WebEndpointResponse<OperationResponseBody> messageResponse(int status, String message) {
 		return new WebEndpointResponse<>(new JsonObject().with("message", message), status);
 	}
 

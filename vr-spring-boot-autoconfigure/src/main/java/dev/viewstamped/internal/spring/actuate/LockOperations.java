@@ -22,7 +22,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 final class LockOperations {
 
-	private static final int MOST_LISTED = 1000;
+	private static final int PAGE_SIZE = 1000;
 
 	private final VrOperations operations;
 
@@ -40,17 +40,17 @@ final class LockOperations {
 	WebEndpointResponse<OperationResponseBody> list(@Nullable String from) {
 		List<ListedLock> locks;
 		try {
-			locks = this.operations.query(new ListLocks((from != null) ? from : "", MOST_LISTED + 1),
+			locks = this.operations.query(new ListLocks((from != null) ? from : "", PAGE_SIZE + 1),
 					ReadOptions.stale());
 		}
 		catch (VrException ex) {
-			return GroupOperations.sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 					String.valueOf(ex.getMessage()));
 		}
 		Instant now = this.clock.instant();
 		return new WebEndpointResponse<>(new JsonObject()
-			.with("locks", locks.stream().limit(MOST_LISTED).map((lock) -> describe(lock, now)).toList())
-			.with("next", (locks.size() > MOST_LISTED) ? locks.get(MOST_LISTED).lock() : null));
+			.with("locks", locks.stream().limit(PAGE_SIZE).map((lock) -> describe(lock, now)).toList())
+			.with("next", (locks.size() > PAGE_SIZE) ? locks.get(PAGE_SIZE).lock() : null));
 	}
 
 	private static JsonObject describe(ListedLock lock, Instant now) {
@@ -64,16 +64,16 @@ final class LockOperations {
 			.with("waiting", lock.waiting());
 	}
 
-	WebEndpointResponse<OperationResponseBody> takeAway(String name, long fencingToken) {
+	WebEndpointResponse<OperationResponseBody> forceRelease(String name, long fencingToken) {
 		String holder = "'" + name + "' from the holder with fencing token " + fencingToken;
 		try {
 			return this.operations.execute(new BreakLock(name, fencingToken))
-					? GroupOperations.sentence(WebEndpointResponse.STATUS_OK, "Revoked " + holder)
-					: GroupOperations.sentence(GroupOperations.CONFLICT,
+					? GroupOperations.messageResponse(WebEndpointResponse.STATUS_OK, "Revoked " + holder)
+					: GroupOperations.messageResponse(GroupOperations.CONFLICT,
 							"Could not revoke " + holder + ", because that token does not currently hold the lock");
 		}
 		catch (VrException ex) {
-			return GroupOperations.sentence(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 					ex.getMessage() + ". It is safe to repeat the same request");
 		}
 	}

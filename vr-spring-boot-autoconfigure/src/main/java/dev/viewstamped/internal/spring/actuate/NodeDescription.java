@@ -43,17 +43,17 @@ final class NodeDescription {
 		this.report = report;
 		if (report.replica() != null) {
 			for (int memberId = 0; memberId < knownAddresses.size(); memberId++) {
-				learn(memberId, knownAddresses.get(memberId));
+				recordAddress(memberId, knownAddresses.get(memberId));
 			}
-			learn(report.replica().membership().oldConfiguration());
-			learn(report.replica().configuration());
+			recordAddress(report.replica().membership().oldConfiguration());
+			recordAddress(report.replica().configuration());
 		}
-		report.links().forEach((link) -> learn(link.memberId(), link.address()));
+		report.connections().forEach((connection) -> recordAddress(connection.memberId(), connection.address()));
 	}
 
-	private void learn(@Nullable Configuration configuration) {
+	private void recordAddress(@Nullable Configuration configuration) {
 		if (configuration != null) {
-			configuration.members().forEach((member) -> learn(member.memberId(), member.address()));
+			configuration.members().forEach((member) -> recordAddress(member.memberId(), member.address()));
 		}
 	}
 
@@ -75,7 +75,7 @@ final class NodeDescription {
 			.with("areas", areas);
 	}
 
-	private void learn(int memberId, String address) {
+	private void recordAddress(int memberId, String address) {
 		if (memberId >= 0 && !address.isEmpty() && !address.endsWith(UNKNOWN_PORT)) {
 			this.addresses.put(memberId, address);
 		}
@@ -87,7 +87,7 @@ final class NodeDescription {
 	 */
 	JsonObject describe(List<ControllerReport> controllers) {
 		ReplicaReport replica = this.report.replica();
-		ReplicaReport member = (replica != null && hasPlace(replica)) ? replica : null;
+		ReplicaReport member = (replica != null && hasMemberId(replica)) ? replica : null;
 		StorageReport storage = this.report.storage();
 		return new JsonObject().with("group", this.report.group())
 			.with("groupId", member, (it) -> groupId(it.groupId()))
@@ -99,8 +99,8 @@ final class NodeDescription {
 			.with("primary", (this.report.primary() >= 0) ? member(this.report.primary()) : null)
 			.with("opNumber", member, ReplicaReport::opNumber)
 			.with("commitNumber", member, ReplicaReport::commitNumber)
-			.with("checkpointNumber", member, (it) -> it.figures().checkpoints().opNumber())
-			.with("state", member, (it) -> describe(it.figures().quota()))
+			.with("checkpointNumber", member, (it) -> it.statistics().checkpoints().opNumber())
+			.with("state", member, (it) -> describe(it.statistics().quota()))
 			.with("storage", replica, (it) -> (storage != null) ? "durable" : "memory")
 			.with("build", member, (it) -> build(it.membership().upgrade().build()))
 			.with("versions", member, (it) -> versions(it.membership().versions()))
@@ -110,10 +110,10 @@ final class NodeDescription {
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("quorum", member, NodeDescription::quorum)
-			.with("checkpoint", member, (it) -> checkpoint(it.figures().checkpoints()))
+			.with("checkpoint", member, (it) -> checkpoint(it.statistics().checkpoints()))
 			.with("log", member, NodeDescription::log)
 			.with("journal", storage, NodeDescription::journal)
-			.with("transfer", member, (it) -> transfer(it.figures().transfer()))
+			.with("transfer", member, (it) -> transfer(it.statistics().transfer()))
 			.with("peers", (member != null) ? peers(member.peers()) : targets())
 			.with("controllers", controllers.isEmpty() ? null : controllers);
 	}
@@ -151,7 +151,7 @@ final class NodeDescription {
 	 * Return whether a replica has a member ID. A joining replica has none until it
 	 * becomes a standby, and its report has no information about the group until then.
 	 */
-	static boolean hasPlace(ReplicaReport replica) {
+	static boolean hasMemberId(ReplicaReport replica) {
 		return replica.memberId() >= 0;
 	}
 
@@ -186,10 +186,10 @@ final class NodeDescription {
 	}
 
 	private static JsonObject log(ReplicaReport replica) {
-		long first = replica.figures().firstOpNumber();
+		long first = replica.statistics().firstOpNumber();
 		return new JsonObject().with("firstOpNumber", first)
 			.with("entries", Math.max(0, replica.opNumber() - first + 1))
-			.with("bytes", replica.figures().logBytes());
+			.with("bytes", replica.statistics().logBytes());
 	}
 
 	private static JsonObject journal(StorageReport storage) {
@@ -222,17 +222,20 @@ final class NodeDescription {
 	 * order.
 	 */
 	private List<JsonObject> targets() {
-		return this.report.links()
+		return this.report.connections()
 			.stream()
-			.map((link) -> new JsonObject().with("memberId", (link.memberId() >= 0) ? link.memberId() : null)
-				.with("address", link.address())
-				.with("connected", link.connected()))
+			.map((connection) -> new JsonObject()
+				.with("memberId", (connection.memberId() >= 0) ? connection.memberId() : null)
+				.with("address", connection.address())
+				.with("connected", connection.connected()))
 			.toList();
 	}
 
 	private Collection<JsonObject> peers(List<PeerReport> peers) {
 		Map<Integer, JsonObject> described = new LinkedHashMap<>();
-		this.report.links().forEach((link) -> described.put(link.memberId(), peer(link.memberId(), link.connected())));
+		this.report.connections()
+			.forEach((connection) -> described.put(connection.memberId(),
+					peer(connection.memberId(), connection.connected())));
 		for (PeerReport peer : peers) {
 			described.computeIfAbsent(peer.memberId(), (memberId) -> peer(memberId, false))
 				.with("build", (peer.silentNanos() >= 0) ? build(peer.build()) : null)

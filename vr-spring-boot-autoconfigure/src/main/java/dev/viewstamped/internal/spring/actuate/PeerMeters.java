@@ -55,14 +55,14 @@ final class PeerMeters {
 	}
 
 	void bind() {
-		refreshed();
-		Gauge.builder("vr.peers", this::refreshed)
+		refresh();
+		Gauge.builder("vr.peers", this::refresh)
 			.description("Other members and standbys known to this replica")
 			.strongReference(true)
 			.register(this.registry);
 	}
 
-	private synchronized int refreshed() {
+	private synchronized int refresh() {
 		NodeReport report = this.node.report();
 		Set<Integer> peers = peers(report);
 		if (!peers.equals(this.known)) {
@@ -79,7 +79,7 @@ final class PeerMeters {
 
 	private static Set<Integer> peers(NodeReport report) {
 		Set<Integer> peers = new TreeSet<>();
-		report.links().stream().map(ConnectionReport::memberId).filter((peer) -> peer >= 0).forEach(peers::add);
+		report.connections().stream().map(ConnectionReport::memberId).filter((peer) -> peer >= 0).forEach(peers::add);
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
 			replica.configuration().members().stream().map(Member::memberId).forEach(peers::add);
@@ -95,9 +95,9 @@ final class PeerMeters {
 
 	private static double connected(VrNode node, int peer) {
 		double connected = Double.NaN;
-		for (ConnectionReport link : node.report().links()) {
-			if (link.memberId() == peer && (link.connected() || connected != 1)) {
-				connected = link.connected() ? 1 : 0;
+		for (ConnectionReport connection : node.report().connections()) {
+			if (connection.memberId() == peer && (connection.connected() || connected != 1)) {
+				connected = connection.connected() ? 1 : 0;
 			}
 		}
 		return connected;

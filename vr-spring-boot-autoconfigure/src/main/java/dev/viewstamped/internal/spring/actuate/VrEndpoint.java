@@ -102,8 +102,9 @@ public class VrEndpoint {
 	 * 503 if no primary responds in time, or 404 if {@code part} is anything else
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> takeAway(@Selector String part, String name, long fencingToken) {
-		return (LOCKS.equals(part) && this.locks != null) ? this.locks.takeAway(name, fencingToken) : notFound();
+	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, String name,
+			long fencingToken) {
+		return (LOCKS.equals(part) && this.locks != null) ? this.locks.forceRelease(name, fencingToken) : notFound();
 	}
 
 	/**
@@ -135,17 +136,17 @@ public class VrEndpoint {
 		return switch (action) {
 			case "repair" -> repair();
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members);
-			case "hand-over" -> this.group.carryOut(OperatorCommand.HAND_OVER);
-			case "upgrade" -> this.group.carryOut(OperatorCommand.UPGRADE);
+			case "hand-over" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
+			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
 			default -> notFound();
 		};
 	}
 
 	private WebEndpointResponse<OperationResponseBody> repair() {
-		RepairResult answer = this.node.repair();
+		RepairResult result = this.node.repair();
 		return new WebEndpointResponse<>(
-				new JsonObject().with("begun", answer.begun()).with("message", answer.message()),
-				answer.begun() ? GroupOperations.ACCEPTED : GroupOperations.CONFLICT);
+				new JsonObject().with("begun", result.started()).with("message", result.message()),
+				result.started() ? GroupOperations.ACCEPTED : GroupOperations.CONFLICT);
 	}
 
 	private NodeDescription description() {

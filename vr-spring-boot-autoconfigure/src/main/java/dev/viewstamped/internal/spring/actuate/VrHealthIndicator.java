@@ -56,7 +56,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 		if (replica != null) {
 			describe(builder, replica);
-			describe(builder, replica.figures().quota());
+			describe(builder, replica.statistics().quota());
 		}
 		else if (report.primary() >= 0) {
 			builder.withDetail("primary", report.primary());
@@ -91,12 +91,12 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	private static void describe(Health.Builder builder, ReplicaReport replica) {
-		if (NodeDescription.hasPlace(replica)) {
+		if (NodeDescription.hasMemberId(replica)) {
 			builder.withDetail("memberId", replica.memberId());
 		}
 		builder.withDetail("role", NodeDescription.label(replica.role()))
 			.withDetail("status", replica.status().label());
-		if (NodeDescription.hasPlace(replica)) {
+		if (NodeDescription.hasMemberId(replica)) {
 			builder.withDetail("view", replica.view()).withDetail("epoch", replica.configuration().epoch());
 		}
 	}

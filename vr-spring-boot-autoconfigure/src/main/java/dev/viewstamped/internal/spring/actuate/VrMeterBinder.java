@@ -90,10 +90,10 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> inGroup(replica, replica.configuration().epoch()));
 		gauge(registry, "vr.op", "Op-number of the last log entry", ReplicaReport::opNumber);
 		gauge(registry, "vr.commit", "Op-number of the last committed entry", ReplicaReport::commitNumber);
-		gauge(registry, "vr.executed", "Op-number of the last applied entry", ReplicaReport::executedNumber);
+		gauge(registry, "vr.executed", "Op-number of the last applied entry", ReplicaReport::appliedNumber);
 		gauge(registry, "vr.requests.pending", "Log entries that are not committed yet",
-				(replica) -> replica.figures().pendingRequests());
-		gauge(registry, "vr.sessions", "Open client sessions", (replica) -> replica.figures().sessions());
+				(replica) -> replica.statistics().pendingRequests());
+		gauge(registry, "vr.sessions", "Open client sessions", (replica) -> replica.statistics().sessions());
 		gauge(registry, "vr.quorum.reachable", "Reachable members, including this one",
 				(replica) -> replica.quorum().reachable());
 		bindState(registry);
@@ -110,24 +110,24 @@ public class VrMeterBinder implements MeterBinder {
 				.register(registry);
 		}
 		counter(registry, "vr.view.changes", "Views entered since startup",
-				(node) -> replica(node, (replica) -> replica.figures().viewChanges()));
+				(node) -> replica(node, (replica) -> replica.statistics().viewChanges()));
 	}
 
 	private void bindState(MeterRegistry registry) {
 		gauge(registry, "vr.state.size", "Size of the replicated state", BaseUnits.BYTES,
-				(replica) -> replica.figures().quota().used().totalBytes());
+				(replica) -> replica.statistics().quota().used().totalBytes());
 		gauge(registry, "vr.state.quota", "State size above which commands that grow the state are rejected",
-				BaseUnits.BYTES, (replica) -> limit(replica, replica.figures().quota().quotaBytes()));
+				BaseUnits.BYTES, (replica) -> limit(replica, replica.statistics().quota().quotaBytes()));
 		for (StateArea area : StateArea.values()) {
 			areaGauge(registry, "vr.state.area.size", "Size of an area of the replicated state", area,
-					(replica) -> replica.figures().quota().used().bytes(area));
+					(replica) -> replica.statistics().quota().used().bytes(area));
 			areaGauge(registry, "vr.state.area.limit", "Maximum size of an area of the replicated state", area,
-					(replica) -> limit(replica, replica.figures().quota().limitBytes(area)));
+					(replica) -> limit(replica, replica.statistics().quota().limitBytes(area)));
 		}
 	}
 
 	private static double limit(ReplicaReport replica, long bytes) {
-		return replica.figures().quota().isEnforced() ? bytes : Double.NaN;
+		return replica.statistics().quota().isEnforced() ? bytes : Double.NaN;
 	}
 
 	private void areaGauge(MeterRegistry registry, String name, String description, StateArea area,
@@ -141,38 +141,39 @@ public class VrMeterBinder implements MeterBinder {
 
 	private void bindLog(MeterRegistry registry) {
 		gauge(registry, "vr.log.entries", "Retained log entries",
-				(replica) -> Math.max(0, replica.opNumber() - replica.figures().firstOpNumber() + 1));
+				(replica) -> Math.max(0, replica.opNumber() - replica.statistics().firstOpNumber() + 1));
 		gauge(registry, "vr.log.size", "Memory used by the log", BaseUnits.BYTES,
-				(replica) -> replica.figures().logBytes());
+				(replica) -> replica.statistics().logBytes());
 	}
 
 	private void bindCheckpoints(MeterRegistry registry) {
 		gauge(registry, "vr.checkpoint.op", "Op-number of the latest checkpoint",
-				(replica) -> replica.figures().checkpoints().opNumber());
+				(replica) -> replica.statistics().checkpoints().opNumber());
 		gauge(registry, "vr.checkpoint.age", "Time since the latest checkpoint was completed", SECONDS,
-				(replica) -> (replica.figures().checkpoints().digest() != null)
-						? seconds(replica.figures().checkpoints().ageNanos()) : Double.NaN);
+				(replica) -> (replica.statistics().checkpoints().digest() != null)
+						? seconds(replica.statistics().checkpoints().ageNanos()) : Double.NaN);
 		gauge(registry, "vr.checkpoint.pause.max", "Longest time that a checkpoint delayed commands", SECONDS,
-				(replica) -> seconds(replica.figures().checkpoints().longestPauseNanos()));
+				(replica) -> seconds(replica.statistics().checkpoints().longestPauseNanos()));
 		counter(registry, "vr.checkpoints", "Checkpoints taken since startup",
-				(node) -> replica(node, (replica) -> replica.figures().checkpoints().taken()));
+				(node) -> replica(node, (replica) -> replica.statistics().checkpoints().taken()));
 		counter(registry, "vr.divergence",
 				"Times that the state of another member was found to differ from this replica's state",
-				(node) -> replica(node, (replica) -> replica.figures().checkpoints().divergences()));
+				(node) -> replica(node, (replica) -> replica.statistics().checkpoints().divergences()));
 	}
 
 	private void bindTransfer(MeterRegistry registry) {
 		gauge(registry, "vr.transfer.progress",
 				"Fraction of the checkpoint received so far, or 1 if no transfer is in progress", RATIO,
-				(replica) -> (replica.figures().transfer() != null) ? replica.figures().transfer().progress() : 1);
+				(replica) -> (replica.statistics().transfer() != null) ? replica.statistics().transfer().progress()
+						: 1);
 		FunctionCounter
 			.builder("vr.transfer.bytes", this.node,
-					(node) -> replica(node, (replica) -> replica.figures().transferredBytes()))
+					(node) -> replica(node, (replica) -> replica.statistics().transferredBytes()))
 			.description("Bytes of checkpoint pages received from other members since startup")
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
 		counter(registry, "vr.transfer.pages", "Checkpoint pages received from other members since startup",
-				(node) -> replica(node, (replica) -> replica.figures().transferredPages()));
+				(node) -> replica(node, (replica) -> replica.statistics().transferredPages()));
 	}
 
 	private void bindJournal(MeterRegistry registry) {
@@ -210,7 +211,7 @@ public class VrMeterBinder implements MeterBinder {
 	}
 
 	private static double inGroup(ReplicaReport replica, double value) {
-		return NodeDescription.hasPlace(replica) ? value : Double.NaN;
+		return NodeDescription.hasMemberId(replica) ? value : Double.NaN;
 	}
 
 	private static double seconds(long nanos) {

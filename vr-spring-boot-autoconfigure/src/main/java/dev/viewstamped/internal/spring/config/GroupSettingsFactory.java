@@ -95,7 +95,7 @@ public final class GroupSettingsFactory {
 		SecretCheck.check(this.properties.transport(), others);
 		warnOfSize(members);
 		if (localHosts.contains(own.host())) {
-			this.settings.warnOfOtherPort(own, memberId);
+			this.settings.warnOnPortMismatch(own, memberId);
 		}
 		return settings(memberId, members.size(), this.settings.addresses(),
 				replica(this.settings.replica(members, memberId, this.processId), rejoin(own)));

@@ -32,7 +32,7 @@ public final class LocalHosts {
 		try {
 			NetworkInterface.networkInterfaces()
 				.flatMap(NetworkInterface::inetAddresses)
-				.forEach((address) -> hosts.add(text(address)));
+				.forEach((address) -> hosts.add(literal(address)));
 		}
 		catch (SocketException ex) {
 			throw new UncheckedIOException("Cannot read the addresses of this machine", ex);
@@ -84,13 +84,13 @@ public final class LocalHosts {
 	}
 
 	private static boolean isUsable(String name) {
-		return name.matches("[a-z0-9._-]+") && MemberEntry.isName(name);
+		return name.matches("[a-z0-9._-]+") && MemberEntry.isHostName(name);
 	}
 
-	private static String text(InetAddress address) {
-		String text = address.getHostAddress().toLowerCase(Locale.ROOT);
-		int zone = text.indexOf('%');
-		return (zone < 0) ? text : text.substring(0, zone);
+	private static String literal(InetAddress address) {
+		String literal = address.getHostAddress().toLowerCase(Locale.ROOT);
+		int zone = literal.indexOf('%');
+		return (zone < 0) ? literal : literal.substring(0, zone);
 	}
 
 }

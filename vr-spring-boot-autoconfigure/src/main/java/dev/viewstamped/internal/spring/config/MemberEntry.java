@@ -24,20 +24,20 @@ record MemberEntry(String text, String host, int port) {
 
 	private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d{1,3}){3}");
 
-	private static final String CURE = "Use host:port or ws[s]://host:port[/path], for example 'localhost:8080'.";
+	private static final String REMEDY = "Use host:port or ws[s]://host:port[/path], for example 'localhost:8080'.";
 
-	boolean samePlace(MemberEntry other) {
+	boolean hasSameAddress(MemberEntry other) {
 		return this.port == other.port && this.host.equals(other.host);
 	}
 
 	String hostAndPort() {
-		return hostText() + ":" + this.port;
+		return uriHost() + ":" + this.port;
 	}
 
 	/**
 	 * Return the host as written in a URI, with brackets around an IPv6 address.
 	 */
-	String hostText() {
+	String uriHost() {
 		return (this.host.indexOf(':') < 0) ? this.host : "[" + this.host + "]";
 	}
 
@@ -56,15 +56,15 @@ record MemberEntry(String text, String host, int port) {
 		Matcher matcher = FORM.matcher(text);
 		boolean uri = text.startsWith("ws://") || text.startsWith("wss://");
 		if (!matcher.matches() || (matcher.group("path") != null && !uri)) {
-			throw StartupException.ofProperty(property, text, "the value is not a valid member address", CURE);
+			throw StartupException.ofProperty(property, text, "the value is not a valid member address", REMEDY);
 		}
 		int port = Integer.parseInt(matcher.group("port"));
 		if (port > 65535 || (port == 0 && !unknownPort)) {
-			throw StartupException.ofProperty(property, text, "the port is not between 1 and 65535", CURE);
+			throw StartupException.ofProperty(property, text, "the port is not between 1 and 65535", REMEDY);
 		}
 		String host = (matcher.group("v6") != null) ? matcher.group("v6") : matcher.group("name");
-		if (matcher.group("v6") == null && !isName(host)) {
-			throw StartupException.ofProperty(property, text, "'" + host + "' is not a valid host name", CURE);
+		if (matcher.group("v6") == null && !isHostName(host)) {
+			throw StartupException.ofProperty(property, text, "'" + host + "' is not a valid host name", REMEDY);
 		}
 		return new MemberEntry(text, host.toLowerCase(Locale.ROOT), port);
 	}
@@ -74,7 +74,7 @@ record MemberEntry(String text, String host, int port) {
 	 * container runtimes assign and resolve such names, although {@link URI} rejects
 	 * them.
 	 */
-	static boolean isName(String text) {
+	static boolean isHostName(String text) {
 		return URI.create("ws://" + text.replace('_', 'x')).getHost() != null;
 	}
 
@@ -82,13 +82,13 @@ record MemberEntry(String text, String host, int port) {
 	 * Parse a member list and reject duplicate addresses.
 	 * @param unknownPorts whether ports may be 0
 	 */
-	static List<MemberEntry> parseAll(String property, List<String> texts, boolean unknownPorts) {
+	static List<MemberEntry> parseAll(String property, List<String> values, boolean unknownPorts) {
 		List<MemberEntry> entries = new ArrayList<>();
-		for (String text : texts) {
+		for (String text : values) {
 			MemberEntry entry = parse(property, text, unknownPorts);
 			for (MemberEntry earlier : entries) {
-				if (entry.port() != 0 && entry.samePlace(earlier)) {
-					throw StartupException.ofProperty(property, String.join(",", texts),
+				if (entry.port() != 0 && entry.hasSameAddress(earlier)) {
+					throw StartupException.ofProperty(property, String.join(",", values),
 							"'" + entry.hostAndPort() + "' is listed twice",
 							"List each member of the group once, in member ID order.");
 				}

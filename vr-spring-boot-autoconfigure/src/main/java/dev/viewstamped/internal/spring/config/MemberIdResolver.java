@@ -54,15 +54,17 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 
 	private String noneDerivable(List<MemberEntry> members, List<Integer> local) {
 		String port = "server port " + this.environment.getProperty("server.port", "8080");
-		return local.isEmpty() ? "no entry of " + texts(members) + " is an address of this machine with " + port
-				: "the entries " + local + " of " + texts(members) + " are all addresses of this machine with " + port;
+		return local.isEmpty()
+				? "no entry of " + originalEntries(members) + " is an address of this machine with " + port
+				: "the entries " + local + " of " + originalEntries(members)
+						+ " are all addresses of this machine with " + port;
 	}
 
 	private static void checkRange(List<MemberEntry> members, int memberId, String property, @Nullable Object value) {
 		if (memberId < 0 || memberId >= members.size()) {
 			int last = members.size() - 1;
 			throw StartupException.ofProperty(property, value,
-					"there is no member " + memberId + " among " + texts(members),
+					"there is no member " + memberId + " among " + originalEntries(members),
 					(last == 0) ? "List all members in 'vr.members', or use member ID 0 for a single-member group."
 							: "Use a member ID from 0 to " + last + ", or list all members in 'vr.members'.");
 		}
@@ -70,23 +72,23 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 
 	private static void checkAddress(List<MemberEntry> members, int memberId, MemberEntry own) {
 		MemberEntry entry = members.get(memberId);
-		if (entry.port() == 0 || entry.samePlace(own)) {
+		if (entry.port() == 0 || entry.hasSameAddress(own)) {
 			return;
 		}
-		int fitting = find(members, own);
+		int matching = find(members, own);
 		throw StartupException.ofProperty("vr.member-id", memberId,
 				"member " + memberId + " is '" + entry.hostAndPort() + "', but 'vr.address' is '" + own.text() + "'",
-				"Set 'vr.member-id=" + fitting + "' to match this address, or remove one of the two properties.");
+				"Set 'vr.member-id=" + matching + "' to match this address, or remove one of the two properties.");
 	}
 
 	private static int find(List<MemberEntry> members, MemberEntry own) {
 		for (int i = 0; i < members.size(); i++) {
-			if (members.get(i).samePlace(own)) {
+			if (members.get(i).hasSameAddress(own)) {
 				return i;
 			}
 		}
 		throw StartupException.ofProperty("vr.address", own.text(),
-				"the address is not among the members " + texts(members),
+				"the address is not among the members " + originalEntries(members),
 				"Use this application's address from 'vr.members', or add the address to "
 						+ "'vr.members' on all members.");
 	}
@@ -133,7 +135,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		return (pod != null) ? pod.ordinal() : null;
 	}
 
-	private static List<String> texts(List<MemberEntry> members) {
+	private static List<String> originalEntries(List<MemberEntry> members) {
 		return members.stream().map(MemberEntry::text).toList();
 	}
 

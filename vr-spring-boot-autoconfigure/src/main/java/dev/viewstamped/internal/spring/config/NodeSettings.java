@@ -74,7 +74,7 @@ class NodeSettings {
 	 * The maximum log size as a multiple of the retained size. The excess holds the
 	 * entries since the last two checkpoints.
 	 */
-	private static final int MAX_LOG_PER_KEPT = 5;
+	private static final int MAX_LOG_TO_RETAINED_RATIO = 5;
 
 	/**
 	 * A page must fit into a connection's 128 KB read buffer, because a larger message
@@ -147,7 +147,7 @@ class NodeSettings {
 	 * Warn if this member's entry in the member list has a port on which the application
 	 * does not listen. This is not an error, because the port may be forwarded.
 	 */
-	void warnOfOtherPort(MemberEntry own, int memberId) {
+	void warnOnPortMismatch(MemberEntry own, int memberId) {
 		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
 		if (this.properties.address() == null && own.port() > 0 && serverPort > 0 && own.port() != serverPort) {
 			logger.warn("Member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on port "
@@ -203,26 +203,27 @@ class NodeSettings {
 	 * Return the options for a replica that has no member ID yet.
 	 * @return options whose configuration contains only this process
 	 */
-	ReplicaOptions newReplica(UUID boot) {
-		return replica(List.of(new Member(0, join().address().get())), 0, boot, false);
+	ReplicaOptions newReplica(UUID processId) {
+		return replica(List.of(new Member(0, join().address().get())), 0, processId, false);
 	}
 
-	ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID boot) {
+	ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID processId) {
 		List<Member> members = new ArrayList<>();
 		for (MemberEntry entry : entries) {
 			members.add(new Member(members.size(), entry.hostAndPort()));
 		}
-		return replica(members, memberId, boot, this.properties.bootstrap() == Bootstrap.AUTO);
+		return replica(members, memberId, processId, this.properties.bootstrap() == Bootstrap.AUTO);
 	}
 
-	private ReplicaOptions replica(List<Member> members, int memberId, UUID boot, boolean mayForm) {
+	private ReplicaOptions replica(List<Member> members, int memberId, UUID processId, boolean mayBootstrap) {
 		ReplicaTiming timing = new ReplicaTiming(this.properties.timing().heartbeatInterval().toNanos(),
 				this.properties.timing().viewChangeTimeout().toNanos(), this.properties.reads().lease());
 		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
 				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
 				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
 				this.properties.limits().commandTime().toNanos(), stateQuotaBytes());
-		return new ReplicaOptions(memberId, boot, new Configuration(0, members), mayForm, timing, limits, checkpoints())
+		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
+				checkpoints())
 			.withUpgrades(upgrades())
 			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade"));
 	}
@@ -276,9 +277,10 @@ class NodeSettings {
 	private CheckpointOptions checkpoints() {
 		VrProperties.Log log = this.properties.log();
 		long shareBytes = this.heap.retainedLogBytes();
-		long keptBytes = Math.min(log.maxSize().toBytes(), shareBytes);
+		long retainedBytes = Math.min(log.maxSize().toBytes(), shareBytes);
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
-				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), keptBytes, MAX_LOG_PER_KEPT * shareBytes, PAGE_BYTES);
+				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, MAX_LOG_TO_RETAINED_RATIO * shareBytes,
+				PAGE_BYTES);
 	}
 
 	/**
@@ -300,14 +302,14 @@ class NodeSettings {
 				viewChangeTimeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
 	}
 
-	TransportSettings transport(int memberId, int memberCount, UUID boot) {
+	TransportSettings transport(int memberId, int memberCount, UUID processId) {
 		Duration viewChangeTimeout = this.properties.timing().viewChangeTimeout();
 		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
 				: SHORTEST_IO_TIMEOUT;
 		int queueBytes = Math.max(this.heap.sendQueueBytes(), LARGEST_COMMANDS_PER_QUEUE * commandBytes());
 		String secret = this.properties.transport().secret();
 		String clientSecret = this.properties.client().secret();
-		return new TransportSettings(group(), memberId, boot, memberCount, secret,
+		return new TransportSettings(group(), memberId, processId, memberCount, secret,
 				(clientSecret != null) ? clientSecret : secret, sslContext(), commandBytes(), queueBytes, ioTimeout);
 	}
 

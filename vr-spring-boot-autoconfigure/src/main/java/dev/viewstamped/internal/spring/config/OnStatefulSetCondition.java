@@ -22,7 +22,7 @@ public class OnStatefulSetCondition extends SpringBootCondition {
 		}
 		if (pod.addresses() == null) {
 			return ConditionOutcome.noMatch(message
-				.because("the members " + pod.firstMembers() + " are not the pods of StatefulSet '" + pod.name().set()
+				.because("the members " + pod.initialMembers() + " are not the pods of StatefulSet '" + pod.name().set()
 						+ "' in ordinal order, starting with '" + pod.name().set() + "-0.<service>:8080'"));
 		}
 		return ConditionOutcome.match(message.because("this is " + pod.name()));

@@ -38,7 +38,7 @@ class PodJoinsPostProcessor implements EnvironmentPostProcessor, Ordered {
 		if (address != null) {
 			Map<String, Object> properties = new LinkedHashMap<>();
 			properties.put("vr.members", "");
-			properties.put("vr.join", String.join(",", pod.firstMembers()));
+			properties.put("vr.join", String.join(",", pod.initialMembers()));
 			properties.put("vr.address", address);
 			environment.getPropertySources().addFirst(new MapPropertySource(PROPERTY_SOURCE, properties));
 		}

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.service.common.StartupException;
  */
 public final class SecretCheck {
 
-	public static final String CURE = "Set the same 'vr.transport.secret' on all members. "
+	public static final String REMEDY = "Set the same 'vr.transport.secret' on all members. "
 			+ "Alternatively, if only members and clients can reach their ports, set "
 			+ "'vr.transport.trusted-network=true'.";
 
@@ -37,7 +37,7 @@ public final class SecretCheck {
 			if (!other.isLoopback() && !LocalHosts.isLocal(other.host())) {
 				throw StartupException.ofProperty("vr.transport.secret", null, "member '" + other.hostAndPort()
 						+ "' is on another machine. Without a secret, anyone who can reach a member's port can read "
-						+ "and change all data", CURE);
+						+ "and change all data", REMEDY);
 			}
 		}
 	}

@@ -19,9 +19,9 @@ import org.springframework.util.StringUtils;
  * through the initial members.
  *
  * @param name the name of the pod
- * @param firstMembers the addresses of the initial members, as host:port
+ * @param initialMembers the addresses of the initial members, as host:port
  */
-public record StatefulSetPod(PodName name, List<String> firstMembers) {
+public record StatefulSetPod(PodName name, List<String> initialMembers) {
 
 	/**
 	 * Detect the pod from the environment.
@@ -55,7 +55,7 @@ public record StatefulSetPod(PodName name, List<String> firstMembers) {
 	 * pods of this StatefulSet
 	 */
 	public @Nullable PodAddresses addresses() {
-		PodAddresses addresses = PodAddresses.of(this.firstMembers);
+		PodAddresses addresses = PodAddresses.of(this.initialMembers);
 		return (addresses != null && addresses.set().equals(this.name.set())) ? addresses : null;
 	}
 
@@ -63,7 +63,7 @@ public record StatefulSetPod(PodName name, List<String> firstMembers) {
 	 * Return whether this pod joins the group rather than being an initial member.
 	 */
 	boolean joins() {
-		return this.name.ordinal() >= this.firstMembers.size();
+		return this.name.ordinal() >= this.initialMembers.size();
 	}
 
 }

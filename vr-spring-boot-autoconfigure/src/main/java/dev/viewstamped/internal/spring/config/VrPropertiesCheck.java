@@ -22,31 +22,31 @@ import org.springframework.util.unit.DataSize;
  */
 public final class VrPropertiesCheck {
 
-	private static final Duration SHORTEST = Duration.ofMillis(1);
+	private static final Duration MIN_DURATION = Duration.ofMillis(1);
 
-	private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
+	private static final Duration MIN_LEASE = Duration.ofMillis(500);
 
-	private static final Duration LONGEST = Duration.ofDays(1);
+	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
-	private static final Duration LONGEST_SOAK = Duration.ofDays(365);
+	private static final Duration MAX_SOAK = Duration.ofDays(365);
 
-	private static final DataSize LARGEST_COMMAND = DataSize.ofMegabytes(64);
+	private static final DataSize MAX_COMMAND_SIZE = DataSize.ofMegabytes(64);
 
-	private static final DataSize LARGEST_LOG = DataSize.ofTerabytes(1);
+	private static final DataSize MAX_LOG_SIZE = DataSize.ofTerabytes(1);
 
-	private static final DataSize SMALLEST_STATE = DataSize.ofKilobytes(1);
+	private static final DataSize MIN_STATE_SIZE = DataSize.ofKilobytes(1);
 
-	private static final DataSize LARGEST_STATE = DataSize.ofTerabytes(1024);
+	private static final DataSize MAX_STATE_SIZE = DataSize.ofTerabytes(1024);
 
-	private static final int LARGEST_WINDOW = 1 << 20;
+	private static final int MAX_WINDOW = 1 << 20;
 
-	private static final int MOST_SESSIONS = 1 << 20;
+	private static final int MAX_SESSIONS = 1 << 20;
 
 	private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
 
-	private static final String DURATION = "Use a positive duration such as '100ms' or '5s'.";
+	private static final String DURATION_ACTION = "Use a positive duration such as '100ms' or '5s'.";
 
-	private static final String NUMBER = "Use a number in this range, or remove the property to use its default.";
+	private static final String NUMBER_ACTION = "Use a number in this range, or remove the property to use its default.";
 
 	private final VrProperties properties;
 
@@ -59,34 +59,38 @@ public final class VrPropertiesCheck {
 		if (!this.properties.join().isEmpty()) {
 			checkJoin(String.join(",", this.properties.join()));
 		}
-		between("vr.drain.timeout", this.properties.drain().timeout(), Duration.ZERO, LONGEST,
+		checkRange("vr.drain.timeout", this.properties.drain().timeout(), Duration.ZERO, MAX_DURATION,
 				"Use a duration such as '20s' that is shorter than the termination grace period of the process, "
 						+ "or '0s' to stop immediately.");
 		checkTiming(this.properties.timing());
-		between("vr.pipeline.max-requests", this.properties.pipeline().maxRequests(), 1, Integer.MAX_VALUE, NUMBER);
-		between("vr.pipeline.max-batch", this.properties.pipeline().maxBatch(), 1, Integer.MAX_VALUE, NUMBER);
-		between("vr.client.window", this.properties.client().window(), 1, LARGEST_WINDOW, NUMBER);
-		between("vr.client.max-sessions", this.properties.client().maxSessions(), 1, MOST_SESSIONS, NUMBER);
-		between("vr.checkpoint.interval", this.properties.checkpoint().interval(), 1, Integer.MAX_VALUE, NUMBER);
-		between("vr.log.max-entries", this.properties.log().maxEntries(), 0, Integer.MAX_VALUE,
+		checkRange("vr.pipeline.max-requests", this.properties.pipeline().maxRequests(), 1, Integer.MAX_VALUE,
+				NUMBER_ACTION);
+		checkRange("vr.pipeline.max-batch", this.properties.pipeline().maxBatch(), 1, Integer.MAX_VALUE, NUMBER_ACTION);
+		checkRange("vr.client.window", this.properties.client().window(), 1, MAX_WINDOW, NUMBER_ACTION);
+		checkRange("vr.client.max-sessions", this.properties.client().maxSessions(), 1, MAX_SESSIONS, NUMBER_ACTION);
+		checkRange("vr.checkpoint.interval", this.properties.checkpoint().interval(), 1, Integer.MAX_VALUE,
+				NUMBER_ACTION);
+		checkRange("vr.log.max-entries", this.properties.log().maxEntries(), 0, Integer.MAX_VALUE,
 				"Use 0 to retain only the entries that the checkpoints need, or remove the "
 						+ "property to use its default.");
-		between("vr.log.max-size", this.properties.log().maxSize(), DataSize.ofBytes(0), LARGEST_LOG,
+		checkRange("vr.log.max-size", this.properties.log().maxSize(), DataSize.ofBytes(0), MAX_LOG_SIZE,
 				"Use a size that fits in memory, such as '32MB', or '0B' to retain only the entries that the "
 						+ "checkpoints need.");
-		between("vr.limits.command-size", this.properties.limits().commandSize(), DataSize.ofBytes(1), LARGEST_COMMAND,
+		checkRange("vr.limits.command-size", this.properties.limits().commandSize(), DataSize.ofBytes(1),
+				MAX_COMMAND_SIZE,
 				"Use at most '64MB', because a command must fit into one message. Store larger values elsewhere.");
-		between("vr.limits.command-time", this.properties.limits().commandTime(), SHORTEST, LONGEST, DURATION);
+		checkRange("vr.limits.command-time", this.properties.limits().commandTime(), MIN_DURATION, MAX_DURATION,
+				DURATION_ACTION);
 		checkStateQuota(this.properties.limits());
-		between("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
+		checkRange("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
 		if (this.properties.group() != null && this.properties.group().isBlank()) {
 			throw StartupException.ofProperty("vr.group", this.properties.group(), "the name is empty",
 					"Give the group a name, or remove the property to use the application name.");
 		}
-		between("vr.application.level", this.properties.application().level(), 0, Integer.MAX_VALUE,
+		checkRange("vr.application.level", this.properties.application().level(), 0, Integer.MAX_VALUE,
 				"Remove the property unless the application uses application levels.");
-		between("vr.locks.lease", this.properties.locks().lease(), SHORTEST_LEASE, LONGEST,
+		checkRange("vr.locks.lease", this.properties.locks().lease(), MIN_LEASE, MAX_DURATION,
 				"Use a duration such as '10s'. An application loses its locks when it has been down or "
 						+ "disconnected for this long.");
 		checkSoak(this.properties.upgrade());
@@ -95,13 +99,13 @@ public final class VrPropertiesCheck {
 
 	private static void checkStateQuota(VrProperties.Limits limits) {
 		if (limits.stateSize() != null) {
-			between("vr.limits.state-size", limits.stateSize(), SMALLEST_STATE, LARGEST_STATE,
+			checkRange("vr.limits.state-size", limits.stateSize(), MIN_STATE_SIZE, MAX_STATE_SIZE,
 					"Use a size such as '256MB', or remove the property to derive the quota from the heap.");
 		}
 		String action = "Use a percentage of the state quota, such as 25.";
-		between("vr.limits.state-shares.sessions", limits.stateShares().sessions(), 1, 100, action);
-		between("vr.limits.state-shares.outbox", limits.stateShares().outbox(), 1, 100, action);
-		between("vr.limits.state-shares.timers", limits.stateShares().timers(), 1, 100, action);
+		checkRange("vr.limits.state-shares.sessions", limits.stateShares().sessions(), 1, 100, action);
+		checkRange("vr.limits.state-shares.outbox", limits.stateShares().outbox(), 1, 100, action);
+		checkRange("vr.limits.state-shares.timers", limits.stateShares().timers(), 1, 100, action);
 	}
 
 	private static void checkSoak(Upgrade upgrade) {
@@ -115,7 +119,7 @@ public final class VrPropertiesCheck {
 			throw StartupException.ofProperty("vr.upgrade.soak", upgrade.soak(), "the value is not a duration", action);
 		}
 		if (nanos != UpgradeOptions.NEVER) {
-			between("vr.upgrade.soak", Duration.ofNanos(nanos), Duration.ZERO, LONGEST_SOAK, action);
+			checkRange("vr.upgrade.soak", Duration.ofNanos(nanos), Duration.ZERO, MAX_SOAK, action);
 		}
 	}
 
@@ -159,25 +163,27 @@ public final class VrPropertiesCheck {
 	}
 
 	private void checkTiming(Timing timing) {
-		between("vr.timing.heartbeat-interval", timing.heartbeatInterval(), SHORTEST, LONGEST, DURATION);
-		between("vr.timing.view-change-timeout", timing.viewChangeTimeout(), SHORTEST, LONGEST, DURATION);
-		between("vr.timing.request-timeout", timing.requestTimeout(), SHORTEST, LONGEST, DURATION);
+		checkRange("vr.timing.heartbeat-interval", timing.heartbeatInterval(), MIN_DURATION, MAX_DURATION,
+				DURATION_ACTION);
+		checkRange("vr.timing.view-change-timeout", timing.viewChangeTimeout(), MIN_DURATION, MAX_DURATION,
+				DURATION_ACTION);
+		checkRange("vr.timing.request-timeout", timing.requestTimeout(), MIN_DURATION, MAX_DURATION, DURATION_ACTION);
 		if (timing.heartbeatInterval().compareTo(timing.viewChangeTimeout()) >= 0) {
-			throw StartupException.ofProperty("vr.timing.heartbeat-interval", text(timing.heartbeatInterval()),
+			throw StartupException.ofProperty("vr.timing.heartbeat-interval", format(timing.heartbeatInterval()),
 					"the interval is not shorter than 'vr.timing.view-change-timeout' ("
-							+ text(timing.viewChangeTimeout()) + "), so backups would suspect a healthy primary",
+							+ format(timing.viewChangeTimeout()) + "), so backups would suspect a healthy primary",
 					"Make the heartbeat interval several times shorter than the view-change timeout.");
 		}
 	}
 
-	private static <T extends Comparable<T>> void between(String property, T value, T least, T most, String action) {
-		if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-			throw StartupException.ofProperty(property, text(value),
-					"the value is not between " + text(least) + " and " + text(most), action);
+	private static <T extends Comparable<T>> void checkRange(String property, T value, T min, T max, String action) {
+		if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+			throw StartupException.ofProperty(property, format(value),
+					"the value is not between " + format(min) + " and " + format(max), action);
 		}
 	}
 
-	private static String text(Object value) {
+	private static String format(Object value) {
 		if (!(value instanceof Duration duration)) {
 			return value.toString();
 		}

@@ -41,11 +41,11 @@ public final class DrainLifecycle extends GroupLifecycle {
 	public void stop() {
 		AvailabilityChangeEvent.publish(this.publisher, this.replica, ReadinessState.REFUSING_TRAFFIC);
 		if (this.connections != null) {
-			this.connections.begin();
+			this.connections.start();
 		}
 		super.stop();
 		if (this.connections != null) {
-			this.connections.end();
+			this.connections.finish();
 		}
 	}
 

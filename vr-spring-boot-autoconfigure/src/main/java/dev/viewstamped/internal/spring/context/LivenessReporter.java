@@ -15,7 +15,7 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 
 	private final ApplicationContext context;
 
-	private volatile boolean wornOut;
+	private volatile boolean broken;
 
 	public LivenessReporter(ApplicationContext context) {
 		this.context = context;
@@ -25,7 +25,7 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 	 * Report that this process needs a restart. May be called from any thread.
 	 */
 	public void report() {
-		this.wornOut = true;
+		this.broken = true;
 		AvailabilityChangeEvent.publish(this.context, LivenessState.BROKEN);
 	}
 
@@ -35,7 +35,7 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
-		if (this.wornOut) {
+		if (this.broken) {
 			report();
 		}
 	}

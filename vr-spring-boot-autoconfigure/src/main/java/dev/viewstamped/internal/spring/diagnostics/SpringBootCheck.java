@@ -10,7 +10,7 @@ import org.springframework.context.ApplicationListener;
  */
 class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
-	private static final int FIRST_GENERATION = 4;
+	private static final int MIN_MAJOR_VERSION = 4;
 
 	@Override
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
@@ -18,8 +18,8 @@ class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPrepa
 	}
 
 	static void check(String version) {
-		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < FIRST_GENERATION) {
-			throw new IllegalStateException("vr-spring-boot-starter requires Spring Boot " + FIRST_GENERATION
+		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < MIN_MAJOR_VERSION) {
+			throw new IllegalStateException("vr-spring-boot-starter requires Spring Boot " + MIN_MAJOR_VERSION
 					+ " or later, but this application uses " + version + ". Upgrade spring-boot-starter-parent or "
 					+ "spring-boot-dependencies, or remove vr-spring-boot-starter");
 		}

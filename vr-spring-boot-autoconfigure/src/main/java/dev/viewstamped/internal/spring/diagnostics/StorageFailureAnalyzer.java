@@ -12,8 +12,8 @@ class StorageFailureAnalyzer extends AbstractFailureAnalyzer<StorageException> {
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, StorageException cause) {
-		return new FailureAnalysis(cause.getMessage() + ". Nothing in the directory was changed", cause.getCure() + ".",
-				cause);
+		return new FailureAnalysis(cause.getMessage() + ". Nothing in the directory was changed",
+				cause.getRemedy() + ".", cause);
 	}
 
 }

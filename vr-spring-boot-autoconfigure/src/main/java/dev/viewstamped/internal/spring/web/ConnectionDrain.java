@@ -39,11 +39,11 @@ public final class ConnectionDrain implements Filter, Ordered {
 	private final Traffic persistent = new Traffic();
 
 	/** Requests whose responses close the connection. */
-	private final Traffic last = new Traffic();
+	private final Traffic closing = new Traffic();
 
 	private final Runnable closePort;
 
-	private volatile boolean begun;
+	private volatile boolean draining;
 
 	/**
 	 * Create a new drain.
@@ -57,7 +57,7 @@ public final class ConnectionDrain implements Filter, Ordered {
 	@Override
 	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
-		if (!this.begun) {
+		if (!this.draining) {
 			this.persistent.pass(request, response, chain);
 		}
 		else if (((HttpServletRequest) request).getHeader(HttpHeaders.UPGRADE) != null) {
@@ -65,32 +65,32 @@ public final class ConnectionDrain implements Filter, Ordered {
 		}
 		else {
 			((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close");
-			this.last.pass(request, response, chain);
+			this.closing.pass(request, response, chain);
 		}
 	}
 
 	/**
 	 * Start closing each connection after its next response.
 	 */
-	public void begin() {
-		this.begun = true;
+	public void start() {
+		this.draining = true;
 	}
 
 	/**
 	 * Wait until the active connections have been closed, close the port, and then wait
 	 * for requests from clients that connected just before it closed.
 	 */
-	public void end() {
+	public void finish() {
 		awaitQuiet(this.persistent);
 		this.closePort.run();
-		this.last.moved();
-		awaitQuiet(this.last);
+		this.closing.recordActivity();
+		awaitQuiet(this.closing);
 	}
 
 	private static void awaitQuiet(Traffic traffic) {
-		long begin = System.nanoTime();
+		long start = System.nanoTime();
 		try {
-			while (!traffic.isQuiet() && System.nanoTime() - begin < TIMEOUT_NANOS) {
+			while (!traffic.isQuiet() && System.nanoTime() - start < TIMEOUT_NANOS) {
 				TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
 			}
 		}
@@ -109,13 +109,13 @@ public final class ConnectionDrain implements Filter, Ordered {
 	 */
 	private static final class Traffic implements AsyncListener {
 
-		private final AtomicInteger underWay = new AtomicInteger();
+		private final AtomicInteger inFlight = new AtomicInteger();
 
 		private volatile long latestNanos = System.nanoTime() - QUIET_NANOS;
 
 		void pass(ServletRequest request, ServletResponse response, FilterChain chain)
 				throws IOException, ServletException {
-			this.underWay.incrementAndGet();
+			this.inFlight.incrementAndGet();
 			try {
 				chain.doFilter(request, response);
 			}
@@ -124,27 +124,27 @@ public final class ConnectionDrain implements Filter, Ordered {
 					request.getAsyncContext().addListener(this);
 				}
 				else {
-					answered();
+					requestCompleted();
 				}
 			}
 		}
 
-		void moved() {
+		void recordActivity() {
 			this.latestNanos = System.nanoTime();
 		}
 
-		private void answered() {
-			moved();
-			this.underWay.decrementAndGet();
+		private void requestCompleted() {
+			recordActivity();
+			this.inFlight.decrementAndGet();
 		}
 
 		boolean isQuiet() {
-			return this.underWay.get() == 0 && System.nanoTime() - this.latestNanos >= QUIET_NANOS;
+			return this.inFlight.get() == 0 && System.nanoTime() - this.latestNanos >= QUIET_NANOS;
 		}
 
 		@Override
 		public void onComplete(AsyncEvent event) {
-			answered();
+			requestCompleted();
 		}
 
 		@Override

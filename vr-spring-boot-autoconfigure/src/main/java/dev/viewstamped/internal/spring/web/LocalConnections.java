@@ -47,7 +47,7 @@ public final class LocalConnections implements HandshakeInterceptor {
 		if (!this.warned.getAndSet(true)) {
 			logger.warn("Refused a connection from " + received.getRemoteAddr()
 					+ ". Connections from other machines are refused because 'vr.transport.secret' is not set. "
-					+ SecretCheck.CURE);
+					+ SecretCheck.REMEDY);
 		}
 		response.setStatusCode(HttpStatus.FORBIDDEN);
 		return false;

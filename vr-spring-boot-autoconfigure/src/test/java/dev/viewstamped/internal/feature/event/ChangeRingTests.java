@@ -15,62 +15,62 @@ class ChangeRingTests {
 	private final ChangeRing ring = new ChangeRing(4, 100);
 
 	@Test
-	void changesThatAllHaveReadUseOnlyAnEighthOfTheBytes() {
+	void consumedChangesUseAtMostAnEighthOfTheCapacity() {
 		ChangeRing large = new ChangeRing(64, 800);
 		for (int i = 0; i < 10; i++) {
 			large.add(change(i, 50));
 		}
-		large.read(4);
+		large.readUpTo(4);
 		large.add(change(10, 50));
-		assertThat(large.begin()).isEqualTo(4);
-		large.read(11);
+		assertThat(large.start()).isEqualTo(4);
+		large.readUpTo(11);
 		large.add(change(11, 50));
-		assertThat(large.begin()).isEqualTo(10);
+		assertThat(large.start()).isEqualTo(10);
 	}
 
 	@Test
-	void keepsTheLatestAndSaysUpToWhereOthersWere() {
+	void retainsLatestChangesAndReportsLastDroppedOpNumber() {
 		for (int opNumber = 1; opNumber <= 6; opNumber++) {
 			add(opNumber, 1);
 		}
-		assertThat(this.ring.begin()).isEqualTo(2);
+		assertThat(this.ring.start()).isEqualTo(2);
 		assertThat(this.ring.end()).isEqualTo(6);
 		assertThat(this.ring.get(1)).isNull();
-		assertThat(this.ring.get(2)).extracting((occurrence) -> occurrence.change().opNumber()).isEqualTo(3L);
+		assertThat(this.ring.get(2)).extracting((entry) -> entry.change().opNumber()).isEqualTo(3L);
 		assertThat(this.ring.droppedNumber()).isEqualTo(2);
 		assertThat(this.ring.isAtGap(1)).isFalse();
 	}
 
 	@Test
-	void isBoundedInBytesButKeepsTheLatestInAnyCase() {
+	void isBoundedInBytesButAlwaysRetainsLatestChange() {
 		add(1, 40);
 		add(2, 40);
 		add(3, 40);
-		assertThat(this.ring.begin()).isEqualTo(1);
+		assertThat(this.ring.start()).isEqualTo(1);
 		add(4, 1000);
-		assertThat(this.ring.begin()).isEqualTo(3);
+		assertThat(this.ring.start()).isEqualTo(3);
 		add(5, 100);
-		assertThat(this.ring.begin()).isEqualTo(4);
+		assertThat(this.ring.start()).isEqualTo(4);
 		assertThat(this.ring.get(4)).isNotNull();
 	}
 
 	@Test
-	void whatAllHaveReadIsKeptForAWhileUnlessOthersReadToo() {
+	void consumedChangesAreTrimmedUnlessRingIsShared() {
 		ChangeRing large = new ChangeRing(1 << 13, Long.MAX_VALUE);
 		for (int i = 0; i < 5000; i++) {
 			large.add(change(i, 1));
 		}
-		large.read(4500);
+		large.readUpTo(4500);
 		large.add(change(5000, 1));
-		assertThat(large.begin()).isEqualTo(4500 - 4096);
-		large.share(true);
-		large.read(5000);
+		assertThat(large.start()).isEqualTo(4500 - 4096);
+		large.setShared(true);
+		large.readUpTo(5000);
 		large.add(change(5001, 1));
-		assertThat(large.begin()).isEqualTo(4500 - 4096);
+		assertThat(large.start()).isEqualTo(4500 - 4096);
 	}
 
 	@Test
-	void whoHasReadAllLearnsOfUnknownChanges() {
+	void upToDateReaderSeesGapAfterRestart() {
 		add(1, 1);
 		long position = this.ring.end();
 		this.ring.restart(7);
@@ -80,7 +80,7 @@ class ChangeRingTests {
 		assertThat(this.ring.isAtGap(position)).isTrue();
 		assertThat(this.ring.droppedNumber()).isEqualTo(7);
 		add(8, 1);
-		assertThat(this.ring.get(this.ring.begin())).isNotNull();
+		assertThat(this.ring.get(this.ring.start())).isNotNull();
 	}
 
 	private void add(long opNumber, int bytes) {

@@ -83,70 +83,70 @@ class EventListenersTests {
 	}
 
 	@Test
-	void slowBeanHoldsUpNobodyAndIsToldWhatItHasMissed() throws InterruptedException {
+	void slowListenerDoesNotBlockOthersAndIsNotifiedOfMissedEvents() throws InterruptedException {
 		Slow slow = new Slow();
 		Quick quick = new Quick();
 		start(slow, quick);
 		change(1);
-		assertThat(slow.told.take()).isEqualTo("1");
+		assertThat(slow.received.take()).isEqualTo("1");
 		change(2);
-		assertThat(quick.told.take()).isEqualTo("1");
-		assertThat(quick.told.take()).isEqualTo("2");
+		assertThat(quick.received.take()).isEqualTo("1");
+		assertThat(quick.received.take()).isEqualTo("2");
 		int last = 3 + (1 << 16);
 		for (int opNumber = 3; opNumber <= last; opNumber++) {
 			change(opNumber);
 		}
 		slow.latch.countDown();
-		assertThat(slow.told.take()).as("the listener has the whole ring buffer's time to rebuild")
+		assertThat(slow.received.take()).as("the listener has the whole ring buffer's time to rebuild")
 			.isEqualTo("missed up to " + last);
 		change(last + 1);
-		assertThat(slow.told.take()).isEqualTo(String.valueOf(last + 1));
+		assertThat(slow.received.take()).isEqualTo(String.valueOf(last + 1));
 		assertThat(this.listeners.missed()).isGreaterThanOrEqualTo(last - 1);
 	}
 
 	@Test
-	void stateFromElsewhereIsAnnounced() throws InterruptedException {
+	void restoredStateIsReportedAsMissedEvents() throws InterruptedException {
 		Slow bean = new Slow();
 		start(bean);
 		this.service.restore(7, Snapshot.EMPTY);
-		assertThat(bean.told.take()).isEqualTo("missed up to 7");
+		assertThat(bean.received.take()).isEqualTo("missed up to 7");
 		change(8);
-		assertThat(bean.told.take()).isEqualTo("8");
+		assertThat(bean.received.take()).isEqualTo("8");
 		bean.latch.countDown();
 		assertThat(this.listeners.missed()).isZero();
 	}
 
 	@Test
-	void beanLearnsOnceThatItsReplicaNoLongerFollowsTheGroup() throws InterruptedException {
+	void listenerIsNotifiedOnceWhenReplicaIsDetached() throws InterruptedException {
 		Slow bean = new Slow();
 		bean.latch.countDown();
 		start(bean);
 		change(1);
 		this.listeners.replicaDetached(true);
-		assertThat(bean.told.take()).isEqualTo("1");
-		assertThat(bean.told.take()).isEqualTo("missed up to " + Long.MAX_VALUE);
+		assertThat(bean.received.take()).isEqualTo("1");
+		assertThat(bean.received.take()).isEqualTo("missed up to " + Long.MAX_VALUE);
 		this.listeners.replicaDetached(true);
 		this.service.restore(7, Snapshot.EMPTY);
-		assertThat(bean.told.take()).isEqualTo("missed up to 7");
+		assertThat(bean.received.take()).isEqualTo("missed up to 7");
 	}
 
 	@Test
-	void beanThatFailsToRebuildIsToldAgainBeforeTheNextChange() throws InterruptedException {
+	void failedRebuildIsRetriedBeforeNextChange() throws InterruptedException {
 		Rebuilding bean = new Rebuilding();
 		start(bean);
 		this.service.restore(7, Snapshot.EMPTY);
 		change(8);
-		assertThat(bean.told.take()).isEqualTo("rebuilt");
-		assertThat(bean.told.take()).isEqualTo("8");
+		assertThat(bean.received.take()).isEqualTo("rebuilt");
+		assertThat(bean.received.take()).isEqualTo("8");
 	}
 
 	@Test
-	void failureOfOneEventDoesNotKeepTheNextOneBack() throws InterruptedException {
+	void listenerFailureDoesNotBlockNextEvent() throws InterruptedException {
 		Quick quick = new Quick();
 		start(quick);
 		change(13);
 		change(14);
-		assertThat(quick.told.take()).isEqualTo("14");
+		assertThat(quick.received.take()).isEqualTo("14");
 	}
 
 	@Test
@@ -180,7 +180,7 @@ class EventListenersTests {
 					Deferring      | it is a suspending function or returns a future or publisher
 					Returning      | it returns a value, which would be ignored. Change its return type to void
 					""")
-	void wrongListenerIsExplained(String type, String message) throws ReflectiveOperationException {
+	void invalidListenerIsExplained(String type, String message) throws ReflectiveOperationException {
 		Class<?> beanType = Class.forName(getClass().getName() + "$" + type);
 		Object bean = beanType.getDeclaredConstructor().newInstance();
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> start(bean))
@@ -205,26 +205,26 @@ class EventListenersTests {
 
 	static class Slow {
 
-		final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+		final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
 		final CountDownLatch latch = new CountDownLatch(1);
 
 		@ReplicatedEventListener(map = "stock")
 		void on(MapChange<String, Integer> change) throws InterruptedException {
-			this.told.add(String.valueOf(change.after()));
+			this.received.add(String.valueOf(change.after()));
 			this.latch.await(30, TimeUnit.SECONDS);
 		}
 
 		@ReplicatedEventListener
 		void on(EventsMissed missed) {
-			this.told.add("missed up to " + missed.opNumber());
+			this.received.add("missed up to " + missed.opNumber());
 		}
 
 	}
 
 	static class Quick {
 
-		final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+		final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
 		@ReplicatedEventListener(map = "stock")
 		void on(MapChange<?, ?> change) {
@@ -232,7 +232,7 @@ class EventListenersTests {
 				Thread.currentThread().interrupt();
 				throw new IllegalStateException("thirteen");
 			}
-			this.told.add(change.after() + (Thread.currentThread().isInterrupted() ? " interrupted" : ""));
+			this.received.add(change.after() + (Thread.currentThread().isInterrupted() ? " interrupted" : ""));
 		}
 
 	}
@@ -247,7 +247,7 @@ class EventListenersTests {
 				this.failed = true;
 				throw new IllegalStateException("No quorum");
 			}
-			this.told.add("rebuilt");
+			this.received.add("rebuilt");
 		}
 
 	}

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class NamesTests {
 
 	@Test
-	void commandWithoutHandlerDoesNotReachItsNamesake(@Autowired VrOperations vr) {
+	void commandDoesNotReachHandlerOfTypeWithSameSimpleName(@Autowired VrOperations vr) {
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> vr.execute(new Holds.Cancel("1")))
 			.withMessageContainingAll(Holds.Cancel.class.getName(), Orders.Cancel.class.getName());
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> vr.execute(new Unhandled()))

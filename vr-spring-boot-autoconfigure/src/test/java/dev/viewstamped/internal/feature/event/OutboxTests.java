@@ -9,9 +9,9 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.feature.event.Outbox.FindNext;
-import dev.viewstamped.internal.feature.event.Outbox.Kept;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
 import dev.viewstamped.internal.feature.event.Outbox.Next;
+import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class OutboxTests {
 	});
 
 	@Test
-	void largeEventsAreFoundAFewAtATime() {
+	void largeEventsAreReturnedInSmallBatches() {
 		List<Long> written = new ArrayList<>();
 		for (long opNumber = 1; opNumber <= 5; opNumber++) {
 			this.group.run(opNumber, new Order(400_000));
@@ -34,10 +34,10 @@ class OutboxTests {
 		}
 		List<Long> found = new ArrayList<>();
 		Key last = Outbox.first("mails");
-		for (List<Next> some = find(last); !some.isEmpty(); some = find(last)) {
-			assertThat(some).hasSizeLessThan(4);
-			some.forEach((next) -> found.add(next.key().opNumber()));
-			last = some.get(some.size() - 1).key();
+		for (List<Next> batch = find(last); !batch.isEmpty(); batch = find(last)) {
+			assertThat(batch).hasSizeLessThan(4);
+			batch.forEach((next) -> found.add(next.key().opNumber()));
+			last = batch.get(batch.size() - 1).key();
 		}
 		assertThat(found).isEqualTo(written);
 	}
@@ -55,7 +55,7 @@ class OutboxTests {
 		@ReplicatedCommand
 		void order(Order command, CommandContext context) {
 			this.outbox.events()
-				.put(new Key("mails", context.opNumber(), 0), new Kept(new UUID(0, 0),
+				.put(new Key("mails", context.opNumber(), 0), new StoredEvent(new UUID(0, 0),
 						new Publication.Event("Ordered", "x".repeat(command.characters()), null)));
 		}
 

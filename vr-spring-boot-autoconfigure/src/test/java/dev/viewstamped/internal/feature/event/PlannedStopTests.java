@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlannedStopTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Duration LEASE = Duration.ofSeconds(4);
 
@@ -63,10 +63,10 @@ class PlannedStopTests {
 	static void start() {
 		cluster = EmbeddedVrCluster.of(Application.class)
 			.property("vr.locks.lease", LEASE)
-			.property("vr.drain.timeout", PATIENCE)
+			.property("vr.drain.timeout", TIMEOUT)
 			.property("vr.timing.request-timeout", "30s")
-			.property("spring.lifecycle.timeout-per-shutdown-phase", PATIENCE)
-			.timeout(PATIENCE)
+			.property("spring.lifecycle.timeout-per-shutdown-phase", TIMEOUT)
+			.timeout(TIMEOUT)
 			.build();
 		cluster.start();
 	}
@@ -85,14 +85,14 @@ class PlannedStopTests {
 		beginPayment(primary);
 		cluster.replica(primary)
 			.getBean(VrNode.class)
-			.operate(OperatorCommand.HAND_OVER, 0, List.of(), PATIENCE)
+			.operate(OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of(), TIMEOUT)
 			.join();
 		finishPaymentAfterFailover(primary);
 	}
 
 	@Test
 	@Order(2)
-	void stopNeitherReordersEventsNorLeavesTheLockOfALongJob() throws Exception {
+	void shutdownPreservesEventOrderAndWaitsForLongJobToUnlock() throws Exception {
 		int primary = cluster.primary();
 		ConfigurableApplicationContext stopping = cluster.replica(primary);
 		LockProvider other = cluster.replica((primary + 1) % 3).getBean(LockProvider.class);
@@ -102,8 +102,8 @@ class PlannedStopTests {
 		CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(primary),
 				(task) -> new Thread(task).start());
 		finishPaymentAfterFailover(primary);
-		Awaitility.await().atMost(PATIENCE).until(() -> !group.isRunning(Stage.SERVICE));
-		Awaitility.await().during(LEASE.plusSeconds(1)).atMost(PATIENCE).until(() -> !stopped.isDone());
+		Awaitility.await().atMost(TIMEOUT).until(() -> !group.isRunning(Stage.SERVICE));
+		Awaitility.await().during(LEASE.plusSeconds(1)).atMost(TIMEOUT).until(() -> !stopped.isDone());
 		job.unlock();
 		stopped.get();
 		other.lock(job()).orElseThrow().unlock();
@@ -121,7 +121,7 @@ class PlannedStopTests {
 
 	private static void finishPaymentAfterFailover(int primary) throws InterruptedException {
 		VrNode other = cluster.replica((primary + 1) % 3).getBean(VrNode.class);
-		Awaitility.await().atMost(PATIENCE).until(() -> other.report().primary() != primary);
+		Awaitility.await().atMost(TIMEOUT).until(() -> other.report().primary() != primary);
 		assertThat(calls.poll(1, TimeUnit.SECONDS)).as("call while the listener is running").isNull();
 		payments.release();
 		assertThat(List.of(nextCall(), nextCall(), nextCall())).containsExactly("end paid", "begin shipped",
@@ -129,7 +129,7 @@ class PlannedStopTests {
 	}
 
 	private static String nextCall() throws InterruptedException {
-		return String.valueOf(calls.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+		return String.valueOf(calls.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
 	}
 
 	record Publish(List<String> states) implements Command<Void> {

@@ -51,88 +51,88 @@ class RemoteChangesTests {
 	}
 
 	@Test
-	void anotherReplicaGoesOnWhereTheLastOneHasStopped() throws InterruptedException {
-		assertThat(told()).containsExactly("missed");
+	void pollingResumesAtSamePositionOnAnotherReplica() throws InterruptedException {
+		assertThat(received()).containsExactly("missed");
 		put("stock", 1);
-		assertThat(told()).containsExactly("stock 1");
+		assertThat(received()).containsExactly("stock 1");
 		put("prices", 2);
-		this.group.ask(this.second);
-		assertThat(told()).containsExactly("prices 2");
+		this.group.routeQueriesTo(this.second);
+		assertThat(received()).containsExactly("prices 2");
 	}
 
 	@Test
-	void replicaThatHasRestartedKeepsChangesBeforeItIsAsked() throws InterruptedException {
+	void restartedReplicaBuffersChangesBeforeFirstPoll() throws InterruptedException {
 		ServiceReplica restarted = replica("stock", "prices");
-		assertThat(told()).containsExactly("missed");
-		assertThat(told()).as("the listener has subscribed").isEmpty();
+		assertThat(received()).containsExactly("missed");
+		assertThat(received()).as("the listener has subscribed").isEmpty();
 		this.group.add(restarted);
 		put("stock", 1);
-		this.group.ask(restarted);
-		assertThat(told()).containsExactly("stock 1");
+		this.group.routeQueriesTo(restarted);
+		assertThat(received()).containsExactly("stock 1");
 	}
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void mapThatAReplicaDoesNotKnowSilencesNoOther(CapturedOutput output) throws InterruptedException {
-		this.group.ask(this.older);
-		assertThat(told()).containsExactly("missed");
+	void mapUnknownToReplicaDoesNotBlockOtherMaps(CapturedOutput output) throws InterruptedException {
+		this.group.routeQueriesTo(this.older);
+		assertThat(received()).containsExactly("missed");
 		put("prices", 1);
 		put("stock", 2);
-		assertThat(told()).containsExactly("stock 2");
+		assertThat(received()).containsExactly("stock 2");
 		assertThat(output).containsOnlyOnce("[prices]");
-		this.group.ask(this.first);
-		assertThat(told()).as("a price changed in the meantime").containsExactly("missed");
+		this.group.routeQueriesTo(this.first);
+		assertThat(received()).as("a price changed in the meantime").containsExactly("missed");
 		put("prices", 3);
-		assertThat(told()).containsExactly("prices 3");
+		assertThat(received()).containsExactly("prices 3");
 	}
 
 	@Test
 	void subscriptionExpiresWithoutAClient() throws InterruptedException {
-		assertThat(told()).containsExactly("missed");
+		assertThat(received()).containsExactly("missed");
 		this.nowNanos += RecentChanges.SUBSCRIPTION_NANOS;
 		put("stock", 1);
-		assertThat(told()).as("the change was not buffered").containsExactly("missed");
+		assertThat(received()).as("the change was not buffered").containsExactly("missed");
 		put("stock", 2);
-		assertThat(told()).containsExactly("stock 2");
+		assertThat(received()).containsExactly("stock 2");
 	}
 
 	@Test
 	void clientRenewsItsSubscriptionAtAllReplicas() throws InterruptedException {
-		assertThat(told()).containsExactly("missed");
+		assertThat(received()).containsExactly("missed");
 		for (int i = 0; i < 4; i++) {
 			this.nowNanos += RecentChanges.SUBSCRIPTION_NANOS / 2;
-			assertThat(told()).isEmpty();
+			assertThat(received()).isEmpty();
 		}
 		put("stock", 1);
-		this.group.ask(this.second);
-		assertThat(told()).containsExactly("stock 1");
+		this.group.routeQueriesTo(this.second);
+		assertThat(received()).containsExactly("stock 1");
 	}
 
 	private void put(String map, int value) {
 		this.group.execute(new Put(map, value));
 	}
 
-	private List<String> told() throws InterruptedException {
-		this.remote.ask(0);
+	private List<String> received() throws InterruptedException {
+		this.remote.poll(0);
 		ChangeRing ring = this.recent.ring();
-		List<String> told = new ArrayList<>((this.position < ring.begin()) ? List.of("missed") : List.of());
-		for (this.position = Math.max(this.position, ring.begin()); this.position < ring.end(); this.position++) {
+		List<String> received = new ArrayList<>((this.position < ring.start()) ? List.of("missed") : List.of());
+		for (this.position = Math.max(this.position, ring.start()); this.position < ring.end(); this.position++) {
 			ChangeRecord next = Objects.requireNonNull(ring.get(this.position));
-			told.add(next.change().map() + " " + next.change().after());
+			received.add(next.change().map() + " " + next.change().after());
 		}
-		return told;
+		return received;
 	}
 
 	private ServiceReplica replica(String... names) {
-		return ServiceReplica.withBeans((copy) -> {
+		return ServiceReplica.withBeans((member) -> {
 			Map<String, ReplicatedMap<String, Integer>> maps = new HashMap<>();
 			for (String name : names) {
-				maps.put(name, copy.maps().map(name, String.class, Integer.class));
+				maps.put(name, member.maps().map(name, String.class, Integer.class));
 			}
-			RecentChanges recent = new RecentChanges(copy.maps(), copy.service().changes(), 16 << 20,
+			RecentChanges recent = new RecentChanges(member.maps(), member.service().changes(), 16 << 20,
 					() -> this.nowNanos);
 			return List.of(new Shop(maps), recent,
-					new RemoteSubscriptions(copy.maps(), copy.service().changes(), recent));
+					new RemoteSubscriptions(member.maps(), member.service().changes(), recent));
 		});
 	}
 

@@ -50,17 +50,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Timeout(180)
 class ReplicatedEventsTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	@Test
-	void eachCopyIsToldInOrderAndOneCopyDelivers() {
+	void everyInstanceIsNotifiedInOrderAndOneInstanceDelivers() {
 		Mailer.mails.clear();
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(ShopApplication.class)
 			.property("vr.group", "shop")
 			.property("vr.checkpoint.interval", 10)
 			.property("vr.log.max-entries", 0)
 			.property("vr.timing.request-timeout", "30s")
-			.timeout(PATIENCE)
+			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
 			takeThirty(cluster, 0);
@@ -78,7 +78,7 @@ class ReplicatedEventsTests {
 				await(() -> assertThat(Mailer.mails.values()).containsExactlyInAnyOrderElementsOf(items(60)));
 				await(() -> assertThat(journal(cluster, cluster.primary()).lines).isEqualTo(lines(0, 60)));
 				await(() -> assertThat(remote.lines.subList(1, remote.lines.size())).isEqualTo(lines(30, 60)));
-				awaitShorterLog(cluster);
+				awaitLogTruncation(cluster);
 				cluster.restart(killed);
 				await(() -> assertThat(journal(cluster, killed).lines).startsWith("missed"));
 				takeThirty(cluster, 60);
@@ -93,13 +93,13 @@ class ReplicatedEventsTests {
 	 * Execute commands until the log is truncated, so that a restarted replica has to
 	 * recover from a checkpoint.
 	 */
-	private static void awaitShorterLog(EmbeddedVrCluster cluster) {
+	private static void awaitLogTruncation(EmbeddedVrCluster cluster) {
 		int primary = cluster.primary();
 		await(() -> {
 			cluster.replica(primary).getBean(VrOperations.class).execute(new Take("item-0", 0));
 			ReplicaReport report = Objects
 				.requireNonNull(cluster.replica(primary).getBean(VrNode.class).report().replica());
-			assertThat(report.figures().firstOpNumber()).isGreaterThan(1);
+			assertThat(report.statistics().firstOpNumber()).isGreaterThan(1);
 		});
 	}
 
@@ -140,7 +140,7 @@ class ReplicatedEventsTests {
 	}
 
 	private static void await(ThrowingRunnable assertion) {
-		Awaitility.await().atMost(PATIENCE).untilAsserted(assertion);
+		Awaitility.await().atMost(TIMEOUT).untilAsserted(assertion);
 	}
 
 	record Take(String item, int count) implements Command<Void> {

@@ -15,29 +15,29 @@ class BootstrapMarkerTests {
 	private static final String GROUP = "00112233445566778899aabbccddeeff";
 
 	@Test
-	void mayFormUnlessAGroupWasFormed() {
-		assertThat(marker(FakeCluster.with(new Marker(State.NEW, "", "1"))).mayForm()).isTrue();
-		assertThat(marker(FakeCluster.with(new Marker(State.FORMED, GROUP, "1"))).mayForm()).isFalse();
-		assertThat(marker(FakeCluster.with(null)).mayForm()).isTrue();
+	void bootstrapIsAllowedUnlessMarkerRecordsAGroup() {
+		assertThat(marker(FakeCluster.with(new Marker(State.NEW, "", "1"))).mayBootstrap()).isTrue();
+		assertThat(marker(FakeCluster.with(new Marker(State.FORMED, GROUP, "1"))).mayBootstrap()).isFalse();
+		assertThat(marker(FakeCluster.with(null)).mayBootstrap()).isTrue();
 	}
 
 	@Test
-	void mayFormWithoutAnAnswerIsFalse() {
+	void bootstrapIsNotAllowedWhenApiFails() {
 		FakeCluster store = FakeCluster.with(null);
-		store.whenRead = () -> {
+		store.onRead = () -> {
 			throw new IllegalStateException("no answer");
 		};
-		assertThat(marker(store).mayForm()).isFalse();
+		assertThat(marker(store).mayBootstrap()).isFalse();
 	}
 
 	@Test
-	void advanceAfterAStartWithoutAnAnswerSaysWhatToDo() {
+	void advanceAfterApiFailureAtStartupReportsRemedy() {
 		FakeCluster store = FakeCluster.with(null);
-		store.whenRead = () -> {
+		store.onRead = () -> {
 			throw new IllegalStateException("no answer");
 		};
 		BootstrapMarker marker = marker(store);
-		marker.mayForm();
+		marker.mayBootstrap();
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
 		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
@@ -45,17 +45,17 @@ class BootstrapMarkerTests {
 	}
 
 	@Test
-	void advanceAtThePrimaryOfANewGroupRemembersIt() {
+	void advanceOnPrimaryRecordsNewGroup() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		BootstrapMarker marker = marker(store);
 		assertThat(marker.admitsTraffic(Groups.of(3).report())).isFalse();
-		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.REST);
+		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 		assertThat(marker.admitsTraffic(Groups.of(3).report())).isTrue();
 	}
 
 	@Test
-	void advanceAtABackupWaitsUntilThePrimaryHasRememberedIt() {
+	void advanceOnBackupWaitsForPrimaryToRecordGroup() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		BootstrapMarker marker = marker(store);
 		marker.advance(Groups.of(3).backup().node());
@@ -66,19 +66,19 @@ class BootstrapMarkerTests {
 	}
 
 	@Test
-	void advanceWithoutQuorumDoesNotRemember() {
+	void advanceWithoutQuorumDoesNotRecordGroup() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		marker(store).advance(Groups.of(3).silent(1).silent(2).node());
 		assertThat(store.marker).isEqualTo(new Marker(State.NEW, "", "1"));
 	}
 
 	@Test
-	void advanceWhenSomebodyElseHasWrittenTriesAgain() {
+	void advanceRetriesAfterWriteConflict() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		store.conflicts = 1;
 		BootstrapMarker marker = marker(store);
 		assertWaits(marker.advance(Groups.of(3).node()), "marker-conflict", "retrying");
-		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.REST);
+		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}
 
@@ -90,7 +90,7 @@ class BootstrapMarkerTests {
 	}
 
 	@Test
-	void advanceOfAGroupThatIsOlderThanTheMarkerRemembersIt() {
+	void advanceRecordsGroupThatPredatesMarker() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		Groups group = Groups.of(3);
 		group.formed = false;
@@ -101,12 +101,12 @@ class BootstrapMarkerTests {
 	}
 
 	@Test
-	void advanceWhenAllHaveLostTheStateSaysWhatToDo() {
+	void advanceWhenStateIsLostReportsRemedy() {
 		BootstrapMarker marker = marker(FakeCluster.with(new Marker(State.FORMED, GROUP, "1")));
-		marker.mayForm();
+		marker.mayBootstrap();
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
-		assertThat(marker.advance(lost.node())).isEqualTo(ReconcilerAction.REST);
+		assertThat(marker.advance(lost.node())).isEqualTo(ReconcilerAction.NONE);
 		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
 		assertWaits(marker.advance(lost.node()), "marker-refuses", "set the marker's state to NEW");
 	}

@@ -31,162 +31,162 @@ class ClusterReconciliationTests {
 
 	private ClusterReconciliation create() {
 		return new ClusterReconciliation(this.node, this.kubernetes, new BootstrapMarker(new FakeCluster(), "marker"),
-				Groups.addressing(), Groups.TOLERANCE, () -> this.nowNanos);
+				Groups.addressing(), Groups.THRESHOLDS, () -> this.nowNanos);
 	}
 
 	@Test
-	void roundAsksForTheNewGroupOnceAndTellsWhatBecameOfIt() {
+	void roundRequestsReconfigurationOnceAndReportsOutcome() {
 		grow();
-		this.reconciliation.round();
-		this.reconciliation.round();
-		assertThat(this.node.asked).containsExactly("RECONFIGURE 0 " + Groups.addresses(5));
+		this.reconciliation.reconcile();
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).containsExactly("RECONFIGURE 0 " + Groups.addresses(5));
 		assertBlocked("membership", "under-way");
-		this.node.answer(Outcome.ACCEPTED, "");
-		this.node.group.become(Groups.addresses(5));
+		this.node.reply(Outcome.ACCEPTED, "");
+		this.node.group.reconfigureTo(Groups.addresses(5));
 		this.node.group.phase(Phase.COMPLETE);
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertThat(report("membership").blocked()).isNull();
 		assertThat(report("membership").lastAction()).contains("epoch 1");
-		this.reconciliation.round();
-		assertThat(this.node.asked).hasSize(1);
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).hasSize(1);
 	}
 
 	@Test
 	void roundReadsTheSetOnceAndOnlyAtThePrimary() {
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertThat(this.kubernetes.reads).isOne();
 		this.node.group.backup();
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertThat(this.kubernetes.reads).isOne();
 	}
 
 	@Test
-	void roundWhenTheReplicaHasLostItsRoleSinceTakesNoStep() {
+	void roundWhenReplicaIsNoLongerPrimaryTakesNoAction() {
 		grow();
-		this.kubernetes.whenRead = () -> this.node.group.backup();
-		this.reconciliation.round();
-		assertThat(this.node.asked).isEmpty();
+		this.kubernetes.onRead = () -> this.node.group.backup();
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).isEmpty();
 		assertThat(report("membership").blocked()).isNull();
 	}
 
 	@Test
-	void roundAfterACrashOfThePrimaryGoesOnFromWhatIs() {
+	void roundAfterFailoverResumesFromObservedState() {
 		grow();
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		this.reconciliation = create();
 		this.node.group.phase(Phase.COMMITTING);
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertBlocked("membership", "change-under-way");
-		this.node.group.become(Groups.addresses(5));
+		this.node.group.reconfigureTo(Groups.addresses(5));
 		this.node.group.phase(Phase.COMPLETE);
-		this.reconciliation.round();
-		assertThat(this.node.asked).hasSize(1);
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).hasSize(1);
 		assertThat(report("membership").blocked()).isNull();
 	}
 
 	@Test
-	void roundWhenTheSetIsScaledBackInMidFlightFollowsOnceTheChangeIsComplete() {
+	void roundWhenSetIsScaledBackDuringReconfigurationWaitsForCompletion() {
 		grow();
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		this.kubernetes.set = Sets.of(5).scaledTo(3).terminating(3, 4);
-		this.node.answer(Outcome.ACCEPTED, "");
-		this.node.group.become(Groups.addresses(5));
+		this.node.reply(Outcome.ACCEPTED, "");
+		this.node.group.reconfigureTo(Groups.addresses(5));
 		this.node.group.phase(Phase.TRANSITIONING);
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertBlocked("membership", "change-under-way");
 		this.node.group.phase(Phase.COMPLETE);
-		this.reconciliation.round();
-		assertThat(this.node.asked).containsExactly("RECONFIGURE 0 " + Groups.addresses(5),
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).containsExactly("RECONFIGURE 0 " + Groups.addresses(5),
 				"RECONFIGURE 1 " + Groups.addresses(3));
 	}
 
 	@Test
-	void roundWhenTheGroupRefusesTellsWhyAndAsksAgainLater() {
+	void roundWhenGroupRejectsRequestReportsReasonAndRetries() {
 		grow();
-		this.reconciliation.round();
-		this.node.answer(Outcome.INVALID, "standby 14 is not in contact");
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
+		this.node.reply(Outcome.INVALID, "standby 14 is not in contact");
+		this.reconciliation.reconcile();
 		assertBlocked("membership", "refused");
 		assertThat(report("membership").blocked()).isNotNull()
 			.satisfies((blocked) -> assertThat(blocked.message()).contains("standby 14 is not in contact"));
-		assertThat(this.node.asked).hasSize(1);
-		this.nowNanos += ClusterReconciliation.PAUSE_AFTER_REFUSAL.toNanos();
-		this.reconciliation.round();
-		assertThat(this.node.asked).hasSize(2);
+		assertThat(this.node.requests).hasSize(1);
+		this.nowNanos += ClusterReconciliation.RETRY_DELAY.toNanos();
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).hasSize(2);
 	}
 
 	@Test
-	void roundWhenNobodyAnswersTellsItAndAsksAgainLater() {
+	void roundWhenGroupDoesNotRespondReportsItAndRetries() {
 		grow();
-		this.reconciliation.round();
-		this.node.answers.get(0).completeExceptionally(new ReplicaUnavailableException("no primary"));
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
+		this.node.responses.get(0).completeExceptionally(new ReplicaUnavailableException("no primary"));
+		this.reconciliation.reconcile();
 		assertBlocked("membership", "no-answer");
-		this.nowNanos += ClusterReconciliation.PAUSE_AFTER_REFUSAL.toNanos();
-		this.reconciliation.round();
-		assertThat(this.node.asked).hasSize(2);
+		this.nowNanos += ClusterReconciliation.RETRY_DELAY.toNanos();
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).hasSize(2);
 	}
 
 	@Test
 	void roundsRollAllPodsOneAtATimeAndThePrimaryLast() {
 		this.kubernetes.set = Sets.of(3).outdated(0, 1, 2);
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		this.kubernetes.set = Sets.of(3).outdated(0, 1, 2).terminating(2);
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertBlocked("rollout", "pod-restarting");
 		this.kubernetes.set = Sets.of(3).outdated(0, 1).unready(2);
-		this.node.group.blank(2);
-		this.reconciliation.round();
+		this.node.group.recovering(2);
+		this.reconciliation.reconcile();
 		assertBlocked("rollout", "member-not-normal");
 		this.kubernetes.set = Sets.of(3).outdated(0, 1);
-		this.node.group.blank.clear();
-		this.reconciliation.round();
+		this.node.group.recovering.clear();
+		this.reconciliation.reconcile();
 		this.kubernetes.set = Sets.of(3).outdated(0);
-		this.reconciliation.round();
-		assertThat(this.kubernetes.done).containsExactly("evict vr-2 uid-2", "evict vr-1 uid-1", "evict vr-0 uid-0");
+		this.reconciliation.reconcile();
+		assertThat(this.kubernetes.actions).containsExactly("evict vr-2 uid-2", "evict vr-1 uid-1", "evict vr-0 uid-0");
 	}
 
 	@Test
 	void roundWhenTheDisruptionBudgetRefusesTriesAgainLater() {
 		this.kubernetes.set = Sets.of(3).outdated(0, 1, 2);
-		this.kubernetes.refuses = true;
-		this.reconciliation.round();
-		this.reconciliation.round();
+		this.kubernetes.refusesEvictions = true;
+		this.reconciliation.reconcile();
+		this.reconciliation.reconcile();
 		assertBlocked("rollout", "disruption-budget");
-		assertThat(this.kubernetes.done).hasSize(1);
-		this.nowNanos += ClusterReconciliation.PAUSE_AFTER_REFUSAL.toNanos();
-		this.reconciliation.round();
-		assertThat(this.kubernetes.done).hasSize(2);
+		assertThat(this.kubernetes.actions).hasSize(1);
+		this.nowNanos += ClusterReconciliation.RETRY_DELAY.toNanos();
+		this.reconciliation.reconcile();
+		assertThat(this.kubernetes.actions).hasSize(2);
 	}
 
 	@Test
-	void roundWithAnnotationLowersTheSizeOfTheSetAfterTheGroup() {
+	void roundWithAnnotationShrinksGroupBeforeScalingDownSet() {
 		this.kubernetes.set = Sets.of(5).target("3");
 		this.node.group = Groups.of(5);
-		this.reconciliation.round();
-		this.node.answer(Outcome.ACCEPTED, "");
-		this.node.group.become(Groups.addresses(3));
+		this.reconciliation.reconcile();
+		this.node.reply(Outcome.ACCEPTED, "");
+		this.node.group.reconfigureTo(Groups.addresses(3));
 		this.node.group.phase(Phase.TRANSITIONING);
-		this.reconciliation.round();
-		assertThat(this.kubernetes.done).isEmpty();
+		this.reconciliation.reconcile();
+		assertThat(this.kubernetes.actions).isEmpty();
 		this.node.group.phase(Phase.COMPLETE);
-		this.reconciliation.round();
-		assertThat(this.kubernetes.done).containsExactly("scale 5 to 3");
+		this.reconciliation.reconcile();
+		assertThat(this.kubernetes.actions).containsExactly("scale 5 to 3");
 	}
 
 	@Test
-	void roundWhenTheApiFailsTellsItAndGoesOnLater() {
+	void roundWhenApiFailsReportsItAndRetries() {
 		grow();
-		this.kubernetes.whenRead = () -> {
+		this.kubernetes.onRead = () -> {
 			throw new IllegalStateException("forbidden");
 		};
-		this.reconciliation.round();
+		this.reconciliation.reconcile();
 		assertBlocked("membership", "api-error");
-		this.kubernetes.whenRead = () -> {
+		this.kubernetes.onRead = () -> {
 		};
-		this.nowNanos += ClusterReconciliation.PAUSE_AFTER_REFUSAL.toNanos();
-		this.reconciliation.round();
-		assertThat(this.node.asked).hasSize(1);
+		this.nowNanos += ClusterReconciliation.RETRY_DELAY.toNanos();
+		this.reconciliation.reconcile();
+		assertThat(this.node.requests).hasSize(1);
 	}
 
 	private void grow() {
@@ -212,9 +212,9 @@ class ClusterReconciliationTests {
 
 		private Groups group = Groups.of(3);
 
-		private final List<String> asked = new ArrayList<>();
+		private final List<String> requests = new ArrayList<>();
 
-		private final List<CompletableFuture<OperatorReply>> answers = new ArrayList<>();
+		private final List<CompletableFuture<OperatorReply>> responses = new ArrayList<>();
 
 		@Override
 		public NodeReport report() {
@@ -224,15 +224,15 @@ class ClusterReconciliationTests {
 		@Override
 		public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch,
 				List<String> members, Duration timeout) {
-			this.asked.add(command + " " + expectedEpoch + " " + members);
-			CompletableFuture<OperatorReply> answer = new CompletableFuture<>();
-			this.answers.add(answer);
-			return answer;
+			this.requests.add(command + " " + expectedEpoch + " " + members);
+			CompletableFuture<OperatorReply> reply = new CompletableFuture<>();
+			this.responses.add(reply);
+			return reply;
 		}
 
-		void answer(Outcome outcome, String message) {
+		void reply(Outcome outcome, String message) {
 			GroupChange change = new GroupChange(0, Phase.NONE, List.of(), null);
-			this.answers.get(this.answers.size() - 1)
+			this.responses.get(this.responses.size() - 1)
 				.complete(new OperatorReply(Header.NO_GROUP, 1, outcome, message, 0, change));
 		}
 

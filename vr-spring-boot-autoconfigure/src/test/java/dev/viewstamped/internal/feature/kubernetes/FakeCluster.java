@@ -18,15 +18,15 @@ final class FakeCluster implements Cluster {
 	int conflicts;
 
 	/** Whether the disruption budget refuses evictions. */
-	boolean refuses;
+	boolean refusesEvictions;
 
 	/** Called when the StatefulSet or the marker is read. May throw an exception. */
-	Runnable whenRead = () -> {
+	Runnable onRead = () -> {
 	};
 
 	int reads;
 
-	final List<String> done = new ArrayList<>();
+	final List<String> actions = new ArrayList<>();
 
 	static FakeCluster with(@Nullable Marker marker) {
 		FakeCluster cluster = new FakeCluster();
@@ -37,24 +37,24 @@ final class FakeCluster implements Cluster {
 	@Override
 	public @Nullable ObservedStatefulSet read() {
 		this.reads++;
-		this.whenRead.run();
+		this.onRead.run();
 		return (this.set != null) ? this.set.set() : null;
 	}
 
 	@Override
 	public void scale(ObservedStatefulSet set, int replicas) {
-		this.done.add("scale " + set.replicas() + " to " + replicas);
+		this.actions.add("scale " + set.replicas() + " to " + replicas);
 	}
 
 	@Override
 	public boolean evict(ObservedPod pod) {
-		this.done.add("evict " + pod.name() + " " + pod.uid());
-		return !this.refuses;
+		this.actions.add("evict " + pod.name() + " " + pod.uid());
+		return !this.refusesEvictions;
 	}
 
 	@Override
 	public @Nullable Marker readMarker() {
-		this.whenRead.run();
+		this.onRead.run();
 		return this.marker;
 	}
 

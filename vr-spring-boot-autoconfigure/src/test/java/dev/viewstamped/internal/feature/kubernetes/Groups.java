@@ -35,7 +35,7 @@ final class Groups {
 
 	static final UUID GROUP_ID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
 
-	static final HealthThresholds TOLERANCE = new HealthThresholds(1000, 100, 60_000);
+	static final HealthThresholds THRESHOLDS = new HealthThresholds(1000, 100, 60_000);
 
 	long epoch;
 
@@ -65,7 +65,7 @@ final class Groups {
 	final Set<Integer> stopping = new HashSet<>();
 
 	/** Members that are reachable but still recovering. */
-	final Set<Integer> blank = new HashSet<>();
+	final Set<Integer> recovering = new HashSet<>();
 
 	/** Create a group of the pods with the lowest ordinals. */
 	static Groups of(int size) {
@@ -105,8 +105,8 @@ final class Groups {
 		return this;
 	}
 
-	Groups blank(int memberId) {
-		this.blank.add(memberId);
+	Groups recovering(int memberId) {
+		this.recovering.add(memberId);
 		return this;
 	}
 
@@ -133,7 +133,7 @@ final class Groups {
 	/**
 	 * Update the group as if a reconfiguration to the given addresses had taken effect.
 	 */
-	void become(List<String> addresses) {
+	void reconfigureTo(List<String> addresses) {
 		List<Member> next = new ArrayList<>();
 		for (String address : addresses) {
 			int id = this.members.stream()
@@ -159,7 +159,7 @@ final class Groups {
 		List<PeerReport> peers = new ArrayList<>();
 		for (Member member : this.members) {
 			int id = member.memberId();
-			reachable += (this.silent.contains(id) || this.blank.contains(id)) ? 0 : 1;
+			reachable += (this.silent.contains(id) || this.recovering.contains(id)) ? 0 : 1;
 			if (id != this.self) {
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
 						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), 0, Build.OLDEST));

@@ -20,10 +20,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @Tag("slow")
 class KubernetesClusterTests {
 
-	private final Api api = Api.keeping();
+	private final MockKubernetesApi api = MockKubernetesApi.crud();
 
-	private final KubernetesCluster cluster = new KubernetesCluster(this.api.client(), Api.NAMESPACE, "vr",
-			"vr-cluster");
+	private final KubernetesCluster cluster = new KubernetesCluster(this.api.client(), MockKubernetesApi.NAMESPACE,
+			"vr", "vr-cluster");
 
 	@AfterEach
 	void close() {
@@ -31,7 +31,7 @@ class KubernetesClusterTests {
 	}
 
 	@Test
-	void readTellsOfSetAndPods() {
+	void readReturnsSetAndPods() {
 		this.api.create(3);
 		ObservedStatefulSet set = Objects.requireNonNull(this.cluster.read());
 		assertThat(set.replicas()).isEqualTo(3);
@@ -40,7 +40,7 @@ class KubernetesClusterTests {
 		assertThat(set.settled()).isTrue();
 		assertThat(set.updateRevision()).isEqualTo(Sets.NEW);
 		assertThat(set.availablePods()).isEqualTo(3);
-		assertThat(Api.ordinals(set)).containsExactly(0, 1, 2);
+		assertThat(MockKubernetesApi.ordinals(set)).containsExactly(0, 1, 2);
 		assertThat(set.pods()).allSatisfy((pod) -> {
 			assertThat(pod.ready()).isTrue();
 			assertThat(pod.terminating()).isFalse();
@@ -50,18 +50,20 @@ class KubernetesClusterTests {
 	}
 
 	@Test
-	void readLeavesOutPodsOfOthers() {
+	void readIgnoresUnrelatedPods() {
 		this.api.create(1);
-		StatefulSet other = Api.set(1);
+		StatefulSet other = MockKubernetesApi.set(1);
 		other.getMetadata().setUid("another");
-		this.api.client().resource(Api.pod(other, "vr-7")).create();
+		this.api.client().resource(MockKubernetesApi.pod(other, "vr-7")).create();
 		this.api.client()
-			.resource(Api.pod(
-					Objects.requireNonNull(
-							this.api.client().apps().statefulSets().inNamespace(Api.NAMESPACE).withName("vr").get()),
-					"debug"))
+			.resource(MockKubernetesApi.pod(Objects.requireNonNull(this.api.client()
+				.apps()
+				.statefulSets()
+				.inNamespace(MockKubernetesApi.NAMESPACE)
+				.withName("vr")
+				.get()), "debug"))
 			.create();
-		assertThat(Api.ordinals(Objects.requireNonNull(this.cluster.read()))).containsExactly(0);
+		assertThat(MockKubernetesApi.ordinals(Objects.requireNonNull(this.cluster.read()))).containsExactly(0);
 	}
 
 	@Test
@@ -71,7 +73,7 @@ class KubernetesClusterTests {
 		StatefulSet changed = this.api.client()
 			.apps()
 			.statefulSets()
-			.inNamespace(Api.NAMESPACE)
+			.inNamespace(MockKubernetesApi.NAMESPACE)
 			.withName("vr")
 			.edit((set) -> {
 				set.getSpec().setReplicas(5);
@@ -85,13 +87,13 @@ class KubernetesClusterTests {
 		ObservedStatefulSet set = Objects.requireNonNull(this.cluster.read());
 		assertThat(set.replicas()).isEqualTo(5);
 		assertThat(set.target()).isEqualTo("5");
-		assertThat(Api.ordinals(set)).containsExactly(0, 1, 2, 4, 10);
+		assertThat(MockKubernetesApi.ordinals(set)).containsExactly(0, 1, 2, 4, 10);
 		assertThat(set.pods()).extracting(ObservedPod::ready).containsExactly(true, true, true, false, true);
 	}
 
 	@Test
-	void translationKnowsWhetherTheControllerOfTheSetIsBehind() {
-		StatefulSet set = Api.set(3);
+	void mappingDetectsUnobservedGeneration() {
+		StatefulSet set = MockKubernetesApi.set(3);
 		set.getMetadata().setResourceVersion("1");
 		assertThat(StatefulSetMapper.translate(set, List.of()).settled()).isTrue();
 		set.getMetadata().setGeneration(5L);
@@ -99,7 +101,7 @@ class KubernetesClusterTests {
 	}
 
 	@Test
-	void translationHasTheDefaultsOfKubernetes() {
+	void mappingAppliesKubernetesDefaults() {
 		StatefulSet set = new StatefulSetBuilder().withNewMetadata()
 			.withResourceVersion("1")
 			.endMetadata()
@@ -113,17 +115,17 @@ class KubernetesClusterTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "vr.viewstamped.dev/target-replicas", "viewstamped.dev/target-replica",
 			"viewstamped.dev/Target-Replicas", "target-replicas" })
-	void translationNamesAnAnnotationThatNobodyReads(String name) {
-		StatefulSet set = Api.set(3);
+	void mappingReportsMisspelledAnnotation(String name) {
+		StatefulSet set = MockKubernetesApi.set(3);
 		set.getMetadata().setResourceVersion("1");
 		set.getMetadata().setAnnotations(Map.of("another.dev/target-replicas", "5", name, "3"));
 		ObservedStatefulSet observed = StatefulSetMapper.translate(set, List.of());
 		assertThat(observed.target()).isNull();
-		assertThat(observed.unreadAnnotation()).isEqualTo(name);
+		assertThat(observed.unknownAnnotation()).isEqualTo(name);
 	}
 
 	@Test
-	void readMarkerOfNothingIsNull() {
+	void readMarkerWhenMissingReturnsNull() {
 		assertThat(this.cluster.readMarker()).isNull();
 	}
 
@@ -136,13 +138,13 @@ class KubernetesClusterTests {
 	}
 
 	@Test
-	void readMarkerOfAnotherStateFails() {
+	void readMarkerWithUnknownStateFails() {
 		this.api.createMarker(Map.of("state", "DONE"));
 		assertThatIllegalStateException().isThrownBy(this.cluster::readMarker).withMessageContaining("state 'DONE'");
 	}
 
 	@Test
-	void writeMarkerKeepsWhatElseIsThere() {
+	void writeMarkerPreservesOtherData() {
 		this.api.createMarker(Map.of("note", "mine"));
 		Marker marker = Objects.requireNonNull(this.cluster.readMarker());
 		assertThat(this.cluster.writeMarker(new Marker(State.FORMED, "abc", marker.version()))).isTrue();
@@ -150,12 +152,16 @@ class KubernetesClusterTests {
 		assertThat(written.state()).isEqualTo(State.FORMED);
 		assertThat(written.groupId()).isEqualTo("abc");
 		assertThat(written.version()).isNotEqualTo(marker.version());
-		assertThat(this.api.client().configMaps().inNamespace(Api.NAMESPACE).withName("vr-cluster").get().getData())
-			.containsEntry("note", "mine");
+		assertThat(this.api.client()
+			.configMaps()
+			.inNamespace(MockKubernetesApi.NAMESPACE)
+			.withName("vr-cluster")
+			.get()
+			.getData()).containsEntry("note", "mine");
 	}
 
 	@Test
-	void writeMarkerOverAnotherVersionDoesNothing() {
+	void writeMarkerWithStaleVersionDoesNothing() {
 		this.api.createMarker(Map.of());
 		Marker stale = Objects.requireNonNull(this.cluster.readMarker());
 		assertThat(this.cluster.writeMarker(new Marker(State.FORMED, "first", stale.version()))).isTrue();

@@ -12,19 +12,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class MembershipReconcilerTests {
 
-	private final MembershipReconciler reconciler = new MembershipReconciler(Groups.addressing(), Groups.TOLERANCE);
+	private final MembershipReconciler reconciler = new MembershipReconciler(Groups.addressing(), Groups.THRESHOLDS);
 
 	@Test
-	void reconcileWhenSizesAreEqualRests() {
-		assertThat(reconcile(Sets.of(3), Groups.of(3), 0)).isEqualTo(ReconcilerAction.REST);
+	void reconcileWhenSizesAreEqualDoesNothing() {
+		assertThat(reconcile(Sets.of(3), Groups.of(3), 0)).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
-	void reconcileElsewhereThanAtThePrimaryRests() {
-		assertThat(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).backup(), 0)).isEqualTo(ReconcilerAction.REST);
+	void reconcileWhenNotActivePrimaryDoesNothing() {
+		assertThat(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).backup(), 0)).isEqualTo(ReconcilerAction.NONE);
 		assertThat(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).silent(1).silent(2), 0))
-			.isEqualTo(ReconcilerAction.REST);
-		assertThat(this.reconciler.reconcile(Sets.of(5).set(), null, 0)).isEqualTo(ReconcilerAction.REST);
+			.isEqualTo(ReconcilerAction.NONE);
+		assertThat(this.reconciler.reconcile(Sets.of(5).set(), null, 0)).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
@@ -37,13 +37,13 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
-	void reconcileTakesTheSizeFromTheSetAndNotFromThePodsThatAreThere() {
-		assertThat(reconcile(Sets.of(3).without(2), Groups.of(3).silent(2), 0)).isEqualTo(ReconcilerAction.REST);
-		assertThat(reconcile(Sets.of(5).scaledTo(3), Groups.of(3).standby(3, 4), 0)).isEqualTo(ReconcilerAction.REST);
+	void reconcileUsesDesiredSizeInsteadOfPodCount() {
+		assertThat(reconcile(Sets.of(3).without(2), Groups.of(3).silent(2), 0)).isEqualTo(ReconcilerAction.NONE);
+		assertThat(reconcile(Sets.of(5).scaledTo(3), Groups.of(3).standby(3, 4), 0)).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
-	void reconcileWhenSetHasShrunkTakesItsLastPodsAway() {
+	void reconcileWhenSetHasShrunkRemovesHighestOrdinals() {
 		assertThat(reconcile(Sets.of(5).scaledTo(3).terminating(3, 4), Groups.of(5).self(4), 0))
 			.isEqualTo(new ReconcilerAction.Reconfigure(0, Groups.addresses(3)));
 		assertThat(reconcile(Sets.of(3), Groups.of(5).silent(3).silent(4), 0))
@@ -51,7 +51,7 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
-	void reconcileWhenPodsAreLeavingDoesNotWaitForAMemberThatStays() {
+	void reconcileWhenPodsAreTerminatingDoesNotWaitForRemainingMember() {
 		assertThat(reconcile(Sets.of(5).scaledTo(3).terminating(3, 4), Groups.of(5).silent(1), 0))
 			.isEqualTo(new ReconcilerAction.Reconfigure(0, Groups.addresses(3)));
 		assertWaits(reconcile(Sets.of(5).scaledTo(3).terminating(3, 4), Groups.of(5).silent(1).silent(2), 0),
@@ -71,7 +71,7 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
-	void reconcileWhenTooManyWouldGoWaits() {
+	void reconcileWhenTooManyMembersWouldLeaveWaits() {
 		assertWaits(reconcile(Sets.of(7).scaledTo(3), Groups.of(7), 0), "step-too-large", "Scale to 5");
 		assertWaits(reconcile(Sets.of(8).scaledTo(5), Groups.of(8), 0), "step-too-large", "Scale to 7");
 		assertThat(reconcile(Sets.of(7).scaledTo(5), Groups.of(7), 0))
@@ -79,12 +79,12 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
-	void reconcileWhileAChangeIsUnderWayWaitsWhateverTheSizeIsNow() {
+	void reconcileDuringReconfigurationWaitsRegardlessOfSize() {
 		for (Phase phase : List.of(Phase.WARMING, Phase.COMMITTING, Phase.TRANSITIONING)) {
 			assertWaits(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).phase(phase), 0), "change-under-way", "epoch");
 			assertWaits(reconcile(Sets.of(3), Groups.of(3).phase(phase), 0), "change-under-way", "epoch");
 		}
-		assertThat(reconcile(Sets.of(3), Groups.of(3).phase(Phase.COMPLETE), 0)).isEqualTo(ReconcilerAction.REST);
+		assertThat(reconcile(Sets.of(3), Groups.of(3).phase(Phase.COMPLETE), 0)).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
@@ -98,19 +98,20 @@ class MembershipReconcilerTests {
 
 	@Test
 	void reconcileWaitsForAMemberThatRecoversOrLags() {
-		assertWaits(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).blank(1), 0), "member-not-normal", "1 members");
+		assertWaits(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).recovering(1), 0), "member-not-normal",
+				"1 members");
 		assertWaits(reconcile(Sets.of(5), Groups.of(3).standby(3, 4).lagging(2), 0), "member-not-normal", "vr-2");
 	}
 
 	@Test
-	void reconcileNeverDropsMembersThatAreNoPods() {
+	void reconcileNeverRemovesMembersThatAreNotPods() {
 		Groups group = Groups.of(3);
 		group.members.add(new Member(7, "elsewhere:8080"));
 		assertWaits(reconcile(Sets.of(3), group, 0), "foreign-members", "[elsewhere:8080]");
 	}
 
 	@Test
-	void reconcileTakesAMemberBackThatIsMissingFromTheFirstPods() {
+	void reconcileAddsBackMemberMissingFromOrdinalRange() {
 		Groups group = Groups.of(3);
 		group.members.remove(1);
 		group.members.add(new Member(3, Groups.address(3)));
@@ -124,10 +125,10 @@ class MembershipReconcilerTests {
 		Sets set = Sets.of(5).target("3");
 		Groups group = Groups.of(5);
 		assertThat(reconcile(set, group, 0)).isEqualTo(new ReconcilerAction.Reconfigure(0, Groups.addresses(3)));
-		group.become(Groups.addresses(3));
+		group.reconfigureTo(Groups.addresses(3));
 		assertWaits(reconcile(set, group.phase(Phase.TRANSITIONING), 0), "change-under-way", "epoch 1");
 		assertThat(reconcile(set, group.phase(Phase.COMPLETE), 0)).isEqualTo(new ReconcilerAction.Scale(3));
-		assertThat(reconcile(set.scaledTo(3), group, 0)).isEqualTo(ReconcilerAction.REST);
+		assertThat(reconcile(set.scaledTo(3), group, 0)).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
@@ -145,7 +146,7 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
-	void reconcileWithAnnotationThatNobodyReadsWaits() {
+	void reconcileWithMisspelledAnnotationWaits() {
 		ObservedStatefulSet misnamed = new ObservedStatefulSet("1", 5, null, "target-replicas", 0, true, true, Sets.NEW,
 				5, List.of());
 		assertWaits(this.reconciler.reconcile(misnamed, Groups.of(5).report(), 0), "annotation-unknown",
@@ -164,8 +165,8 @@ class MembershipReconcilerTests {
 		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()), nowNanos);
 	}
 
-	static void assertWaits(ReconcilerAction step, String code, String message) {
-		assertThat(step).isInstanceOfSatisfying(ReconcilerAction.Wait.class, (wait) -> {
+	static void assertWaits(ReconcilerAction action, String code, String message) {
+		assertThat(action).isInstanceOfSatisfying(ReconcilerAction.Wait.class, (wait) -> {
 			assertThat(wait.code()).isEqualTo(code);
 			assertThat(wait.message()).contains(message);
 		});

@@ -20,7 +20,7 @@ class PodAddressesTests {
 	}
 
 	@Test
-	void ofTakesNamesWithoutDomainAndNamesWithHyphens() {
+	void ofAcceptsUnqualifiedAndHyphenatedNames() {
 		PodAddresses addresses = Objects.requireNonNull(PodAddresses.of(List.of("my-app-0:80", "my-app-1:80")));
 		assertThat(addresses.set()).isEqualTo("my-app");
 		assertThat(addresses.of(2)).isEqualTo("my-app-2:80");
@@ -35,7 +35,7 @@ class PodAddressesTests {
 	}
 
 	@Test
-	void ofRefusesWhatIsNotOneStatefulSet() {
+	void ofWhenAddressesAreNotOneStatefulSetReturnsNull() {
 		assertThat(PodAddresses.of(List.of())).isNull();
 		assertThat(PodAddresses.of(List.of("localhost:8080"))).isNull();
 		assertThat(PodAddresses.of(List.of("vr-1.vr-peers:8080", "vr-0.vr-peers:8080"))).isNull();
@@ -44,7 +44,7 @@ class PodAddressesTests {
 	}
 
 	@Test
-	void ordinalKnowsOnlyPodsOfTheSet() {
+	void ordinalRecognizesOnlyPodsOfTheSet() {
 		PodAddresses addresses = Objects.requireNonNull(PodAddresses.of(FIRST));
 		assertThat(addresses.ordinal("vr-12.vr-peers:8080")).isEqualTo(12);
 		assertThat(addresses.ordinal("vr-12.elsewhere:8080")).isEqualTo(-1);

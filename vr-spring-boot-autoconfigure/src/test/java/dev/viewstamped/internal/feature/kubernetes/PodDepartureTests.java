@@ -14,21 +14,21 @@ class PodDepartureTests {
 	private long nowNanos;
 
 	@Test
-	void isExpectedOfPodsThatTheSetLacks() {
+	void isExpectedWhenOrdinalIsBeyondSetSize() {
 		assertThat(departure(Sets.of(5).scaledTo(3), 3)).isTrue();
 		assertThat(departure(Sets.of(5).scaledTo(3), 2)).isFalse();
 		assertThat(departure(Sets.of(5), 4)).isFalse();
 	}
 
 	@Test
-	void isExpectedOfNoneWhenAllPodsGo() {
+	void isNotExpectedWhenAllPodsAreRemoved() {
 		assertThat(departure(Sets.of(3).scaledTo(0), 2)).isFalse();
 		assertThat(departure(null, 2)).isFalse();
 	}
 
 	@Test
-	void isExpectedWithoutAnAnswerIsFalseAndAsksNoMore() {
-		this.cluster.whenRead = () -> {
+	void isExpectedWhenApiFailsReturnsFalseWithoutRetrying() {
+		this.cluster.onRead = () -> {
 			throw new IllegalStateException("no answer");
 		};
 		PodDeparture departure = new PodDeparture(this.cluster, new PodName("vr", 4), () -> this.nowNanos);

@@ -11,36 +11,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class RolloutReconcilerTests {
 
-	private final RolloutReconciler reconciler = new RolloutReconciler(Groups.addressing(), Groups.TOLERANCE);
+	private final RolloutReconciler reconciler = new RolloutReconciler(Groups.addressing(), Groups.THRESHOLDS);
 
 	@Test
-	void reconcileWhenAllPodsAreCurrentRests() {
-		assertThat(reconcile(Sets.of(3), Groups.of(3))).isEqualTo(ReconcilerAction.REST);
+	void reconcileWhenAllPodsAreCurrentDoesNothing() {
+		assertThat(reconcile(Sets.of(3), Groups.of(3))).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
-	void reconcileWhileAMemberHoldsUpAnUpgradeWaits() {
+	void reconcileWhileMemberBlocksUpgradeWaits() {
 		Groups group = Groups.of(3);
 		Versions newest = new Versions(10, 0);
 		group.upgrade = new UpgradeReport(new Build(newest, ""), Versions.FIRST, "member 2 runs an older release");
 		assertWaits(reconcile(Sets.of(3), group), "upgrade-held-up", "member 2 runs an older release");
 		group.upgrade = new UpgradeReport(new Build(newest, ""), newest, "9 min to pass");
-		assertThat(reconcile(Sets.of(3), group)).isEqualTo(ReconcilerAction.REST);
+		assertThat(reconcile(Sets.of(3), group)).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
-	void reconcileLeavesASetAloneThatRollsByItself() {
+	void reconcileWithRollingUpdateStrategyDoesNothing() {
 		assertThat(reconcile(Sets.of(3).outdated(0, 1, 2).rollingUpdate(), Groups.of(3)))
-			.isEqualTo(ReconcilerAction.REST);
+			.isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
-	void reconcileElsewhereThanAtThePrimaryRests() {
-		assertThat(reconcile(Sets.of(3).outdated(0, 1, 2), Groups.of(3).backup())).isEqualTo(ReconcilerAction.REST);
+	void reconcileOnBackupDoesNothing() {
+		assertThat(reconcile(Sets.of(3).outdated(0, 1, 2), Groups.of(3).backup())).isEqualTo(ReconcilerAction.NONE);
 	}
 
 	@Test
-	void reconcileEvictsBackupsFromTheLastOneAndItsOwnPodAtTheEnd() {
+	void reconcileEvictsBackupsInReverseOrderAndOwnPodLast() {
 		assertEvicts(reconcile(Sets.of(3).outdated(0, 1, 2), Groups.of(3)), 2);
 		assertEvicts(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3)), 1);
 		assertEvicts(reconcile(Sets.of(3).outdated(0), Groups.of(3)), 0);
@@ -63,7 +63,7 @@ class RolloutReconcilerTests {
 	void reconcileWhileAMemberIsNotNormalWaits() {
 		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).silent(2)), "member-not-normal", "[vr-2]");
 		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).lagging(2)), "member-not-normal", "[vr-2]");
-		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).blank(2)), "member-not-normal", "1 members");
+		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).recovering(2)), "member-not-normal", "1 members");
 		assertWaits(reconcile(Sets.of(3).outdated(0, 1).unready(2), Groups.of(3)), "member-not-normal", "[vr-2]");
 	}
 
@@ -75,17 +75,17 @@ class RolloutReconcilerTests {
 	}
 
 	@Test
-	void reconcileEvictsAnOutdatedPodFirstThatDoesNotServe() {
-		assertEvicts(reconcile(Sets.of(3).outdated(0, 1, 2).unready(1), Groups.of(3).blank(1)), 1);
+	void reconcileEvictsUnhealthyOutdatedPodFirst() {
+		assertEvicts(reconcile(Sets.of(3).outdated(0, 1, 2).unready(1), Groups.of(3).recovering(1)), 1);
 		assertEvicts(reconcile(Sets.of(3).outdated(0, 1, 2).unready(1), Groups.of(3).silent(1)), 1);
 	}
 
 	@Test
-	void reconcileWhenTwoDoNotServeEvictsNone() {
+	void reconcileWhenTwoMembersAreUnhealthyEvictsNone() {
 		assertWaits(reconcile(Sets.of(5).outdated(0, 1, 2, 3, 4).unready(1, 2), Groups.of(5).silent(1).silent(2)),
 				"member-not-normal", "[vr-1, vr-2]");
-		assertWaits(reconcile(Sets.of(5).outdated(1).unready(1), Groups.of(5).silent(1).blank(2)), "member-not-normal",
-				"[vr-1]");
+		assertWaits(reconcile(Sets.of(5).outdated(1).unready(1), Groups.of(5).silent(1).recovering(2)),
+				"member-not-normal", "[vr-1]");
 	}
 
 	@Test
@@ -102,12 +102,12 @@ class RolloutReconcilerTests {
 	}
 
 	@Test
-	void reconcileWhileTheControllerOfTheSetIsBehindWaits() {
+	void reconcileWhileStatefulSetControllerLagsWaits() {
 		assertWaits(reconcile(Sets.of(3).outdated(0).unsettled(), Groups.of(3)), "set-changing", "latest change");
 	}
 
 	@Test
-	void reconcileDoesNotTakeTheQuorumOfASmallGroup() {
+	void reconcileDoesNotBreakQuorumOfSmallGroup() {
 		assertWaits(reconcile(Sets.of(1).outdated(0), Groups.of(1)), "group-too-small", "manually");
 	}
 
@@ -115,8 +115,8 @@ class RolloutReconcilerTests {
 		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()));
 	}
 
-	private static void assertEvicts(ReconcilerAction step, int ordinal) {
-		assertThat(step).isInstanceOfSatisfying(ReconcilerAction.Evict.class,
+	private static void assertEvicts(ReconcilerAction action, int ordinal) {
+		assertThat(action).isInstanceOfSatisfying(ReconcilerAction.Evict.class,
 				(evict) -> assertThat(evict.pod().name()).isEqualTo(new PodName("vr", ordinal)));
 	}
 

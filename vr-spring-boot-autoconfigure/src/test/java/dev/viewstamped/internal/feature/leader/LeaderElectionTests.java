@@ -25,11 +25,11 @@ class LeaderElectionTests {
 
 	private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
-	private final LeaderElection first = copy(new Bean("a1"), new Bean("b1"));
+	private final LeaderElection first = election(new Bean("a1"), new Bean("b1"));
 
-	private final LeaderElection second = copy(new Bean("a2"), new Bean("b2"));
+	private final LeaderElection second = election(new Bean("a2"), new Bean("b2"));
 
-	private LeaderElection copy(LeaderLifecycle... beans) {
+	private LeaderElection election(LeaderLifecycle... beans) {
 		return new LeaderElection(() -> this.locks, () -> List.of(beans), MemoryLocks.LEASE, Duration.ofSeconds(30),
 				Thread::new, () -> false);
 	}
@@ -47,7 +47,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void plannedStopHandsTheRoleOver() throws InterruptedException {
+	void gracefulStopTransfersLeadership() throws InterruptedException {
 		this.first.start();
 		assertNext("a1 starts with 1", "b1 starts with 1");
 		this.second.start();
@@ -59,30 +59,30 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void beansStopBeforeALeaseEndsThatIsNotRenewed() throws InterruptedException {
+	void beansStopBeforeUnrenewedLeaseExpires() throws InterruptedException {
 		this.first.start();
 		assertNext("a1 starts with 1", "b1 starts with 1");
 		this.locks.cutOff();
 		assertNext("b1 stops", "a1 stops");
-		this.locks.awaitLooks(ROLE, 2);
+		this.locks.awaitLeaseChecks(ROLE, 2);
 		assertThat(this.events).as("a lock that the process has cached does not cause a restart").isEmpty();
 		this.locks.connect();
 		assertNext("a1 starts with 2", "b1 starts with 2");
 	}
 
 	@Test
-	void roleThatIsTakenAwayGoesOn() throws InterruptedException {
+	void leadershipIsReacquiredAfterForcedRelease() throws InterruptedException {
 		this.first.start();
 		assertNext("a1 starts with 1", "b1 starts with 1");
-		this.locks.takeAway(ROLE);
+		this.locks.forceRelease(ROLE);
 		assertNext("b1 stops", "a1 stops", "a1 starts with 2", "b1 starts with 2");
 	}
 
 	@Test
-	void copyOnWhichABeanFailsLeavesTheRoleToOthers() throws InterruptedException {
-		LeaderElection failing = copy(new Bean("a0"), new Bean("b0") {
+	void instanceWithFailingBeanYieldsLeadership() throws InterruptedException {
+		LeaderElection failing = election(new Bean("a0"), new Bean("b0") {
 			@Override
-			public void start(long fencingNumber) {
+			public void start(long fencingToken) {
 				throw new IllegalStateException("No connection");
 			}
 		});
@@ -95,9 +95,9 @@ class LeaderElectionTests {
 
 	@Test
 	void workInTheStartMethodIsInterrupted() throws InterruptedException {
-		LeaderElection working = copy(new Bean("a0") {
+		LeaderElection working = election(new Bean("a0") {
 			@Override
-			public void start(long fencingNumber) throws InterruptedException {
+			public void start(long fencingToken) throws InterruptedException {
 				LeaderElectionTests.this.events.add("works");
 				Thread.sleep(60_000);
 			}
@@ -109,11 +109,11 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void workInTheStartMethodIsInterruptedWhileThereIsTimeToStop() throws InterruptedException {
-		LeaderElection working = copy(new Bean("a0") {
+	void workInTheStartMethodIsInterruptedBeforeLeaseExpires() throws InterruptedException {
+		LeaderElection working = election(new Bean("a0") {
 			@Override
-			public void start(long fencingNumber) throws Exception {
-				super.start(fencingNumber);
+			public void start(long fencingToken) throws Exception {
+				super.start(fencingToken);
 				Thread.sleep(60_000);
 			}
 		});
@@ -125,8 +125,8 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void allBeansThatWorkInTheirStartMethodsAreStartedAndStopped() throws InterruptedException {
-		LeaderElection working = copy(new Blocking("a0"), new Blocking("b0"));
+	void allBeansThatBlockInStartAreStartedAndStopped() throws InterruptedException {
+		LeaderElection working = election(new Blocking("a0"), new Blocking("b0"));
 		working.start();
 		assertNext("a0 starts with 1", "b0 starts with 1");
 		working.resign().thenRun(() -> this.events.add("stopped"));
@@ -135,7 +135,7 @@ class LeaderElectionTests {
 
 	@Test
 	void beanThatIgnoresInterruptsIsStoppedWhenTheRoleIsLost() throws InterruptedException {
-		LeaderElection working = copy(new Blocking("a0"));
+		LeaderElection working = election(new Blocking("a0"));
 		working.start();
 		assertNext("a0 starts with 1");
 		this.locks.cutOff();
@@ -144,12 +144,12 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void beanThatFinishesStartingAfterItsStopIsStoppedAgainBeforeTheRoleIsFree() throws InterruptedException {
+	void beanThatFinishesStartingLateIsStoppedAgainBeforeRelease() throws InterruptedException {
 		Semaphore initialized = new Semaphore(0);
-		LeaderElection slow = copy(new Bean("a0") {
+		LeaderElection slow = election(new Bean("a0") {
 			@Override
-			public void start(long fencingNumber) throws Exception {
-				super.start(fencingNumber);
+			public void start(long fencingToken) throws Exception {
+				super.start(fencingToken);
 				initialized.acquireUninterruptibly();
 			}
 		});
@@ -165,7 +165,7 @@ class LeaderElectionTests {
 	@Test
 	void beanThatBlocksInItsStopMethodDoesNotKeepOthersRunning() throws InterruptedException {
 		Semaphore closed = new Semaphore(0);
-		LeaderElection slow = copy(new Bean("a0"), new Bean("b0") {
+		LeaderElection slow = election(new Bean("a0"), new Bean("b0") {
 			@Override
 			public void stop() {
 				closed.acquireUninterruptibly();
@@ -192,8 +192,8 @@ class LeaderElectionTests {
 		}
 
 		@Override
-		public void start(long fencingNumber) throws Exception {
-			super.start(fencingNumber);
+		public void start(long fencingToken) throws Exception {
+			super.start(fencingToken);
 			this.closed.acquireUninterruptibly();
 			throw new SocketException("Socket closed");
 		}
@@ -215,8 +215,8 @@ class LeaderElectionTests {
 		}
 
 		@Override
-		public void start(long fencingNumber) throws Exception {
-			LeaderElectionTests.this.events.add(this.name + " starts with " + fencingNumber);
+		public void start(long fencingToken) throws Exception {
+			LeaderElectionTests.this.events.add(this.name + " starts with " + fencingToken);
 		}
 
 		@Override

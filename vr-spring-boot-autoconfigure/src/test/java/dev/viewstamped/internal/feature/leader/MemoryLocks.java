@@ -70,11 +70,12 @@ public final class MemoryLocks implements ReplicatedLocks {
 	 * Wait until the holder of the given token has checked its lease several times, or a
 	 * later token has been granted.
 	 */
-	void awaitLooks(String name, long fencingNumber) {
+	void awaitLeaseChecks(String name, long fencingToken) {
 		Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> {
 			synchronized (this) {
 				MemoryLock lock = this.held.get(name);
-				return this.grants > fencingNumber || (this.grants == fencingNumber && lock != null && lock.looks > 2);
+				return this.grants > fencingToken
+						|| (this.grants == fencingToken && lock != null && lock.leaseChecks > 2);
 			}
 		});
 	}
@@ -82,11 +83,11 @@ public final class MemoryLocks implements ReplicatedLocks {
 	/**
 	 * Force the release of a lock, as an operator can.
 	 */
-	public void takeAway(String name) {
+	public void forceRelease(String name) {
 		Runnable action;
 		synchronized (this) {
 			MemoryLock lock = Objects.requireNonNull(this.held.remove(name));
-			lock.over = true;
+			lock.released = true;
 			action = lock.onLoss;
 			notifyAll();
 		}
@@ -101,18 +102,18 @@ public final class MemoryLocks implements ReplicatedLocks {
 
 		private final String name;
 
-		private final long fencingNumber;
+		private final long fencingToken;
 
-		private volatile boolean over;
+		private volatile boolean released;
 
-		private volatile int looks;
+		private volatile int leaseChecks;
 
 		private Runnable onLoss = () -> {
 		};
 
-		private MemoryLock(String name, long fencingNumber) {
+		private MemoryLock(String name, long fencingToken) {
 			this.name = name;
-			this.fencingNumber = fencingNumber;
+			this.fencingToken = fencingToken;
 		}
 
 		@Override
@@ -122,18 +123,18 @@ public final class MemoryLocks implements ReplicatedLocks {
 
 		@Override
 		public long fencingToken() {
-			return this.fencingNumber;
+			return this.fencingToken;
 		}
 
 		@Override
 		public boolean isHeld() {
-			return !this.over;
+			return !this.released;
 		}
 
 		@Override
 		public Duration remaining() {
-			this.looks++;
-			return this.over ? Duration.ZERO : MemoryLocks.this.remaining;
+			this.leaseChecks++;
+			return this.released ? Duration.ZERO : MemoryLocks.this.remaining;
 		}
 
 		@Override
@@ -151,7 +152,7 @@ public final class MemoryLocks implements ReplicatedLocks {
 		@Override
 		public boolean release() {
 			synchronized (MemoryLocks.this) {
-				this.over = true;
+				this.released = true;
 				MemoryLocks.this.notifyAll();
 				return MemoryLocks.this.held.remove(this.name, this);
 			}

@@ -40,7 +40,7 @@ class LeasedLocksTests {
 
 	private static final Duration LEASE = Duration.ofSeconds(2);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	private static EmbeddedVrCluster group;
 
@@ -56,7 +56,7 @@ class LeasedLocksTests {
 	}
 
 	@Test
-	void oneThreadInAllProcessesHasALock() throws Exception {
+	void lockIsExclusiveAcrossThreadsAndProcesses() throws Exception {
 		int rounds = 25;
 		AtomicInteger holders = new AtomicInteger();
 		long[] state = new long[2];
@@ -78,57 +78,57 @@ class LeasedLocksTests {
 			}));
 		}
 		for (Future<?> each : running) {
-			each.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+			each.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
 		threads.shutdown();
 		assertThat(state[1]).isEqualTo(12 * rounds);
 	}
 
 	@Test
-	void keptLockGoesToWhoeverWantsItNext() throws Exception {
-		HeldLock first = taken(0, "kept");
+	void cachedLockIsGrantedToNextRequester() throws Exception {
+		HeldLock first = acquire(0, "kept");
 		first.close();
-		HeldLock again = taken(0, "kept");
+		HeldLock again = acquire(0, "kept");
 		assertThat(again.fencingToken()).as("no message").isEqualTo(first.fencingToken());
 		assertThat(first.isHeld()).isFalse();
 		assertThat(locks(1).tryLock("kept", Duration.ZERO)).as("in use").isNull();
 		again.close();
-		try (HeldLock next = taken(1, "kept")) {
+		try (HeldLock next = acquire(1, "kept")) {
 			assertThat(next.fencingToken()).isGreaterThan(first.fencingToken());
 			assertThat(locks(0).tryLock("kept", Duration.ZERO)).isNull();
 		}
 	}
 
 	@Test
-	void whoDoesNotGetALockInTimeLeavesNothingBehind() throws Exception {
-		try (HeldLock held = taken(0, "busy")) {
+	void timedOutOrInterruptedRequestLeavesNoWaiter() throws Exception {
+		try (HeldLock held = acquire(0, "busy")) {
 			assertThat(locks(1).tryLock("busy", Duration.ofMillis(50))).isNull();
 			Thread.currentThread().interrupt();
 			assertThatThrownBy(() -> locks(1).lock("busy")).isInstanceOf(InterruptedException.class);
 			Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.until(() -> operations(2).query(new ListLocks("busy", 1)).get(0).waiting() == 0);
 			assertThat(held.isHeld()).isTrue();
 		}
 	}
 
 	@Test
-	void operatorsTakeLocksAway() throws Exception {
-		HeldLock held = taken(0, "broken");
+	void operatorCanForceRelease() throws Exception {
+		HeldLock held = acquire(0, "broken");
 		CountDownLatch lost = new CountDownLatch(1);
 		held.onLoss(lost::countDown);
 		assertThat(operations(1).execute(new BreakLock("broken", held.fencingToken()))).isTrue();
-		assertThat(lost.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+		assertThat(lost.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 		assertThat(held.isHeld()).isFalse();
 		assertThat(held.release()).isFalse();
 	}
 
 	@Test
 	@Order(Integer.MAX_VALUE)
-	void deathOfAHolderFreesItsLocksAlsoWhereItWasThePrimary() throws Exception {
+	void crashOfHolderFreesItsLocksEvenIfItWasPrimary() throws Exception {
 		int dead = group.primary();
 		int survivor = (dead + 1) % 3;
-		HeldLock held = taken(dead, "orphan");
+		HeldLock held = acquire(dead, "orphan");
 		CountDownLatch lost = new CountDownLatch(1);
 		held.onLoss(lost::countDown);
 		long killedNanos = System.nanoTime();
@@ -139,11 +139,11 @@ class LeasedLocksTests {
 			return System.nanoTime();
 		});
 		group.kill(dead);
-		long nanos = granted.get(PATIENCE.toSeconds(), TimeUnit.SECONDS) - killedNanos;
+		long nanos = granted.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS) - killedNanos;
 		assertThat(Duration.ofNanos(nanos)).isLessThan(LEASE.plusSeconds(1));
 	}
 
-	private static HeldLock taken(int memberId, String name) throws InterruptedException {
+	private static HeldLock acquire(int memberId, String name) throws InterruptedException {
 		return Objects.requireNonNull(locks(memberId).tryLock(name, Duration.ZERO));
 	}
 

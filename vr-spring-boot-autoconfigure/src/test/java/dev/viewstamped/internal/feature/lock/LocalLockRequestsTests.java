@@ -34,7 +34,7 @@ class LocalLockRequestsTests {
 	private final LockWorld.Process process = this.world.new Process(1);
 
 	@Test
-	void renewalThatIsRefusedIsSentAgainSoon() throws Exception {
+	void rejectedRenewalIsRetriedSoon() throws Exception {
 		HeldLock lock = this.process.locks.lock("stock");
 		this.world.pass(Duration.ofSeconds(3));
 		this.process.cutOff = true;
@@ -46,15 +46,15 @@ class LocalLockRequestsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void releaseForLaterThatGetsNoAnswerIsSentAgain(boolean ownLease) throws Exception {
+	void delayedReleaseWithoutResponseIsRetried(boolean ownLease) throws Exception {
 		this.process.primary = true;
 		HeldLock lock = Objects
 			.requireNonNull(ownLease ? this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1))
 					: this.process.locks.lock("job"));
-		this.process.underWay = new ArrayList<>();
+		this.process.delayedCommands = new ArrayList<>();
 		assertThatExceptionOfType(VrException.class).isThrownBy(() -> lock.releaseAfter(Duration.ofSeconds(5)));
 		this.world.pass(Duration.ofSeconds(1));
-		this.process.underWay = null;
+		this.process.delayedCommands = null;
 		this.world.pass(Duration.ofMillis(3900));
 		assertThat(locks()).isEqualTo(1);
 		this.world.pass(Duration.ofMillis(500));
@@ -74,7 +74,7 @@ class LocalLockRequestsTests {
 	}
 
 	@Test
-	void stopWaitsUntilTheGroupHasHeardThatAJobIsDone() throws Exception {
+	void stopWaitsUntilReleaseIsConfirmed() throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
 		Thread stopping = stopInTheBackground();
 		this.process.cutOff = true;
@@ -91,25 +91,25 @@ class LocalLockRequestsTests {
 		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
 		this.process.cutOff = true;
 		lock.close();
-		this.process.claims.stop(Duration.ofMillis(20));
+		this.process.requests.stop(Duration.ofMillis(20));
 		assertThat(output).contains("has not confirmed the release of the locks [job]").doesNotContain("still uses");
 	}
 
 	@Test
-	void stopThatHasWaitedInVainTakesTheLock() throws Exception {
+	void stopRevokesLockAfterTimeout() throws Exception {
 		HeldLock lock = this.process.locks.lock("used");
-		this.process.claims.stop(Duration.ofMillis(20));
+		this.process.requests.stop(Duration.ofMillis(20));
 		assertThat(lock.isHeld()).isFalse();
 		assertThat(locks()).isZero();
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void timedAcquisitionEndsThoughTheGroupNeverAnswers(boolean sessionIsOpen) throws Exception {
+	void timedAcquisitionFailsWhenGroupNeverResponds(boolean sessionIsOpen) throws Exception {
 		if (sessionIsOpen) {
 			this.process.locks.lock("other");
 		}
-		this.process.unanswered = true;
+		this.process.unresponsive = true;
 		assertThatExceptionOfType(ReplicaUnavailableException.class)
 			.isThrownBy(() -> this.process.locks.tryLock("stock", Duration.ofMillis(1)));
 	}
@@ -118,10 +118,10 @@ class LocalLockRequestsTests {
 	void acquisitionWithAnUnknownOutcomeFailsAsDocumentedAndLeavesNoLock() throws Exception {
 		this.process.locks.lock("other");
 		List<Command<?>> delayed = new ArrayList<>();
-		this.process.underWay = delayed;
+		this.process.delayedCommands = delayed;
 		assertThatExceptionOfType(ReplicaUnavailableException.class)
 			.isThrownBy(() -> this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
-		this.process.underWay = null;
+		this.process.delayedCommands = null;
 		delayed.forEach(this.world::run);
 		assertThat(locks()).isEqualTo(2);
 		this.world.pass(Duration.ofMillis(500));
@@ -133,7 +133,7 @@ class LocalLockRequestsTests {
 	void failedAcquisitionLeavesNoLockAfterAnOutageLongerThanTheLease(boolean leaseEndsDuringTheCall) throws Exception {
 		this.process.beforeReply = (command) -> {
 			if (command instanceof ClaimLock) {
-				this.process.unanswered = true;
+				this.process.unresponsive = true;
 				this.world.pass(leaseEndsDuringTheCall ? LockWorld.LEASE : Duration.ZERO);
 				throw new CommandOutcomeUnknownException("No answer");
 			}
@@ -150,7 +150,7 @@ class LocalLockRequestsTests {
 	@Test
 	void releaseThatFailsAfterItsCallerHasReturnedIsRetried() throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
-		this.process.unanswered = true;
+		this.process.unresponsive = true;
 		lock.close();
 		this.process.endOutage();
 		this.world.pass(Duration.ofMillis(500));
@@ -160,11 +160,11 @@ class LocalLockRequestsTests {
 	@Test
 	void releaseThatSucceedsAfterItsCallerHasReturnedDoesNotDelayAStop() throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
-		this.process.late = new ArrayList<>();
+		this.process.delayedResponses = new ArrayList<>();
 		lock.close();
-		this.process.receive();
+		this.process.deliverResponses();
 		// Waiting for the lock would exceed the test timeout
-		this.process.claims.stop(Duration.ofHours(1));
+		this.process.requests.stop(Duration.ofHours(1));
 		assertThat(locks()).isZero();
 	}
 
@@ -177,7 +177,7 @@ class LocalLockRequestsTests {
 	}
 
 	private Thread stopInTheBackground() {
-		Thread stopping = new Thread(() -> this.process.claims.stop(Duration.ofMinutes(1)));
+		Thread stopping = new Thread(() -> this.process.requests.stop(Duration.ofMinutes(1)));
 		stopping.start();
 		Awaitility.await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING || !stopping.isAlive());
 		return stopping;

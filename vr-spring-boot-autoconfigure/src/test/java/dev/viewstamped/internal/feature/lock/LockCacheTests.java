@@ -18,22 +18,23 @@ class LockCacheTests {
 	private final LockWorld.Process process = this.world.new Process(1);
 
 	@Test
-	void fullCacheEvictsTheOldestThatAreNotInUse() throws Exception {
-		takeAndRelease("a", 1);
+	void fullCacheEvictsOldestUnusedLocks() throws Exception {
+		acquireAndRelease("a", 1);
 		HeldLock used = this.process.locks.lock("a0");
-		takeAndRelease("b", LockCache.BATCH - 1);
-		takeAndRelease("c", LockCache.CAPACITY - LockCache.BATCH);
+		acquireAndRelease("b", LockCache.BATCH_SIZE - 1);
+		acquireAndRelease("c", LockCache.CAPACITY - LockCache.BATCH_SIZE);
 		long before = this.world.opNumber;
-		takeAndRelease("d", LockCache.BATCH);
-		takeAndRelease("d", LockCache.BATCH);
-		assertThat(this.world.opNumber - before).as("one request each, and one release").isEqualTo(LockCache.BATCH + 1);
+		acquireAndRelease("d", LockCache.BATCH_SIZE);
+		acquireAndRelease("d", LockCache.BATCH_SIZE);
+		assertThat(this.world.opNumber - before).as("one request each, and one release")
+			.isEqualTo(LockCache.BATCH_SIZE + 1);
 		assertThat(firstLocks()).containsExactly("a0", "c0");
 		assertThat(used.isHeld()).isTrue();
 	}
 
 	@Test
 	void unusedLocksAreReleasedTogether() throws Exception {
-		takeAndRelease("a", 100);
+		acquireAndRelease("a", 100);
 		long before = this.world.opNumber;
 		this.world.pass(LockWorld.LEASE.plusMillis(600));
 		assertThat(firstLocks()).isEmpty();
@@ -41,9 +42,9 @@ class LockCacheTests {
 	}
 
 	@Test
-	void releaseThatFailedIsTriedAgain() throws Exception {
+	void failedReleaseIsRetried() throws Exception {
 		this.process.locks.lock("used");
-		takeAndRelease("a", 2);
+		acquireAndRelease("a", 2);
 		this.world.pass(LockWorld.LEASE);
 		this.process.cutOff = true;
 		this.world.pass(Duration.ofSeconds(1));
@@ -53,7 +54,7 @@ class LockCacheTests {
 		assertThat(firstLocks()).containsExactly("used");
 	}
 
-	private void takeAndRelease(String prefix, int names) throws InterruptedException {
+	private void acquireAndRelease(String prefix, int names) throws InterruptedException {
 		for (int i = 0; i < names; i++) {
 			this.process.locks.lock(prefix + i).close();
 		}

@@ -39,9 +39,9 @@ class LockLeaseTests {
 	private final LockWorld.Process watch = this.world.new Process(1.049);
 
 	@Test
-	void whoIsCutOffKnowsItBeforeAnybodyElseHasTheLock() throws Exception {
+	void partitionedHolderDetectsLossBeforeLockIsGrantedAgain() throws Exception {
 		this.watch.primary = true;
-		HeldLock lock = take();
+		HeldLock lock = acquire();
 		this.world.pass(LockWorld.LEASE.multipliedBy(6));
 		assertThat(lock.isHeld()).as("the lease is renewed").isTrue();
 		this.holder.cutOff = true;
@@ -54,7 +54,7 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void processWithoutAReplicaKeepsALockUntilOthersWantIt() throws Exception {
+	void clientCachesLockUntilAnotherProcessRequestsIt() throws Exception {
 		LockWorld.Process client = this.world.new Process(1, false);
 		HeldLock lock = client.locks.lock("stock");
 		lock.close();
@@ -67,7 +67,7 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void processWithoutAReplicaSaysThatALockIsInUse() throws Exception {
+	void clientReportsThatLockIsInUse() throws Exception {
 		LockWorld.Process client = this.world.new Process(1, false);
 		HeldLock lock = client.locks.lock("stock");
 		this.world.run(new RenewSession(WAITING.session(), "waiting", Duration.ofDays(1).toMillis(), true));
@@ -80,20 +80,20 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void processWithoutAReplicaHearsThatItsLocksWereTakenAway() throws Exception {
+	void clientIsNotifiedOfForcedRelease() throws Exception {
 		LockWorld.Process client = this.world.new Process(1, false);
 		HeldLock used = client.locks.lock("used");
-		HeldLock kept = client.locks.lock("kept");
-		kept.close();
+		HeldLock cached = client.locks.lock("kept");
+		cached.close();
 		this.world.run(new BreakLock("used", used.fencingToken()));
-		this.world.run(new BreakLock("kept", kept.fencingToken()));
+		this.world.run(new BreakLock("kept", cached.fencingToken()));
 		this.world.pass(ROUND);
 		assertThat(used.isHeld()).isFalse();
-		assertThat(client.locks.lock("kept").fencingToken()).isGreaterThan(kept.fencingToken());
+		assertThat(client.locks.lock("kept").fencingToken()).isGreaterThan(cached.fencingToken());
 	}
 
 	@Test
-	void processWithoutAReplicaAsksOneQuestionAtATime() throws Exception {
+	void clientHasOnePollInFlightAtATime() throws Exception {
 		LockWorld.Process client = this.world.new Process(1, false);
 		HeldLock lasting = Objects.requireNonNull(client.locks.tryLock("lasting", Duration.ZERO, Duration.ofHours(1)));
 		client.cutOff = true;
@@ -108,8 +108,8 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void leaseDoesNotBeginAnewWithANewPrimary() throws Exception {
-		HeldLock lock = take();
+	void leaseDoesNotRestartAfterFailover() throws Exception {
+		HeldLock lock = acquire();
 		this.holder.primary = true;
 		this.holder.cutOff = true;
 		this.world.pass(Duration.ofSeconds(8));
@@ -119,7 +119,7 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void lockWithALeaseOfItsOwnIsNotRenewed() throws Exception {
+	void lockWithExplicitLeaseIsNotRenewedAutomatically() throws Exception {
 		this.watch.primary = true;
 		HeldLock lock = Objects
 			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(30)));
@@ -131,9 +131,9 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void lockWhoseOwnLeaseRanOutIsForgottenAfterAWhile() throws Exception {
+	void lockWithExpiredExplicitLeaseIsEventuallyRemoved() throws Exception {
 		this.watch.primary = true;
-		HeldLock lasting = take();
+		HeldLock lasting = acquire();
 		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("job", Duration.ZERO, Duration.ofSeconds(1)));
 		this.world.pass(Duration.ofSeconds(5));
 		assertThat(lock.renew(Duration.ofSeconds(1))).as("no other process requested the lock").isTrue();
@@ -143,9 +143,9 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void whatNobodyUsesCostsNothingAfterAWhile() throws Exception {
+	void idleProcessEventuallyHasNoStateAndSendsNoCommands() throws Exception {
 		this.watch.primary = true;
-		take().close();
+		acquire().close();
 		this.world.pass(LockWorld.LEASE.multipliedBy(3));
 		assertThat(this.world.query(new ListLocks("", 1))).isEmpty();
 		assertThat(this.world.query(LockWorld.ALL_LEASES)).isEmpty();
@@ -155,129 +155,129 @@ class LockLeaseTests {
 	}
 
 	@Test
-	void lockThatIsLostStaysLostWhenAnAnswerComesLate() throws Exception {
+	void lostLockStaysLostAfterLateResponse() throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.watch.locks.tryLock("stock", Duration.ZERO));
-		this.watch.late = new ArrayList<>();
+		this.watch.delayedResponses = new ArrayList<>();
 		while (lock.isHeld()) {
 			this.world.pass(Duration.ofMillis(10));
 		}
-		this.watch.receive();
+		this.watch.deliverResponses();
 		assertThat(lock.isHeld()).isFalse();
 	}
 
 	@Test
-	void renewalIsNotForgottenForAnOlderOne() throws Exception {
+	void staleLeaseDoesNotOverwriteNewerRenewal() throws Exception {
 		this.watch.primary = true;
-		HeldLock lock = take();
-		this.watch.late = new ArrayList<>();
-		this.watch.watch.restored();
+		HeldLock lock = acquire();
+		this.watch.delayedResponses = new ArrayList<>();
+		this.watch.watch.onRestore();
 		this.world.pass(Duration.ofSeconds(4));
-		this.watch.receive();
+		this.watch.deliverResponses();
 		this.holder.cutOff = true;
 		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
 	}
 
 	@Test
-	void replicaThatTakesAWholeStateLearnsOfAllLeases() {
+	void restoredReplicaLoadsAllLeases() {
 		for (int i = 0; i < 1001; i++) {
 			this.world.run(new RenewSession(new UUID(i, i), "client", 1000, true));
 		}
 		LockWorld.Process restored = this.world.new Process(1);
 		restored.primary = true;
-		restored.watch.restored();
+		restored.watch.onRestore();
 		this.world.pass(Duration.ofSeconds(2));
 		assertThat(this.world.query(LockWorld.ALL_LEASES)).isEmpty();
 	}
 
 	@Test
-	void renewalThatComesLateDoesNotShortenALaterOne() throws Exception {
+	void delayedRenewalDoesNotShortenNewerLease() throws Exception {
 		this.watch.primary = true;
 		HeldLock lock = Objects
 			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(15)));
 		List<Command<?>> late = new ArrayList<>();
-		this.holder.underWay = late;
+		this.holder.delayedCommands = late;
 		assertThatExceptionOfType(CommandOutcomeUnknownException.class)
 			.isThrownBy(() -> lock.renew(Duration.ofSeconds(1)));
 		assertThat(lock.remaining()).isLessThan(Duration.ofSeconds(1));
-		this.holder.underWay = null;
+		this.holder.delayedCommands = null;
 		assertThat(lock.renew(Duration.ofSeconds(15))).isTrue();
 		late.forEach((command) -> this.world.run(command));
 		assertThat(timeToGrant(lock)).isBetween(Duration.ofSeconds(14), Duration.ofSeconds(16));
 	}
 
 	@Test
-	void sessionThatIsOpenedWhileItsProcessStopsIsEnded() {
+	void sessionOpenedDuringShutdownIsClosed() {
 		CurrentSession session = new CurrentSession(this.holder, LockWorld.LEASE, () -> "process", this.holder.time,
 				WAITING::session);
-		this.holder.late = new ArrayList<>();
-		session.begin();
+		this.holder.delayedResponses = new ArrayList<>();
+		session.openAsync();
 		CompletableFuture<?> ended = session.end(Objects.requireNonNull(session.stop()));
 		assertThat(this.world.query(LockWorld.ALL_LEASES)).hasSize(1);
-		this.holder.receive();
+		this.holder.deliverResponses();
 		assertThat(ended).isCompleted();
 		assertThat(this.world.query(LockWorld.ALL_LEASES)).isEmpty();
 	}
 
 	@Test
-	void processThatHasStoppedReleasesNothingAnyMore() throws Exception {
+	void stoppedProcessDoesNotRetryReleases() throws Exception {
 		this.watch.primary = true;
 		HeldLock lock = Objects
 			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(15)));
 		this.holder.cutOff = true;
 		lock.release();
-		this.holder.claims.stop(Duration.ZERO);
+		this.holder.requests.stop(Duration.ZERO);
 		this.world.pass(LockWorld.LEASE.multipliedBy(3));
 		assertThat(this.holder.isIdle()).isTrue();
 	}
 
 	@Test
-	void leaseOfAnyLengthStopsNoReplica() throws Exception {
+	void extremeLeaseDurationDoesNotStopReplica() throws Exception {
 		this.world.run(new RenewSession(WAITING.session(), "client", Long.MAX_VALUE, true));
-		HeldLock lock = take();
+		HeldLock lock = acquire();
 		assertThatIllegalArgumentException().isThrownBy(() -> lock.releaseAfter(Duration.ofDays(200_000)));
 		assertThat(lock.release()).isTrue();
 	}
 
 	@Test
-	void lockThatWasTakenAwayDoesNotHideTheNextOne() throws Exception {
+	void forciblyReleasedLockDoesNotShadowNextGrant() throws Exception {
 		this.watch.primary = true;
-		HeldLock taken = take();
+		HeldLock taken = acquire();
 		this.world.run(new BreakLock(taken.name(), taken.fencingToken()));
-		take().close();
+		acquire().close();
 		assertThat(taken.release()).isFalse();
 		assertThat(timeToGrant(taken)).isLessThan(Duration.ofSeconds(1));
 	}
 
 	@Test
 	@Tag("slow")
-	void grantIsLearnedAlsoIfTheOwnReplicaFollowsTheGroupNoMore() throws Exception {
-		HeldLock lock = take();
-		this.watch.behind = () -> this.world.run(new BreakLock(lock.name(), lock.fencingToken()));
+	void grantIsDetectedWhenLocalReplicaIsDetached() throws Exception {
+		HeldLock lock = acquire();
+		this.watch.onStaleRead = () -> this.world.run(new BreakLock(lock.name(), lock.fencingToken()));
 		HeldLock next = this.watch.locks.tryLock("stock", Duration.ofSeconds(20));
 		assertThat(next).isNotNull();
 	}
 
 	@Test
 	@Tag("slow")
-	void whoAsksABusyReplicaKeepsItsPlace() throws Exception {
-		HeldLock lock = take();
-		this.watch.behind = () -> {
-			long claimed = this.world.opNumber;
-			this.watch.behind = () -> {
-				assertThat(this.world.opNumber).as("no new request is sent").isEqualTo(claimed);
+	void waiterKeepsQueuePositionWhenReplicaIsBusy() throws Exception {
+		HeldLock lock = acquire();
+		this.watch.onStaleRead = () -> {
+			long requestedAt = this.world.opNumber;
+			this.watch.onStaleRead = () -> {
+				assertThat(this.world.opNumber).as("no new request is sent").isEqualTo(requestedAt);
 				this.world.run(new BreakLock(lock.name(), lock.fencingToken()));
 			};
-			this.watch.claims.news().restored();
+			this.watch.requests.watcher().onRestore();
 			throw new CommandRejectedException("Busy", true);
 		};
 		assertThat(this.watch.locks.tryLock("stock", Duration.ofSeconds(20))).isNotNull();
 	}
 
 	@Test
-	void whoDoesNotGetALockInTimeIsNotInTheWayOfTheNextOne() throws Exception {
+	void timedOutRequestDoesNotBlockNextRequest() throws Exception {
 		HeldLock lock = Objects
 			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofMinutes(1)));
-		this.watch.behind = () -> this.world.pass(Duration.ofMillis(10));
+		this.watch.onStaleRead = () -> this.world.pass(Duration.ofMillis(10));
 		assertThat(this.watch.locks.tryLock("stock", Duration.ofMillis(1))).isNull();
 		lock.close();
 		assertThat(this.holder.locks.tryLock("stock", Duration.ZERO)).isNotNull();
@@ -285,27 +285,27 @@ class LockLeaseTests {
 
 	@Test
 	@Tag("slow")
-	void whoDoesNotGetALockInTimeDoesNotWaitForAGroupThatIsSilent() throws Exception {
-		take();
+	void timedOutRequestDoesNotWaitForUnresponsiveGroup() throws Exception {
+		acquire();
 		assertThat(this.watch.locks.tryLock("other", Duration.ZERO)).as("it has a session").isNotNull();
-		this.watch.behind = () -> {
-			this.watch.late = new ArrayList<>();
+		this.watch.onStaleRead = () -> {
+			this.watch.delayedResponses = new ArrayList<>();
 			this.world.pass(Duration.ofSeconds(2));
 		};
 		assertTimeoutPreemptively(Duration.ofSeconds(20),
 				() -> assertThat(this.watch.locks.tryLock("stock", Duration.ofMillis(1))).isNull());
-		this.watch.receive();
+		this.watch.deliverResponses();
 	}
 
 	@Test
 	@Tag("slow")
-	void whoReleasesALockDoesNotWaitForASilentGroup() throws Exception {
+	void releaseDoesNotWaitForUnresponsiveGroup() throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofHours(1)));
-		this.holder.late = new ArrayList<>();
+		this.holder.delayedResponses = new ArrayList<>();
 		assertThat(lock.release()).isTrue();
 	}
 
-	private HeldLock take() throws InterruptedException {
+	private HeldLock acquire() throws InterruptedException {
 		return Objects.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO));
 	}
 

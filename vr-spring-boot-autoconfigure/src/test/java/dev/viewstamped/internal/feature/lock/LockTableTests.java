@@ -45,11 +45,11 @@ class LockTableTests {
 	}
 
 	@Test
-	void lockGoesFromOneToTheNextInTheOrderInWhichTheyAsked() {
-		assertThat(claim(SHOP, 1, true)).isEqualTo(granted());
-		assertThat(claim(DEPOT, 1, true).outcome()).isEqualTo(Outcome.WAITING);
-		assertThat(claim(SHOP, 2, true).outcome()).isEqualTo(Outcome.WAITING);
-		assertThat(claim(DEPOT, 2, false).outcome()).isEqualTo(Outcome.REFUSED);
+	void lockIsGrantedInRequestOrder() {
+		assertThat(request(SHOP, 1, true)).isEqualTo(granted());
+		assertThat(request(DEPOT, 1, true).outcome()).isEqualTo(Outcome.WAITING);
+		assertThat(request(SHOP, 2, true).outcome()).isEqualTo(Outcome.WAITING);
+		assertThat(request(DEPOT, 2, false).outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(release(SHOP, 1)).isTrue();
 		assertThat(find(DEPOT, 1)).isEqualTo(granted());
 		assertThat(find(SHOP, 2).outcome()).isEqualTo(Outcome.WAITING);
@@ -60,10 +60,10 @@ class LockTableTests {
 	}
 
 	@Test
-	void fencingTokenIsTheTimeOfTheGrantOnceNoOlderReleaseCanBeThePrimary() {
+	void fencingTokenIsGrantTimeAfterProtocolUpgrade() {
 		this.group.clockOffsetNanos = 1_800_000_000_000_000_000L;
-		assertThat(claim(SHOP, 1, true).fencingNumber()).isEqualTo(this.opNumber);
-		claim(DEPOT, 1, true);
+		assertThat(request(SHOP, 1, true).fencingNumber()).isEqualTo(this.opNumber);
+		request(DEPOT, 1, true);
 		this.group.protocol = Versions.NEWEST_PROTOCOL;
 		release(SHOP, 1);
 		assertThat(find(DEPOT, 1))
@@ -71,16 +71,16 @@ class LockTableTests {
 	}
 
 	@Test
-	void fencingTokensIncreaseWhileTheTimeDoesNot() {
+	void fencingTokensIncreaseWhenClockGoesBackwards() {
 		this.group.protocol = Versions.NEWEST_PROTOCOL;
-		long first = claim(SHOP, 1, true).fencingNumber();
+		long first = request(SHOP, 1, true).fencingNumber();
 		release(SHOP, 1);
 		this.group.clockOffsetNanos = -2000;
-		assertThat(claim(SHOP, 2, true).fencingNumber()).isEqualTo(first + 1);
+		assertThat(request(SHOP, 2, true).fencingNumber()).isEqualTo(first + 1);
 	}
 
 	@Test
-	void fullStateLimitsNewClaimsToTheReserveAndRefusesNoRenewal() {
+	void fullStateLimitsNewRequestsToReserveButAllowsRenewals() {
 		this.group.quotaBytes = 1;
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> {
 			for (long number = 1; number < 10_000; number++) {
@@ -96,28 +96,28 @@ class LockTableTests {
 	}
 
 	@Test
-	void whoGivesUpLeavesNothingBehind() {
-		claim(SHOP, 1, true);
-		claim(DEPOT, 1, true);
+	void cancelledRequestLeavesNoState() {
+		request(SHOP, 1, true);
+		request(DEPOT, 1, true);
 		assertThat(release(DEPOT, 1)).isFalse();
 		release(SHOP, 1);
 		assertThat(locks()).isEmpty();
 	}
 
 	@Test
-	void claimThatComesAfterItWasGivenUpIsNotTaken() {
+	void requestThatArrivesAfterItsCancellationIsRejected() {
 		assertThat(release(SHOP, 2)).isFalse();
-		assertThat(claim(SHOP, 2, true).outcome()).isEqualTo(Outcome.LATE);
-		assertThat(claim(SHOP, 3, true)).isEqualTo(granted());
+		assertThat(request(SHOP, 2, true).outcome()).isEqualTo(Outcome.LATE);
+		assertThat(request(SHOP, 3, true)).isEqualTo(granted());
 		long granted = this.opNumber;
-		assertThat(claim(SHOP, 3, true)).as("the same request again")
+		assertThat(request(SHOP, 3, true)).as("the same request again")
 			.isEqualTo(new LockResponse(Outcome.GRANTED, granted, granted));
 	}
 
 	@Test
-	void lockThatIsKeptIsAskedBack() {
+	void cachedLockIsRecalled() {
 		run(new ClaimLock(new LockRequestId(SHOP, 1), "stock", "thread", true, true, 0));
-		assertThat(claim(DEPOT, 1, false).outcome()).isEqualTo(Outcome.ASKING);
+		assertThat(request(DEPOT, 1, false).outcome()).isEqualTo(Outcome.ASKING);
 		assertThat(find(SHOP, 1).outcome()).isEqualTo(Outcome.WANTED);
 		assertThat(this.group.query(new FindAsked(SHOP, List.of(), 0))).containsExactly(1L);
 		run(new UseLock(new LockRequestId(SHOP, 1)));
@@ -127,7 +127,7 @@ class LockTableTests {
 	}
 
 	@Test
-	void sessionThatEndsLosesItsClaimsHoweverMany() {
+	void expiredSessionLosesAllOfItsRequests() {
 		for (int i = 1; i <= 1200; i++) {
 			run(new ClaimLock(new LockRequestId(SHOP, i), "stock-" + i, "thread", true, true, 0));
 		}
@@ -139,7 +139,7 @@ class LockTableTests {
 		renewed = renewed(SHOP);
 		assertThat(run(new EndLease(LockRequestId.ofSession(SHOP), renewed))).isTrue();
 		assertThat(run(new RenewSession(SHOP, "shop:8080", 10_000, true))).isFalse();
-		assertThat(claim(SHOP, 1201, true).outcome()).isEqualTo(Outcome.NO_SESSION);
+		assertThat(request(SHOP, 1201, true).outcome()).isEqualTo(Outcome.NO_SESSION);
 		assertThat(run(new EndLease(LockRequestId.ofSession(SHOP), renewed))).isTrue();
 		assertThat(run(new EndLease(LockRequestId.ofSession(SHOP), renewed))).isFalse();
 		assertThat(find(DEPOT, 1)).isEqualTo(granted());
@@ -147,8 +147,8 @@ class LockTableTests {
 	}
 
 	@Test
-	void lockWithALeaseOfItsOwnIsItsHoldersUntilSomebodyWantsIt() {
-		claimFor(SHOP, 1, 5000);
+	void lockWithExpiredExplicitLeaseIsHeldUntilContended() {
+		requestWithLease(SHOP, 1, 5000);
 		run(new EndLease(new LockRequestId(SHOP, 1), this.opNumber));
 		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false)))
 			.as("no other process requested the lock")
@@ -156,45 +156,46 @@ class LockTableTests {
 		run(new EndLease(new LockRequestId(SHOP, 1), this.opNumber));
 		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false))).as("the request arrives late")
 			.isFalse();
-		assertThat(claim(DEPOT, 1, false)).isEqualTo(granted());
+		assertThat(request(DEPOT, 1, false)).isEqualTo(granted());
 		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 2, 7000, false))).isFalse();
 		assertThat(release(SHOP, 1)).isFalse();
 	}
 
 	@Test
-	void lockWithALeaseOfItsOwnOutlastsItsSession() {
-		claimFor(SHOP, 1, 5000);
+	void lockWithExplicitLeaseOutlivesItsSession() {
+		requestWithLease(SHOP, 1, 5000);
 		long granted = this.opNumber;
 		run(new EndLease(LockRequestId.ofSession(SHOP), 0));
-		assertThat(claim(DEPOT, 1, true).outcome()).isEqualTo(Outcome.WAITING);
+		assertThat(request(DEPOT, 1, true).outcome()).isEqualTo(Outcome.WAITING);
 		run(new EndLease(new LockRequestId(SHOP, 1), granted));
 		assertThat(find(DEPOT, 1)).isEqualTo(granted());
 	}
 
 	@Test
-	void leaseOfItsOwnDoesNotBeginBeforeItsProcessKnows() {
-		claim(SHOP, 1, true);
-		claimFor(DEPOT, 1, 5000);
+	void explicitLeaseDoesNotStartBeforeHolderLearnsOfGrant() {
+		request(SHOP, 1, true);
+		requestWithLease(DEPOT, 1, 5000);
 		release(SHOP, 1);
 		run(new EndLease(LockRequestId.ofSession(DEPOT), 0));
 		assertThat(locks()).as("no holder is left to release the lock").isEmpty();
 	}
 
 	@Test
-	void lockThatIsReleasedForLaterIsFreeWhenItsLeaseEnds() {
-		claim(SHOP, 1, true);
+	void delayedReleaseFreesLockWhenLeaseExpires() {
+		request(SHOP, 1, true);
 		run(new RenewLock(new LockRequestId(SHOP, 1), 1, 3000, true));
-		long left = this.opNumber;
+		long releasedAt = this.opNumber;
 		run(new EndLease(LockRequestId.ofSession(SHOP), 0));
-		assertThat(claim(DEPOT, 1, false).outcome()).isEqualTo(Outcome.REFUSED);
-		run(new EndLease(new LockRequestId(SHOP, 1), left));
+		assertThat(request(DEPOT, 1, false).outcome()).isEqualTo(Outcome.REFUSED);
+		run(new EndLease(new LockRequestId(SHOP, 1), releasedAt));
 		assertThat(locks()).isEmpty();
 	}
 
 	@Test
-	void lockThatIsReleasedForLaterIsFreeOnTimeThoughNoReplicaHasWatchedIt() {
-		claim(SHOP, 1, true);
-		run(new RenewLock(new LockRequestId(SHOP, 1), 1, LeaseDeadline.restMillis(Duration.ofHours(23)), true));
+	void delayedReleaseFreesLockOnTimeWithoutLeaseWatch() {
+		request(SHOP, 1, true);
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, LeaseDeadline.leaseMillisForDelay(Duration.ofHours(23)),
+				true));
 		this.group.runTimer(this.opNumber += TimeUnit.HOURS.toMicros(23) - 1000);
 		assertThat(locks()).hasSize(1);
 		this.group.runTimer(this.opNumber += 10_000);
@@ -202,10 +203,10 @@ class LockTableTests {
 	}
 
 	@Test
-	void operatorTakesALockFromTheHolderThatHeSaw() {
-		claim(SHOP, 1, true);
+	void forcedReleaseAppliesOnlyToGivenFencingToken() {
+		request(SHOP, 1, true);
 		long seen = this.opNumber;
-		claim(DEPOT, 1, true);
+		request(DEPOT, 1, true);
 		assertThat(run(new BreakLock("stock", seen))).isTrue();
 		assertThat(find(DEPOT, 1)).isEqualTo(granted());
 		assertThat(run(new BreakLock("stock", seen))).isFalse();
@@ -216,11 +217,11 @@ class LockTableTests {
 		return Objects.requireNonNull(this.group.run(++this.opNumber, command));
 	}
 
-	private LockResponse claim(UUID session, long number, boolean waits) {
+	private LockResponse request(UUID session, long number, boolean waits) {
 		return run(new ClaimLock(new LockRequestId(session, number), "stock", "thread", waits, false, 0));
 	}
 
-	private void claimFor(UUID session, long number, long leaseMillis) {
+	private void requestWithLease(UUID session, long number, long leaseMillis) {
 		run(new ClaimLock(new LockRequestId(session, number), "stock", "thread", true, false, leaseMillis));
 	}
 

@@ -26,7 +26,7 @@ public final class LockUser {
 
 	private static final int TICKS_HELD = 20;
 
-	private static final int TICKS_PER_SURE_ANSWER = 50;
+	private static final int TICKS_PER_LINEARIZABLE_READ = 50;
 
 	private static final long WAIT_MILLIS = 200;
 
@@ -42,22 +42,22 @@ public final class LockUser {
 
 	private @Nullable LockSession session;
 
-	private @Nullable LockRequestId claim;
+	private @Nullable LockRequestId request;
 
 	private String lock = "";
 
 	/** The op-number of the lock request, or 0 until it is known. */
-	private long claimed;
+	private long requestOpNumber;
 
-	private long fencingNumber;
+	private long fencingToken;
 
-	private boolean leaving;
+	private boolean releasing;
 
 	/** Whether the local replica has not yet applied the lock request. */
 	private boolean behind;
 
 	/** Whether a response is outstanding. */
-	private boolean asking;
+	private boolean awaitingResponse;
 
 	/**
 	 * Create a user that holds no lock.
@@ -75,11 +75,11 @@ public final class LockUser {
 
 	/**
 	 * Return whether this user believes that it holds a lock.
-	 * @param number the fencing token of the grant
+	 * @param token the fencing token of the grant
 	 */
-	public boolean holds(long number) {
-		LockSession present = this.session;
-		return this.fencingNumber == number && present != null && present.isOpen();
+	public boolean holds(long token) {
+		LockSession current = this.session;
+		return this.fencingToken == token && current != null && current.isOpen();
 	}
 
 	/**
@@ -94,31 +94,32 @@ public final class LockUser {
 	 * @param more whether to acquire more locks
 	 */
 	public void tick(boolean more) {
-		LockSession present = this.session;
-		if (present == null) {
+		LockSession current = this.session;
+		if (current == null) {
 			open(more);
 		}
-		else if (!present.isOpen()) {
+		else if (!current.isOpen()) {
 			end();
 		}
 		else {
-			present.renew();
-			if (this.asking) {
+			current.renew();
+			if (this.awaitingResponse) {
 				return;
 			}
-			if (this.claim == null) {
-				next(present, more);
+			if (this.request == null) {
+				next(current, more);
 			}
 			else {
-				goOn(this.claim);
+				advance(this.request);
 			}
 		}
 	}
 
 	@Override
 	public String toString() {
-		return "request %s on '%s' as op %s, fencing token %s%s%s".formatted(this.claim, this.lock, this.claimed,
-				this.fencingNumber, this.leaving ? ", leaving" : "", this.asking ? ", asking" : "");
+		return "request %s on '%s' as op %s, fencing token %s%s%s".formatted(this.request, this.lock,
+				this.requestOpNumber, this.fencingToken, this.releasing ? ", leaving" : "",
+				this.awaitingResponse ? ", asking" : "");
 	}
 
 	private void open(boolean more) {
@@ -135,75 +136,75 @@ public final class LockUser {
 
 	private void end() {
 		this.session = null;
-		this.claim = null;
-		this.fencingNumber = 0;
-		this.asking = false;
+		this.request = null;
+		this.fencingToken = 0;
+		this.awaitingResponse = false;
 	}
 
-	private void next(LockSession present, boolean more) {
+	private void next(LockSession current, boolean more) {
 		if (!more) {
-			this.operations.submit(present.ending());
+			this.operations.submit(current.endCommand());
 			end();
 			return;
 		}
-		LockRequestId id = present.nextClaim();
-		this.claim = id;
+		LockRequestId id = current.nextRequestId();
+		this.request = id;
 		this.lock = "lock" + this.random.nextInt(LOCKS);
-		this.claimed = 0;
-		this.leaving = false;
-		ask(id, () -> this.operations.submit(new ClaimLock(id, this.lock, "user", true, false, 0))
+		this.requestOpNumber = 0;
+		this.releasing = false;
+		send(id, () -> this.operations.submit(new ClaimLock(id, this.lock, "user", true, false, 0))
 			.thenAccept((result) -> {
-				if (id.equals(this.claim)) {
-					this.claimed = result.viewstamp().opNumber();
-					answered(result.value());
+				if (id.equals(this.request)) {
+					this.requestOpNumber = result.viewstamp().opNumber();
+					onResponse(result.value());
 				}
 			}));
 	}
 
-	private void goOn(LockRequestId id) {
-		if (this.leaving || this.claimed == 0) {
+	private void advance(LockRequestId id) {
+		if (this.releasing || this.requestOpNumber == 0) {
 			// Release the request, whatever its outcome was
-			ask(id, () -> this.operations.submit(new ReleaseLock(id)).thenRun(() -> {
-				if (id.equals(this.claim)) {
-					this.claim = null;
+			send(id, () -> this.operations.submit(new ReleaseLock(id)).thenRun(() -> {
+				if (id.equals(this.request)) {
+					this.request = null;
 				}
 			}));
 		}
-		else if (this.fencingNumber == 0) {
+		else if (this.fencingToken == 0) {
 			// The local replica may stop following the group at any time
-			boolean sure = this.behind || this.random.nextInt(TICKS_PER_SURE_ANSWER) == 0;
-			ReadOptions options = sure ? ReadOptions.linearizable() : ReadOptions.stale();
-			ask(id, () -> this.operations.submitQuery(new FindClaim(id, this.random.nextInt(2) * WAIT_MILLIS), options)
+			boolean linearizable = this.behind || this.random.nextInt(TICKS_PER_LINEARIZABLE_READ) == 0;
+			ReadOptions options = linearizable ? ReadOptions.linearizable() : ReadOptions.stale();
+			send(id, () -> this.operations.submitQuery(new FindClaim(id, this.random.nextInt(2) * WAIT_MILLIS), options)
 				.thenAccept((found) -> {
-					this.behind = found.opNumber() < this.claimed;
-					if (id.equals(this.claim) && !this.behind) {
-						answered(found.value());
+					this.behind = found.opNumber() < this.requestOpNumber;
+					if (id.equals(this.request) && !this.behind) {
+						onResponse(found.value());
 					}
 				}));
 		}
 		else if (this.random.nextInt(TICKS_HELD) == 0) {
-			this.fencingNumber = 0;
-			this.leaving = true;
+			this.fencingToken = 0;
+			this.releasing = true;
 		}
 	}
 
-	private void ask(LockRequestId id, Supplier<CompletableFuture<Void>> question) {
-		this.asking = true;
-		question.get().whenComplete((done, failure) -> {
-			if (this.claim == null || id.equals(this.claim)) {
-				this.asking = false;
+	private void send(LockRequestId id, Supplier<CompletableFuture<Void>> call) {
+		this.awaitingResponse = true;
+		call.get().whenComplete((done, failure) -> {
+			if (this.request == null || id.equals(this.request)) {
+				this.awaitingResponse = false;
 			}
 		});
 	}
 
-	private void answered(LockResponse answer) {
-		LockSession present = this.session;
-		if (answer.isGranted() && present != null && present.isOpen()) {
-			this.fencingNumber = answer.fencingNumber();
-			this.listener.granted(this.lock, this.fencingNumber);
+	private void onResponse(LockResponse response) {
+		LockSession current = this.session;
+		if (response.isGranted() && current != null && current.isOpen()) {
+			this.fencingToken = response.fencingNumber();
+			this.listener.granted(this.lock, this.fencingToken);
 		}
-		else if (!answer.isWaiting()) {
-			this.leaving = true;
+		else if (!response.isWaiting()) {
+			this.releasing = true;
 		}
 	}
 
@@ -216,9 +217,9 @@ public final class LockUser {
 		/**
 		 * Called when the process has acquired a lock.
 		 * @param lock the name of the lock
-		 * @param fencingNumber the fencing token
+		 * @param fencingToken the fencing token
 		 */
-		void granted(String lock, long fencingNumber);
+		void granted(String lock, long fencingToken);
 
 	}
 

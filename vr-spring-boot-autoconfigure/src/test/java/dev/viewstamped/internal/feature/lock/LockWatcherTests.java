@@ -30,23 +30,23 @@ class LockWatcherTests {
 	private final LockWorld.Process client = this.world.new Process(1, false);
 
 	@Test
-	void lockIsTakenAwayRightAfterSomebodyHasAskedForIt() throws Exception {
+	void forcedReleaseIsDetectedRightAfterCompetingRequest() throws Exception {
 		HeldLock lock = this.client.locks.lock("stock");
 		LockRequestId waiting = new LockRequestId(new UUID(9, 9), 1);
 		this.world.run(new RenewSession(waiting.session(), "waiting", Duration.ofDays(1).toMillis(), true));
 		this.world.run(new ClaimLock(waiting, lock.name(), "thread", true, false, 0));
 		this.world.pass(MOMENT);
-		takeAway(lock);
+		forceRelease(lock);
 		this.world.pass(A_WHILE);
 		assertThat(lock.isHeld()).isFalse();
 	}
 
 	@Test
-	void processWhoseReplicaFollowsTheGroupNoMoreHearsOfItsLocks() throws Exception {
+	void processWithDetachedReplicaLearnsOfLockChanges() throws Exception {
 		LockWorld.Process retired = this.world.new Process(1, new ServiceReplica(LockTable::new).service().changes());
 		HeldLock used = retired.locks.lock("used");
 		retired.locks.lock("kept").close();
-		takeAway(used);
+		forceRelease(used);
 		LockRequestId waiting = new LockRequestId(new UUID(9, 9), 1);
 		this.world.run(new RenewSession(waiting.session(), "waiting", Duration.ofDays(1).toMillis(), true));
 		this.world.run(new ClaimLock(waiting, "kept", "thread", true, false, 0));
@@ -56,33 +56,33 @@ class LockWatcherTests {
 	}
 
 	@Test
-	void lockIsTakenAwayWhileCommandsGetNoAnswer() throws Exception {
+	void forcedReleaseIsDetectedWhileCommandsGetNoResponse() throws Exception {
 		HeldLock lock = this.client.locks.lock("stock");
-		this.client.underWay = new ArrayList<>();
-		takeAway(lock);
+		this.client.delayedCommands = new ArrayList<>();
+		forceRelease(lock);
 		this.world.pass(MOMENT);
-		this.client.underWay = null;
+		this.client.delayedCommands = null;
 		this.world.pass(A_WHILE);
 		assertThat(lock.isHeld()).isFalse();
 	}
 
 	@Test
-	void lockIsTakenAwayThatHasOutlastedItsSession() throws Exception {
+	void forcedReleaseIsDetectedForLockThatOutlivedItsSession() throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.client.locks.tryLock("stock", Duration.ZERO, Duration.ofHours(1)));
 		this.client.cutOff = true;
 		this.world.pass(LockWorld.LEASE.multipliedBy(2));
 		this.client.cutOff = false;
 		this.world.pass(A_WHILE);
 		assertThat(lock.isHeld()).isTrue();
-		takeAway(lock);
+		forceRelease(lock);
 		this.world.pass(A_WHILE);
 		assertThat(lock.isHeld()).isFalse();
 	}
 
 	@Test
-	void lockIsTakenAwayWhileItsUserSynchronizesOnIt() throws Exception {
+	void forcedReleaseIsDetectedWhileCallerSynchronizesOnLock() throws Exception {
 		HeldLock lock = this.client.locks.lock("stock");
-		takeAway(lock);
+		forceRelease(lock);
 		synchronized (lock) {
 			assertThat(CompletableFuture.runAsync(() -> this.world.pass(MOMENT)))
 				.succeedsWithin(Duration.ofSeconds(20));
@@ -90,7 +90,7 @@ class LockWatcherTests {
 		assertThat(lock.isHeld()).isFalse();
 	}
 
-	private void takeAway(HeldLock lock) {
+	private void forceRelease(HeldLock lock) {
 		assertThat(this.world.run(new BreakLock(lock.name(), lock.fencingToken()))).isTrue();
 	}
 

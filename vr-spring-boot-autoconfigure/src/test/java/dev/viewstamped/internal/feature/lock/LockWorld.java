@@ -86,7 +86,7 @@ final class LockWorld {
 
 		private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos));
 
-		final LocalLockRequests claims;
+		final LocalLockRequests requests;
 
 		final LeasedLocks locks;
 
@@ -100,10 +100,10 @@ final class LockWorld {
 		 * The action to run on each read from the local replica once it has stopped
 		 * following the group, or {@code null} while it still follows.
 		 */
-		@Nullable Runnable behind;
+		@Nullable Runnable onStaleRead;
 
 		/** Whether non-blocking calls stay pending, as they do without a quorum. */
-		boolean unanswered;
+		boolean unresponsive;
 
 		private final List<CompletableFuture<?>> pending = new ArrayList<>();
 
@@ -116,10 +116,10 @@ final class LockWorld {
 		int polls;
 
 		/** Collects the group's responses while they are being delayed. */
-		@Nullable List<Runnable> late;
+		@Nullable List<Runnable> delayedResponses;
 
 		/** Collects commands while they are being delayed on their way to the group. */
-		@Nullable List<Command<?>> underWay;
+		@Nullable List<Command<?>> delayedCommands;
 
 		/**
 		 * Start a process with a replica.
@@ -147,13 +147,13 @@ final class LockWorld {
 			this.rate = rate;
 			LockTable shared = Objects.requireNonNull(LockWorld.this.table);
 			UUID id = new UUID(7, LockWorld.this.processes.size());
-			this.claims = new LocalLockRequests(this, LEASE, () -> "process", this.time,
+			this.requests = new LocalLockRequests(this, LEASE, () -> "process", this.time,
 					() -> new UUID(id.getLeastSignificantBits(), LockWorld.this.opNumber), new Background(this),
 					(task) -> new Thread(task).start());
 			if (feed != null) {
-				this.claims.listen(feed, shared);
+				this.requests.listen(feed, shared);
 			}
-			this.locks = new LeasedLocks(this.claims, this, this.time);
+			this.locks = new LeasedLocks(this.requests, this, this.time);
 			this.watch = new LeaseWatch(this, () -> this.primary, this.time, new Background(this));
 			this.watch.listen(LockWorld.this.group.service().changes(), shared);
 			LockWorld.this.processes.add(this);
@@ -170,9 +170,9 @@ final class LockWorld {
 
 		@Override
 		public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
-			checkLink();
-			if (this.underWay != null) {
-				this.underWay.add(command);
+			checkConnection();
+			if (this.delayedCommands != null) {
+				this.delayedCommands.add(command);
 				throw new CommandOutcomeUnknownException("No answer");
 			}
 			R result = run(command);
@@ -190,13 +190,13 @@ final class LockWorld {
 		@Override
 		public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
 				Duration timeout) {
-			if (this.unanswered) {
+			if (this.unresponsive) {
 				CompletableFuture<CommandResult<R>> call = new CompletableFuture<>();
 				this.pending.add(call);
 				return call;
 			}
 			try {
-				return answer(executeForResult(command));
+				return response(executeForResult(command));
 			}
 			catch (VrException ex) {
 				return CompletableFuture.failedFuture(ex);
@@ -205,10 +205,10 @@ final class LockWorld {
 
 		@Override
 		public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
-			checkLink();
-			if (this.behind != null && options.consistency() == Consistency.STALE) {
+			checkConnection();
+			if (this.onStaleRead != null && options.consistency() == Consistency.STALE) {
 				R old = LockWorld.this.query(query);
-				this.behind.run();
+				this.onStaleRead.run();
 				return new QueryResult<>(old, 0, "");
 			}
 			return new QueryResult<>(LockWorld.this.query(query), LockWorld.this.opNumber, "");
@@ -219,13 +219,13 @@ final class LockWorld {
 				ReadOptions options) {
 			try {
 				if (query instanceof LongPoll<R> poll) {
-					CompletableFuture<QueryResult<R>> answer = new CompletableFuture<>();
+					CompletableFuture<QueryResult<R>> response = new CompletableFuture<>();
 					this.polls++;
-					answer.whenComplete((found, failure) -> this.polls--);
-					poll(poll, options, this.time.nanos + TimeUnit.MILLISECONDS.toNanos(poll.waitMillis()), answer);
-					return answer;
+					response.whenComplete((found, failure) -> this.polls--);
+					poll(poll, options, this.time.nanos + TimeUnit.MILLISECONDS.toNanos(poll.waitMillis()), response);
+					return response;
 				}
-				return answer(queryForResult(query, options));
+				return response(queryForResult(query, options));
 			}
 			catch (ReplicaUnavailableException ex) {
 				return CompletableFuture.failedFuture(ex);
@@ -233,29 +233,29 @@ final class LockWorld {
 		}
 
 		private <R> void poll(LongPoll<R> poll, ReadOptions options, long endNanos,
-				CompletableFuture<QueryResult<R>> answer) {
+				CompletableFuture<QueryResult<R>> response) {
 			if (this.cutOff) {
-				answer.completeExceptionally(new ReplicaUnavailableException("Cut off"));
+				response.completeExceptionally(new ReplicaUnavailableException("Cut off"));
 				return;
 			}
 			QueryResult<R> found = queryForResult(poll, options);
-			if (poll.isNews(found.value()) || this.time.nanos >= endNanos) {
-				answer(found).thenAccept(answer::complete);
+			if (poll.isReady(found.value()) || this.time.nanos >= endNanos) {
+				response(found).thenAccept(response::complete);
 			}
 			else {
-				this.tasks.add(new Task(this.time.nanos + STEP_NANOS, () -> poll(poll, options, endNanos, answer)));
+				this.tasks.add(new Task(this.time.nanos + STEP_NANOS, () -> poll(poll, options, endNanos, response)));
 			}
 		}
 
-		private <T> CompletableFuture<T> answer(T result) {
-			CompletableFuture<T> answer = new CompletableFuture<>();
-			if (this.late != null) {
-				this.late.add(() -> answer.complete(result));
+		private <T> CompletableFuture<T> response(T result) {
+			CompletableFuture<T> response = new CompletableFuture<>();
+			if (this.delayedResponses != null) {
+				this.delayedResponses.add(() -> response.complete(result));
 			}
 			else {
-				answer.complete(result);
+				response.complete(result);
 			}
-			return answer;
+			return response;
 		}
 
 		/**
@@ -268,22 +268,22 @@ final class LockWorld {
 		/**
 		 * Deliver the delayed responses.
 		 */
-		void receive() {
-			List<Runnable> answers = Objects.requireNonNull(this.late);
-			this.late = null;
-			answers.forEach(Runnable::run);
+		void deliverResponses() {
+			List<Runnable> responses = Objects.requireNonNull(this.delayedResponses);
+			this.delayedResponses = null;
+			responses.forEach(Runnable::run);
 		}
 
 		/**
 		 * Time out the pending calls and resume responding to new ones.
 		 */
 		void endOutage() {
-			this.unanswered = false;
+			this.unresponsive = false;
 			this.pending.forEach((call) -> call.completeExceptionally(new ReplicaUnavailableException("Timed out")));
 			this.pending.clear();
 		}
 
-		private void checkLink() {
+		private void checkConnection() {
 			if (this.cutOff) {
 				throw new ReplicaUnavailableException("Cut off");
 			}

@@ -48,9 +48,9 @@ public @interface TwoProcesses {
 		@Bean(defaultCandidate = false)
 		ReplicatedLocks remoteLocks(VrOperations operations, ScheduledExecutorService remoteThread) {
 			SystemTime time = new SystemTime(Clock.systemUTC());
-			LocalLockRequests claims = new LocalLockRequests(operations, Duration.ofSeconds(10), () -> "remote", time,
+			LocalLockRequests requests = new LocalLockRequests(operations, Duration.ofSeconds(10), () -> "remote", time,
 					UUID::randomUUID, remoteThread, (task) -> new Thread(task).start());
-			return new LeasedLocks(claims, operations, time);
+			return new LeasedLocks(requests, operations, time);
 		}
 
 	}

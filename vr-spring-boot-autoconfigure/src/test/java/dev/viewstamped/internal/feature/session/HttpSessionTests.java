@@ -99,15 +99,15 @@ class HttpSessionTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void logoutEndsASessionWhoseIdAConcurrentRequestHasChanged(Store store) throws InterruptedException {
+	void logoutInvalidatesSessionWhoseIdWasChangedConcurrently(Store store) throws InterruptedException {
 		Browser browser = store.browser().logIn("amy");
 		ShopApplication.polling = new CountDownLatch(1);
-		ShopApplication.news = new CountDownLatch(1);
+		ShopApplication.resume = new CountDownLatch(1);
 		CompletableFuture<HttpResponse<String>> logout = get(browser.duplicate(), "/quit-slowly");
 		ShopApplication.polling.await();
 		browser.get("/change-id");
 		assertThat(browser.text("/me")).isEqualTo("amy");
-		ShopApplication.news.countDown();
+		ShopApplication.resume.countDown();
 		assertThat(logout.join().body()).isEqualTo("out");
 		assertThat(browser.get("/me").statusCode()).isEqualTo(302);
 	}
@@ -145,11 +145,11 @@ class HttpSessionTests {
 		Browser browser = store.browser();
 		browser.get("/add");
 		ShopApplication.polling = new CountDownLatch(1);
-		ShopApplication.news = new CountDownLatch(1);
+		ShopApplication.resume = new CountDownLatch(1);
 		CompletableFuture<String> poll = CompletableFuture.supplyAsync(() -> browser.text("/poll"));
 		ShopApplication.polling.await();
 		browser.logIn("dan").get("/add");
-		ShopApplication.news.countDown();
+		ShopApplication.resume.countDown();
 		assertThat(poll.join()).isEqualTo("news");
 		assertThat(browser.text("/me")).isEqualTo("dan");
 		assertThat(browser.text("/cart")).isEqualTo("[plain, plain]");

@@ -44,11 +44,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class RollingDeploymentTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	@Test
-	void nobodyIsLoggedOutAndNothingIsLost() {
-		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CartApplication.class).timeout(PATIENCE).build()) {
+	void sessionsSurviveRollingRestart() {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CartApplication.class).timeout(TIMEOUT).build()) {
 			cluster.start();
 			try (ConfigurableApplicationContext client = startClient(cluster)) {
 				String clientUrl = "http://localhost:" + client.getEnvironment().getProperty("local.server.port");
@@ -56,9 +56,9 @@ class RollingDeploymentTests {
 						() -> cluster.baseUrl(2), () -> clientUrl);
 				List<Browser> browsers = List.of(new Browser("ann", urls), new Browser("bob", urls));
 				List<CompletableFuture<Void>> running = browsers.stream().map(CompletableFuture::runAsync).toList();
-				for (int copy = 0; copy < cluster.size(); copy++) {
-					cluster.stop(copy);
-					cluster.restart(copy);
+				for (int memberId = 0; memberId < cluster.size(); memberId++) {
+					cluster.stop(memberId);
+					cluster.restart(memberId);
 					cluster.awaitReady();
 					browsers.forEach(Browser::awaitRounds);
 				}
@@ -70,7 +70,7 @@ class RollingDeploymentTests {
 
 	private static ConfigurableApplicationContext startClient(EmbeddedVrCluster cluster) {
 		VrConnectionDetails members = () -> IntStream.range(0, cluster.size())
-			.mapToObj((copy) -> addressOf(cluster, copy))
+			.mapToObj((memberId) -> addressOf(cluster, memberId))
 			.toList();
 		return new SpringApplicationBuilder(CartApplication.class).bannerMode(Mode.OFF)
 			.properties("vr.mode=client", "server.port=0")
@@ -78,9 +78,9 @@ class RollingDeploymentTests {
 			.run();
 	}
 
-	private static String addressOf(EmbeddedVrCluster cluster, int copy) {
+	private static String addressOf(EmbeddedVrCluster cluster, int memberId) {
 		try {
-			return URI.create(cluster.baseUrl(copy)).getAuthority();
+			return URI.create(cluster.baseUrl(memberId)).getAuthority();
 		}
 		catch (IllegalStateException ex) {
 			// The replica is not running
@@ -117,7 +117,7 @@ class RollingDeploymentTests {
 
 		private void awaitRounds() {
 			int before = this.rounds.get();
-			Awaitility.await().atMost(PATIENCE).until(() -> this.rounds.get() > before + this.urls.size());
+			Awaitility.await().atMost(TIMEOUT).until(() -> this.rounds.get() > before + this.urls.size());
 		}
 
 		@Override

@@ -104,7 +104,7 @@ class SessionQuotaTests {
 	}
 
 	@Test
-	void stateAboveTheQuotaLosesOnlyWhatANewSessionNeeds() {
+	void stateAboveQuotaEvictsOnlyEnoughForNewSession() {
 		List<UUID> visitors = createMany(40, "", 8 * KB);
 		this.replica.quotaBytes = QUOTA_BYTES / 10;
 		run(new SaveSession(visitors.get(0), null, null, 0, null, null, Map.of()));

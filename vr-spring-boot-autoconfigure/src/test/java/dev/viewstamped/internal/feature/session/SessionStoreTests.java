@@ -47,16 +47,16 @@ class SessionStoreTests {
 
 	@Test
 	void sessionThatHasExpiredIsNotFound() {
-		String id = created(Map.of());
-		this.group.pass(TOO_LONG);
+		String id = createSession(Map.of());
+		this.group.advance(TOO_LONG);
 		assertThat(repository(TOO_LONG).findById(id)).isNull();
 		assertThat(repository(Duration.ZERO).findById(id)).as("the session has expired").isNull();
 	}
 
 	@Test
-	void copyWhoseClockIsLateRevivesNoSession() {
-		String id = created(Map.of());
-		this.group.pass(TOO_LONG);
+	void instanceWithSlowClockDoesNotReviveExpiredSession() {
+		String id = createSession(Map.of());
+		this.group.advance(TOO_LONG);
 		ReplicatedSessionRepository late = repository(Duration.ZERO);
 		ReplicatedSession session = Objects.requireNonNull(late.findById(id));
 		session.setAttribute("colour", "blue");
@@ -65,17 +65,17 @@ class SessionStoreTests {
 	}
 
 	@Test
-	void copyWhoseClockIsEarlyLogsNobodyOut() {
-		assertThat(repository(TOO_LONG).findById(created(Map.of()))).isNotNull();
+	void instanceWithFastClockDoesNotExpireSession() {
+		assertThat(repository(TOO_LONG).findById(createSession(Map.of()))).isNotNull();
 	}
 
 	@ParameterizedTest
 	@EnumSource(SaveMode.class)
-	void readOverwritesNoChangeThoughItsAttributeIsWrittenAsOtherBytes(SaveMode mode) {
+	void readDoesNotOverwriteChangeWhenAttributeReserializesDifferently(SaveMode mode) {
 		// The capacity is serialized but recomputed on deserialization
 		Map<String, String> cart = new HashMap<>(1000);
 		cart.put("tea", "green");
-		String id = created(Map.of("cart", cart));
+		String id = createSession(Map.of("cart", cart));
 		ReplicatedSessionRepository repository = repository(Duration.ZERO);
 		repository.setSaveMode(mode);
 		ReplicatedSession reader = Objects.requireNonNull(repository.findById(id));
@@ -92,7 +92,7 @@ class SessionStoreTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void readOverwritesNoChangeThoughSerializationIsNotRepeatable(boolean salted) {
+	void readDoesNotOverwriteChangeWhenSerializationIsNotDeterministic(boolean salted) {
 		this.salted = salted;
 		Set<Object> items = new HashSet<>();
 		for (int i = 0; i < 20; i++) {
@@ -100,7 +100,7 @@ class SessionStoreTests {
 			// differently
 			items.add(salted ? "item" + i : new int[] { i });
 		}
-		String id = created(Map.of("items", items));
+		String id = createSession(Map.of("items", items));
 		ReplicatedSessionRepository repository = repository(Duration.ZERO);
 		ReplicatedSession reader = Objects.requireNonNull(repository.findById(id));
 		ReplicatedSession writer = Objects.requireNonNull(repository.findById(id));
@@ -126,7 +126,7 @@ class SessionStoreTests {
 		return Objects.requireNonNull(repository.findById(id)).getRequiredAttribute("cart");
 	}
 
-	private String created(Map<String, Object> attributes) {
+	private String createSession(Map<String, Object> attributes) {
 		ReplicatedSessionRepository repository = repository(Duration.ZERO);
 		ReplicatedSession session = repository.createSession();
 		attributes.forEach(session::setAttribute);

@@ -63,7 +63,7 @@ class ShopApplication {
 
 	static volatile CountDownLatch polling = new CountDownLatch(0);
 
-	static volatile CountDownLatch news = new CountDownLatch(0);
+	static volatile CountDownLatch resume = new CountDownLatch(0);
 
 	@Bean
 	SecurityFilterChain security(HttpSecurity http, @Value("${shop.limit-sessions:true}") boolean limit) {
@@ -220,7 +220,7 @@ class ShopApplication {
 			cartOf(session);
 			return () -> {
 				polling.countDown();
-				news.await();
+				resume.await();
 				return "news";
 			};
 		}
@@ -228,7 +228,7 @@ class ShopApplication {
 		@GetMapping("/quit-slowly")
 		String quitSlowly(HttpSession session) throws InterruptedException {
 			polling.countDown();
-			news.await();
+			resume.await();
 			session.invalidate();
 			return "out";
 		}

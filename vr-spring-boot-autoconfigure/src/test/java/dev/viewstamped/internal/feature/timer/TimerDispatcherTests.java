@@ -33,20 +33,20 @@ class TimerDispatcherTests {
 			() -> this.primary, () -> this.nowNanos);
 
 	@Test
-	void sendsWhatIsDueOnceAndOnTime() {
+	void dueTimerIsSentOnceAndOnTime() {
 		assertThat(this.dispatcher.send()).isEqualTo(SECOND);
 		this.dispatcher.accept(this.nowNanos + 5 * MILLI);
 		assertThat(this.dispatcher.send()).isEqualTo(5 * MILLI);
 		this.nowNanos += 5 * MILLI;
 		this.dispatcher.send();
 		this.dispatcher.send();
-		assertThat(answer(Long.MAX_VALUE)).isEqualTo(1);
+		assertThat(completeSent(Long.MAX_VALUE)).isEqualTo(1);
 		this.dispatcher.send();
 		assertThat(this.sent).isEmpty();
 	}
 
 	@Test
-	void backupLeavesThemToThePrimaryUntilItIsOne() {
+	void backupSendsNothingUntilItBecomesPrimary() {
 		this.primary = false;
 		this.dispatcher.accept(0);
 		assertThat(this.dispatcher.send()).isEqualTo(50 * MILLI);
@@ -57,24 +57,24 @@ class TimerDispatcherTests {
 	}
 
 	@Test
-	void manyAreSentAtOnceAsLongAsThatIsQuick() {
+	void batchSizeGrowsWhileBatchesAreFast() {
 		this.dispatcher.accept(0);
 		List<Integer> sizes = new ArrayList<>();
 		for (int i = 0; i < 9; i++) {
 			this.dispatcher.send();
 			this.nowNanos += (i == 7) ? SECOND : MILLI;
-			sizes.add(answer(0));
+			sizes.add(completeSent(0));
 		}
 		assertThat(sizes).containsExactly(1, 2, 4, 8, 16, 32, 64, 64, 1);
 	}
 
 	@Test
-	void manyAreSentAtOnceThoughEachCommitTakesLong() {
+	void batchSizeGrowsDespiteHighCommitLatency() {
 		assertThat(sizes((size) -> (size == 1) ? 30 * MILLI : 60 * MILLI)).containsExactly(1, 2, 4, 8, 16, 32, 64, 64);
 	}
 
 	@Test
-	void fewAreSentAtOnceIfTheirHandlersTakeLong() {
+	void batchSizeStaysSmallWhenHandlersAreSlow() {
 		assertThat(sizes((size) -> size * 50 * MILLI)).allMatch((size) -> size <= 4);
 	}
 
@@ -84,13 +84,13 @@ class TimerDispatcherTests {
 		for (int i = 0; i < 8; i++) {
 			this.dispatcher.send();
 			this.nowNanos += nanosOfBatch.applyAsLong(this.sent.size());
-			sizes.add(answer(0));
+			sizes.add(completeSent(0));
 		}
 		return sizes;
 	}
 
 	@Test
-	void whatWasInVainIsNotRepeatedAtOnce() {
+	void failedSendIsRetriedAfterBackoff() {
 		this.dispatcher.accept(0);
 		this.dispatcher.send();
 		this.sent.remove(0).completeExceptionally(new IllegalStateException("nobody there"));
@@ -107,12 +107,12 @@ class TimerDispatcherTests {
 	 * @param nextNanos the time at which the next timer is due
 	 * @return the number of commands
 	 */
-	private int answer(long nextNanos) {
+	private int completeSent(long nextNanos) {
 		this.dispatcher.accept(nextNanos);
-		List<CompletableFuture<Reply>> answered = List.copyOf(this.sent);
+		List<CompletableFuture<Reply>> replies = List.copyOf(this.sent);
 		this.sent.clear();
-		answered.forEach((reply) -> reply.complete(null));
-		return answered.size();
+		replies.forEach((reply) -> reply.complete(null));
+		return replies.size();
 	}
 
 	private final class Client implements VrClient {

@@ -36,12 +36,12 @@ class BackgroundThreadsTests {
 		}
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.mailbox.size() == 5);
 		assertThat(this.results).isEmpty();
-		take();
+		drainMailbox();
 		assertThat(this.results).containsExactly(0, 1, 2, 3, 4);
 	}
 
 	@Test
-	void workRunsOnADaemonThatGivesWay() {
+	void workRunsOnLowPriorityDaemonThread() {
 		CompletableFuture<Thread> thread = new CompletableFuture<>();
 		this.background.run(() -> thread.complete(Thread.currentThread()), this.results::add, this.results::add);
 		assertThat(thread).succeedsWithin(Duration.ofSeconds(20))
@@ -51,18 +51,18 @@ class BackgroundThreadsTests {
 	}
 
 	@Test
-	void whatWorkThrowsIsHandedOver() {
+	void failureIsDeliveredToCallback() {
 		AssertionError failure = new AssertionError("broken");
 		this.background.run(() -> {
 			throw failure;
 		}, this.results::add, this.results::add);
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.mailbox.size() == 1);
-		take();
+		drainMailbox();
 		assertThat(this.results).containsExactly(failure);
 	}
 
 	@Test
-	void nothingIsHandedOverOnceClosed() throws InterruptedException {
+	void nothingIsDeliveredAfterClose() throws InterruptedException {
 		this.background.run(() -> 1, this.results::add, this.results::add);
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.mailbox.size() == 1);
 		CountDownLatch running = new CountDownLatch(1);
@@ -78,7 +78,7 @@ class BackgroundThreadsTests {
 		gate.countDown();
 		this.background.run(() -> 3, this.results::add, this.results::add);
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.mailbox.size() == 2);
-		take();
+		drainMailbox();
 		assertThat(this.results).isEmpty();
 	}
 
@@ -96,7 +96,7 @@ class BackgroundThreadsTests {
 	 * passed.
 	 */
 	@SuppressWarnings("NullAway")
-	private void take() {
+	private void drainMailbox() {
 		this.mailbox.drain((event) -> ((LoopEvent.ForReplica) event).handle(null));
 	}
 

@@ -27,7 +27,7 @@ class CompletionThreadsTests {
 	}
 
 	@Test
-	void completionsRunInOrderOnThreadsOfTheClient() {
+	void completionsRunInOrderOnClientThreads() {
 		List<Integer> completed = Collections.synchronizedList(new ArrayList<>());
 		List<String> names = Collections.synchronizedList(new ArrayList<>());
 		for (int i = 0; i < 1000; i++) {
@@ -62,26 +62,26 @@ class CompletionThreadsTests {
 		CompletableFuture<Void> gate = new CompletableFuture<>();
 		AtomicInteger started = new AtomicInteger();
 		Set<Thread> used = ConcurrentHashMap.newKeySet();
-		for (int i = 0; i < 2 * CompletionThreads.MOST_THREADS; i++) {
+		for (int i = 0; i < 2 * CompletionThreads.MAX_THREADS; i++) {
 			this.threads.add(() -> {
 				used.add(Thread.currentThread());
 				started.incrementAndGet();
 				gate.join();
 			});
 		}
-		for (int i = 0; i < 2 * CompletionThreads.MOST_THREADS; i++) {
+		for (int i = 0; i < 2 * CompletionThreads.MAX_THREADS; i++) {
 			this.threads.tick();
 		}
-		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> started.get() >= CompletionThreads.MOST_THREADS);
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> started.get() >= CompletionThreads.MAX_THREADS);
 		gate.complete(null);
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(20))
-			.until(() -> started.get() == 2 * CompletionThreads.MOST_THREADS);
-		assertThat(used).hasSize(CompletionThreads.MOST_THREADS);
+			.until(() -> started.get() == 2 * CompletionThreads.MAX_THREADS);
+		assertThat(used).hasSize(CompletionThreads.MAX_THREADS);
 	}
 
 	@Test
-	void closeRunsWhatWasAdded() {
+	void closeRunsPendingCompletions() {
 		CompletableFuture<String> future = new CompletableFuture<>();
 		this.threads.add(() -> future.complete("done"));
 		this.threads.close();

@@ -35,7 +35,7 @@ class DiagnosisTests {
 
 	private static final Condition REFUSAL = new Condition.ConnectionRefused(Code.UNAUTHORIZED, "another secret");
 
-	private static final List<ConnectionReport> LINKS_OF_CLIENT = List.of(
+	private static final List<ConnectionReport> CLIENT_CONNECTIONS = List.of(
 			new ConnectionReport(-1, "shop1:8080", false, "unknown host shop1"),
 			new ConnectionReport(1, "shop2:8080", true, null));
 
@@ -46,18 +46,19 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void conditionWithoutQuorumSaysWhatTheLinksSay() {
+	void conditionWithoutQuorumReportsConnectionProblems() {
 		ReplicaReport replica = replica(Status.NORMAL, 1, new Condition.NoQuorum(1, 3), peer(1, -1),
 				peer(2, 4 * SECOND));
-		List<ConnectionReport> links = List.of(new ConnectionReport(1, "localhost:8081", false, "connection refused"),
+		List<ConnectionReport> connections = List.of(
+				new ConnectionReport(1, "localhost:8081", false, "connection refused"),
 				new ConnectionReport(2, "localhost:8082", true, null));
-		assertThat(diagnose(replica, links, null)).isEqualTo(new GroupCondition(Code.NO_QUORUM,
+		assertThat(diagnose(replica, connections, null)).isEqualTo(new GroupCondition(Code.NO_QUORUM,
 				List.of("localhost:8081", "localhost:8082"),
 				"Waiting for 1 more of 3 members: localhost:8081 (connection refused), localhost:8082 (no answer for 4 s)"));
 	}
 
 	@Test
-	void conditionWithoutQuorumAndLinksNamesTheMembers() {
+	void conditionWithoutQuorumOrConnectionsNamesTheMembers() {
 		ReplicaReport replica = replica(Status.VIEW_CHANGE, 1, null, peer(1, -1), peer(2, 0));
 		assertThat(diagnose(replica, List.of(), null)).isEqualTo(new GroupCondition(Code.NO_QUORUM,
 				List.of("host1:8080"), "Waiting for 1 more of 3 members: host1:8080 (no answer yet)"));
@@ -103,16 +104,16 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void clientWithoutPrimarySaysWhatTheLinksSay() {
-		assertThat(Diagnosis.ofClient(new Condition.NoPrimary(-1), LINKS_OF_CLIENT, null).describe(false))
+	void clientWithoutPrimaryReportsConnectionProblems() {
+		assertThat(Diagnosis.ofClient(new Condition.NoPrimary(-1), CLIENT_CONNECTIONS, null).describe(false))
 			.isEqualTo(new GroupCondition(Code.NO_QUORUM, List.of("shop1:8080"),
 					"Waiting for a primary: shop1:8080 (unknown host shop1), shop2:8080 (knows no primary)"));
 	}
 
 	@Test
-	void replicaWithoutPlaceSaysWhatTheLinksSay() {
+	void joiningReplicaReportsConnectionProblems() {
 		Condition own = new Condition.Recovering(Phase.LOCATING, 1, 2);
-		assertThat(Diagnosis.ofClient(own, LINKS_OF_CLIENT, null).describe(false).message())
+		assertThat(Diagnosis.ofClient(own, CLIENT_CONNECTIONS, null).describe(false).message())
 			.endsWith("has the state. Unreachable: shop1:8080 (unknown host shop1)");
 		assertThat(Diagnosis.ofClient(own, List.of(), null)).isEqualTo(new Diagnosis(own));
 	}

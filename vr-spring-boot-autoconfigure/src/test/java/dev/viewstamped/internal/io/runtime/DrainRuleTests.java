@@ -31,19 +31,20 @@ class DrainRuleTests {
 	private final DrainRule rule = new DrainRule(SECOND, () -> false);
 
 	@Test
-	void backupStopsAtOnceWhenOthersAreQuorum() {
+	void backupStopsImmediatelyWhenOthersFormQuorum() {
 		assertThat(this.rule.next(report(Role.BACKUP, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
-	void primaryHandsOverFirst() {
-		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.HAND_OVER);
+	void primaryTransfersLeadershipFirst() {
+		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
+			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
 		assertThat(this.rule.next(report(Role.NONE, Status.VIEW_CHANGE, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "PRIMARY", "BACKUP" })
-	void memberThatIsAloneHasNobodyToWaitFor(Role role) {
+	void loneMemberDoesNotWait(Role role) {
 		assertThat(this.rule.next(report(role, Status.NORMAL, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
 		assertThat(this.rule.next(report(role, Status.NORMAL, 1, 9 * SECOND, 9 * SECOND)).kind()).isEqualTo(Kind.DONE);
 	}
@@ -52,7 +53,7 @@ class DrainRuleTests {
 	@EnumSource(names = { "PRIMARY", "BACKUP" })
 	void membersOnOneMachineStopOneAfterTheOther(Role role) {
 		Configuration local = group("localhost", 5);
-		Kind first = (role == Role.PRIMARY) ? Kind.HAND_OVER : Kind.DONE;
+		Kind first = (role == Role.PRIMARY) ? Kind.TRANSFER_LEADERSHIP : Kind.DONE;
 		assertThat(next(local, role, 5, 0, 0, 0, 0)).isEqualTo(first);
 		assertThat(next(local, role, 4, 0, 0, 0, -1)).isEqualTo(first);
 		assertThat(next(local, role, 3, 0, 0, -1, -1)).isEqualTo(Kind.DONE);
@@ -61,7 +62,7 @@ class DrainRuleTests {
 	}
 
 	@Test
-	void memberOnTheSameMachineThatRecoversIsWaitedFor() {
+	void backupWaitsForRecoveringMemberOnSameMachine() {
 		assertThat(next(group("localhost", 3), Role.BACKUP, 2, 0, 0)).isEqualTo(Kind.WAIT);
 	}
 
@@ -73,7 +74,7 @@ class DrainRuleTests {
 	}
 
 	@Test
-	void backupWaitsWhileAnotherMemberIsAwayAndNamesIt() {
+	void backupWaitsForUnreachableMemberAndNamesIt() {
 		Step step = this.rule.next(report(Role.BACKUP, Status.NORMAL, 2, 0, 2 * SECOND));
 		assertThat(step.kind()).isEqualTo(Kind.WAIT);
 		assertThat(step.reason())
@@ -81,20 +82,20 @@ class DrainRuleTests {
 	}
 
 	@Test
-	void memberThatIsHeardWithoutStateDoesNotCount() {
+	void reachableMemberWithoutStateDoesNotCount() {
 		assertThat(this.rule.next(report(Role.BACKUP, Status.NORMAL, 2, 0, 0)).kind()).isEqualTo(Kind.WAIT);
 	}
 
 	@Test
 	void membersThatStopTogetherDoNotWaitForEachOther() {
-		NodeReport begin = report(Role.PRIMARY, Status.NORMAL, 3, 0, 0);
+		NodeReport initial = report(Role.PRIMARY, Status.NORMAL, 3, 0, 0);
 		NodeReport othersGone = report(Role.NONE, Status.VIEW_CHANGE, 1, 0, 0);
-		assertThat(this.rule.next(begin).kind()).isEqualTo(Kind.HAND_OVER);
+		assertThat(this.rule.next(initial).kind()).isEqualTo(Kind.TRANSFER_LEADERSHIP);
 		assertThat(this.rule.next(othersGone).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
-	void membersThatAreLeftAndAllStopDoNotWaitForThoseThatAreGone() {
+	void memberDoesNotWaitWhenAllRemainingMembersAreStopping() {
 		NodeReport report = report(0, group(), Role.PRIMARY, Status.NORMAL, 2,
 				List.of(peer(1, 0, true), peer(2, -1, false)));
 		assertThat(this.rule.next(report).kind()).isEqualTo(Kind.DONE);
@@ -108,14 +109,15 @@ class DrainRuleTests {
 	}
 
 	@Test
-	void primaryWhoseBackupsAreGoneDoesNotHandOver() {
-		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.HAND_OVER);
+	void primaryWithoutBackupsDoesNotTransferLeadership() {
+		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
+			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
 		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "RECOVERING", "STOPPED", "RETIRED" })
-	void replicaWithoutUseStopsAtOnce(Status status) {
+	void nonParticipatingReplicaStopsImmediately(Status status) {
 		assertThat(this.rule.next(report(Role.NONE, status, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
 	}
 
@@ -127,15 +129,16 @@ class DrainRuleTests {
 	}
 
 	@Test
-	void replicaThatIsToBeReplacedWaitsAndIsNotPrimary() {
+	void departingReplicaTransfersLeadershipAndWaitsUntilRetired() {
 		DrainRule departing = new DrainRule(SECOND, () -> true);
-		assertThat(departing.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.HAND_OVER);
+		assertThat(departing.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
+			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
 		assertThat(departing.next(report(Role.BACKUP, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.WAIT);
 		assertThat(departing.next(report(Role.NONE, Status.RETIRED, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
-	void groupOfOneAndStandbyStopAtOnce() {
+	void singleMemberAndStandbyStopImmediately() {
 		Configuration one = new Configuration(0, List.of(new Member(0, "host0:8080")));
 		assertThat(this.rule.next(report(0, one, Role.PRIMARY, Status.NORMAL, 1)).kind()).isEqualTo(Kind.DONE);
 		assertThat(this.rule.next(report(5, group(), Role.NONE, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
@@ -176,19 +179,19 @@ class DrainRuleTests {
 
 	private static NodeReport report(int memberId, Configuration configuration, Role role, Status status, int reachable,
 			List<PeerReport> peers) {
-		List<ConnectionReport> links = peers.stream()
+		List<ConnectionReport> connections = peers.stream()
 			.map((peer) -> new ConnectionReport(peer.memberId(), "host" + peer.memberId() + ":8080",
 					peer.silentNanos() >= 0, null))
 			.toList();
-		return report(memberId, configuration, role, status, reachable, peers, links);
+		return report(memberId, configuration, role, status, reachable, peers, connections);
 	}
 
 	private static NodeReport report(int memberId, Configuration configuration, Role role, Status status, int reachable,
-			List<PeerReport> peers, List<ConnectionReport> links) {
+			List<PeerReport> peers, List<ConnectionReport> connections) {
 		ReplicaReport replica = new ReplicaReport(Header.NO_GROUP, memberId, role, status, 0, -1, 0, 0, 0,
 				configuration, new QuorumReport(configuration.size() / 2 + 1, reachable), null, peers,
 				ReplicaStatistics.NONE, false);
-		return new NodeReport("test", replica, -1, null, links, new TransportCounters(0, 0, 0, 0), null);
+		return new NodeReport("test", replica, -1, null, connections, new TransportCounters(0, 0, 0, 0), null);
 	}
 
 }

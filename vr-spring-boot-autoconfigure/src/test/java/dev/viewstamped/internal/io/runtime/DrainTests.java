@@ -23,7 +23,7 @@ class DrainTests {
 
 	private final AtomicLong nanos = new AtomicLong();
 
-	private final AtomicInteger handOvers = new AtomicInteger();
+	private final AtomicInteger leadershipTransfers = new AtomicInteger();
 
 	private final Deque<Status> statuses = new ArrayDeque<>();
 
@@ -35,7 +35,7 @@ class DrainTests {
 	}
 
 	@Test
-	void awaitEndsWhenTheReplicaHasRetired(CapturedOutput output) {
+	void awaitReturnsWhenReplicaHasRetired(CapturedOutput output) {
 		this.statuses.addAll(List.of(Status.TRANSITIONING, Status.TRANSITIONING, Status.RETIRED));
 		assertThat(drain(() -> false).await(Duration.ofHours(1))).isTrue();
 		assertThat(output).containsOnlyOnce("is draining and waits until the group has removed it")
@@ -43,7 +43,7 @@ class DrainTests {
 	}
 
 	@Test
-	void awaitEndsWithTheTimeout(CapturedOutput output) {
+	void awaitReturnsOnTimeout(CapturedOutput output) {
 		this.statuses.add(Status.TRANSITIONING);
 		assertThat(drain(() -> false).await(Duration.ofSeconds(20))).isFalse();
 		assertThat(output)
@@ -51,14 +51,14 @@ class DrainTests {
 	}
 
 	@Test
-	void awaitEndsWhenTheReplicaStopsByItself() {
+	void awaitReturnsWhenReplicaStopsByItself() {
 		this.statuses.add(Status.TRANSITIONING);
 		this.running = false;
 		assertThat(drain(() -> false).await(Duration.ofHours(1))).isFalse();
 	}
 
 	@Test
-	void awaitEndsWhenInterrupted() {
+	void awaitReturnsWhenInterrupted() {
 		this.statuses.add(Status.TRANSITIONING);
 		Thread.currentThread().interrupt();
 		assertThat(drain(() -> false).await(Duration.ofHours(1))).isFalse();
@@ -66,8 +66,8 @@ class DrainTests {
 	}
 
 	private Drain drain(Departure departure) {
-		return new Drain(this::report, this.handOvers::incrementAndGet, new DrainRule(1, departure), () -> this.running,
-				() -> this.nanos.addAndGet(Duration.ofSeconds(1).toNanos()));
+		return new Drain(this::report, this.leadershipTransfers::incrementAndGet, new DrainRule(1, departure),
+				() -> this.running, () -> this.nanos.addAndGet(Duration.ofSeconds(1).toNanos()));
 	}
 
 	private NodeReport report() {

@@ -66,7 +66,7 @@ class DurableRuntimeTests {
 	private final AtomicBoolean broken = new AtomicBoolean();
 
 	@Test
-	void replicaThatStartsAgainHasItsState(CapturedOutput output) throws Exception {
+	void restartedReplicaRecoversItsState(CapturedOutput output) throws Exception {
 		try (ReplicaRuntime runtime = runtime()) {
 			runtime.start();
 			assertThat(submit(runtime, "a")).isEqualTo("a");
@@ -87,10 +87,10 @@ class DurableRuntimeTests {
 	}
 
 	@Test
-	void diskThatFailsStopsTheReplicaForGood() throws Exception {
+	void diskFailureStopsReplicaPermanently() throws Exception {
 		try (ReplicaRuntime runtime = runtime()) {
-			AtomicBoolean wornOut = new AtomicBoolean();
-			this.onFatalError = () -> wornOut.set(true);
+			AtomicBoolean fatalError = new AtomicBoolean();
+			this.onFatalError = () -> fatalError.set(true);
 			runtime.start();
 			assertThat(submit(runtime, "a")).isEqualTo("a");
 			this.broken.set(true);
@@ -100,10 +100,10 @@ class DurableRuntimeTests {
 			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(condition.message()).contains(this.path.toString()).contains("No space left");
 			Awaitility.await().atMost(TIMEOUT).until(() -> !runtime.isRunning());
-			assertThat(wornOut).as("a restart alone does not fix it").isFalse();
-			RepairResult answer = runtime.repair();
-			assertThat(answer.begun()).isFalse();
-			assertThat(answer.message()).startsWith("Member 0 stopped with condition 'storage-error'");
+			assertThat(fatalError).as("a restart alone does not fix it").isFalse();
+			RepairResult result = runtime.repair();
+			assertThat(result.started()).isFalse();
+			assertThat(result.message()).startsWith("Member 0 stopped with condition 'storage-error'");
 		}
 		this.broken.set(false);
 		try (ReplicaRuntime runtime = runtime()) {
@@ -113,7 +113,7 @@ class DurableRuntimeTests {
 	}
 
 	@Test
-	void directoryIsLockedBeforeTheStartAndFreeAfterTheEnd() {
+	void directoryIsLockedBeforeStartAndUnlockedOnClose() {
 		try (ReplicaRuntime runtime = runtime()) {
 			assertThat(runtime.report().storage()).isNotNull();
 
@@ -129,7 +129,7 @@ class DurableRuntimeTests {
 	 * it acknowledge data that is not yet on disk.
 	 */
 	@Test
-	void newIncarnationDoesNotHearOfTheDiskOfTheOneBefore() throws Exception {
+	void newIncarnationIgnoresStorageEventsOfPreviousOne() throws Exception {
 		try (ReplicaRuntime runtime = runtime()) {
 			runtime.start();
 			for (int i = 0; i < 50; i++) {
@@ -179,16 +179,16 @@ class DurableRuntimeTests {
 	}
 
 	private ReplicaRuntime runtime() {
-		UUID boot = UUID.randomUUID();
+		UUID processId = UUID.randomUUID();
 		Configuration configuration = new Configuration(0, List.of(new Member(0, "localhost:8080")));
 		Duration timeout = Duration.ofSeconds(30);
-		ReplicaOptions options = new ReplicaOptions(0, boot, configuration, true,
+		ReplicaOptions options = new ReplicaOptions(0, processId, configuration, true,
 				new ReplicaTiming(TimeUnit.MILLISECONDS.toNanos(100), timeout.toNanos(), false),
 				new ReplicaLimits(1000, 100, 1 << 19, 1000, 10, 1 << 24, timeout.toNanos(), 1 << 20, 2_000_000_000),
 				Checkpointing.never());
 		ClientOptions client = new ClientOptions(1000, 1000, 1 << 20, timeout.toNanos(), timeout.toNanos(),
 				timeout.toNanos());
-		TransportSettings transport = new TransportSettings("test", 0, boot, 1, null, null, null, 1 << 20, 1 << 20,
+		TransportSettings transport = new TransportSettings("test", 0, processId, 1, null, null, null, 1 << 20, 1 << 20,
 				timeout);
 		StateMachine service = new Appender();
 		StorageSettings opener = new StorageSettings("test",

@@ -27,23 +27,23 @@ class EventLoopTests {
 			new GroupThreads());
 
 	@Test
-	void roundHandsEventsOverInOrderThenFlushes() {
+	void roundDispatchesEventsInOrderThenFlushes() {
 		put("a", "b");
 		assertThat(this.loop.round()).isFalse();
 		assertThat(this.handler.calls).containsExactly("a", "b", "flush");
 	}
 
 	@Test
-	void roundOfManyEventsFlushesBeforeTheLast() {
-		putMany(EventLoop.BATCH + 1);
+	void roundFlushesAfterFullBatch() {
+		putMany(EventLoop.DEFAULT_BATCH_SIZE + 1);
 		assertThat(this.loop.round()).isTrue();
-		assertThat(this.handler.calls).hasSize(EventLoop.BATCH + 1).endsWith("flush");
+		assertThat(this.handler.calls).hasSize(EventLoop.DEFAULT_BATCH_SIZE + 1).endsWith("flush");
 		assertThat(this.loop.round()).isFalse();
-		assertThat(this.handler.calls).endsWith("flush", "event " + EventLoop.BATCH, "flush");
+		assertThat(this.handler.calls).endsWith("flush", "event " + EventLoop.DEFAULT_BATCH_SIZE, "flush");
 	}
 
 	@Test
-	void roundTakesAsManyEventsAsItsHandlerSays() {
+	void roundUsesBatchSizeOfHandler() {
 		this.handler.batch = 2;
 		put("a", "b", "c");
 		assertThat(this.loop.round()).isTrue();
@@ -51,24 +51,24 @@ class EventLoopTests {
 	}
 
 	@Test
-	void roundAfterUnfinishedOneTakesMoreEvents() {
+	void roundAfterUnfinishedRoundUsesLargerBatch() {
 		this.handler.more = true;
 		this.loop.round();
 		this.handler.calls.clear();
-		putMany(EventLoop.LARGEST_BATCH);
+		putMany(EventLoop.MAX_BATCH_SIZE);
 		this.loop.round();
-		assertThat(this.handler.calls).hasSize(EventLoop.LARGEST_BATCH + 1).endsWith("flush");
+		assertThat(this.handler.calls).hasSize(EventLoop.MAX_BATCH_SIZE + 1).endsWith("flush");
 	}
 
 	@Test
-	void roundWhenVeryManyEventsWaitTakesMoreOfThem() {
-		putMany(EventLoop.LARGEST_BATCH + 1);
+	void roundWithLargeBacklogUsesLargerBatch() {
+		putMany(EventLoop.MAX_BATCH_SIZE + 1);
 		assertThat(this.loop.round()).isTrue();
-		assertThat(this.handler.calls).hasSize(EventLoop.LARGEST_BATCH + 1).endsWith("flush");
+		assertThat(this.handler.calls).hasSize(EventLoop.MAX_BATCH_SIZE + 1).endsWith("flush");
 	}
 
 	@Test
-	void roundWhenHandlerHasMoreToDoSaysSo() {
+	void roundWhenHandlerHasMoreWorkReturnsTrue() {
 		this.handler.more = true;
 		assertThat(this.loop.round()).isTrue();
 	}
@@ -93,7 +93,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void batchThatTakesLongIsAGapOfThatLength() {
+	void slowBatchIsReportedAsGap() {
 		this.handler.onFlush = () -> this.time.nanos += 3 * GAP;
 		this.loop.round();
 		this.handler.onFlush = () -> {
@@ -104,7 +104,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void startThatTakesLongIsNoGap() {
+	void slowStartIsNotReportedAsGap() {
 		this.handler.onStart = () -> this.time.nanos += 10 * GAP;
 		this.handler.onFlush = () -> {
 			this.time.nanos += 10 * GAP;
@@ -119,7 +119,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void roundAtTheGapItselfIsNoGap() {
+	void delayEqualToThresholdIsNotReportedAsGap() {
 		put("a");
 		this.time.nanos += GAP;
 		this.loop.round();
@@ -136,7 +136,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void timeOfAnEventIsThatAfterTheOneBefore() {
+	void eventTimeIsTakenAfterPreviousEvent() {
 		this.handler.onHandle = () -> {
 			this.handler.calls.add("at " + this.loopTime.inputNanos());
 			this.time.nanos += 7;
@@ -148,7 +148,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void timeOfAnEventThatCameInAGapIsNotBeforeItCame() {
+	void eventThatArrivesDuringGapIsNotBackdated() {
 		put("old");
 		this.time.nanos += GAP + 1;
 		this.handler.onGap = () -> {
@@ -161,7 +161,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void threadStartsHandlesAndEndsHandler() {
+	void threadStartsHandlerDispatchesEventsAndStopsHandler() {
 		this.loop.start();
 		put("a");
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> this.handler.calls.contains("a"));
@@ -172,7 +172,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void threadWhenHandlerThrowsEndsItWithTheFailure() {
+	void threadWhenHandlerThrowsStopsItWithTheFailure() {
 		this.handler.onHandle = () -> {
 			throw new StackOverflowError("deep");
 		};
@@ -195,7 +195,7 @@ class EventLoopTests {
 	}
 
 	@Test
-	void stopWhenNotStartedReturnsAtOnce() {
+	void stopWhenNotStartedReturnsImmediately() {
 		assertThat(this.loop.stop(Duration.ofHours(1))).isTrue();
 	}
 

@@ -35,9 +35,9 @@ class LoopClientTests {
 			new EventLoop.CachedTime(this.time), 1, new GroupThreads());
 
 	@Test
-	void callThatTheSessionHasIsLeftToItWhenTheLoopStops() {
+	void startedCallStaysWithSessionWhenLoopStops() {
 		CompletableFuture<Reply> reply = client((call) -> {
-			call.begin(this.session);
+			call.dispatch(this.session);
 			this.loop.requestStop();
 			return true;
 		}).submit(new byte[1], TIMEOUT);
@@ -46,20 +46,20 @@ class LoopClientTests {
 	}
 
 	@Test
-	void callThatNobodyTakesAnyMoreFailsOnceAndIsNeverBegun() {
-		List<LoopEvent.Call> taken = new ArrayList<>();
+	void callAfterStopFailsOnceAndIsNeverStarted() {
+		List<LoopEvent.Call> queued = new ArrayList<>();
 		this.loop.requestStop();
-		CompletableFuture<Reply> reply = client(taken::add).submit(new byte[1], TIMEOUT);
+		CompletableFuture<Reply> reply = client(queued::add).submit(new byte[1], TIMEOUT);
 		assertThat(reply).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withCauseInstanceOf(ReplicaUnavailableException.class)
 			.withMessageContaining("was not executed");
-		taken.get(0).begin(this.session);
+		queued.get(0).dispatch(this.session);
 		assertThat(this.session.pending()).isZero();
 	}
 
 	@Test
-	void callWithoutRoomIsRejected() {
+	void callWhenMailboxIsFullIsRejected() {
 		List<LoopEvent.Call> calls = new ArrayList<>();
 		CompletableFuture<Reply> reply = client((call) -> !calls.add(call)).submit(new byte[7], TIMEOUT);
 		assertThat(reply).failsWithin(Duration.ZERO)
@@ -69,26 +69,26 @@ class LoopClientTests {
 	}
 
 	@Test
-	void callEndsEarlyEnoughForItsCallerToHaveTheOutcomeInTime() {
-		assertThat(ends(Duration.ofSeconds(5))).isEqualTo(Duration.ofMillis(4750));
-		assertThat(ends(Duration.ofMinutes(1))).isEqualTo(Duration.ofMillis(59_750));
-		assertThat(ends(Duration.ofMillis(1000))).isEqualTo(Duration.ofMillis(950));
+	void callTimesOutShortlyBeforeCallerDeadline() {
+		assertThat(effectiveTimeout(Duration.ofSeconds(5))).isEqualTo(Duration.ofMillis(4750));
+		assertThat(effectiveTimeout(Duration.ofMinutes(1))).isEqualTo(Duration.ofMillis(59_750));
+		assertThat(effectiveTimeout(Duration.ofMillis(1000))).isEqualTo(Duration.ofMillis(950));
 	}
 
 	@Test
-	void whoOnlyWaitsIsToldByTheLoopItself() {
+	void blockingCallIsCompletedOnLoopThread() {
 		VrClient client = client((call) -> {
-			call.begin(this.session);
+			call.dispatch(this.session);
 			return true;
 		});
-		assertThat(ended(client.waiting())).isCompletedExceptionally();
-		assertThat(ended(client)).isNotDone();
+		assertThat(submitAndTimeOut(client.waiting())).isCompletedExceptionally();
+		assertThat(submitAndTimeOut(client)).isNotDone();
 	}
 
 	/**
 	 * Submit a command, let it time out in the session, and return its future.
 	 */
-	private CompletableFuture<Reply> ended(VrClient client) {
+	private CompletableFuture<Reply> submitAndTimeOut(VrClient client) {
 		CompletableFuture<Reply> reply = client.submit(new byte[1], TIMEOUT);
 		this.time.nanos += TIMEOUT.toNanos();
 		this.session.tick();
@@ -100,10 +100,10 @@ class LoopClientTests {
 	 * Return the time after which the session times out a command that it cannot send,
 	 * measured from the call.
 	 */
-	private Duration ends(Duration timeout) {
+	private Duration effectiveTimeout(Duration timeout) {
 		this.time.nanos = 1;
 		client((call) -> {
-			call.begin(this.session);
+			call.dispatch(this.session);
 			return true;
 		}).submit(new byte[1], timeout);
 		long step = Duration.ofMillis(1).toNanos();
@@ -162,11 +162,11 @@ class LoopClientTests {
 		}
 
 		@Override
-		public void gap(Mailbox mailbox, long nanos) {
+		public void onGap(Mailbox mailbox, long nanos) {
 		}
 
 		@Override
-		public void end(Mailbox mailbox, @Nullable Throwable failure) {
+		public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		}
 
 	}

@@ -35,22 +35,22 @@ class MailboxTests {
 
 	private static final Header HEADER = new Header(ID, 0, 0, 1, 1);
 
-	private static final int LINK_BYTES = 1000;
+	private static final int CONNECTION_BYTES = 1000;
 
-	private final Mailbox mailbox = new Mailbox(LINK_BYTES);
+	private final Mailbox mailbox = new Mailbox(CONNECTION_BYTES);
 
 	@Test
-	void messagesOfMembersAreRefusedBeyondTheBytesOfFourLinks() {
-		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(4 * LINK_BYTES)))).isTrue();
+	void peerMessagesAreRefusedBeyondTheLimitOfFourConnections() {
+		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(4 * CONNECTION_BYTES)))).isTrue();
 		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(1)))).isFalse();
 		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, new LocatePrimary(ID)))).isTrue();
 	}
 
 	@Test
 	void requestsOfClientsLeaveRoomForMembers() {
-		assertThat(this.mailbox.onClientMessage(1, request(2 * LINK_BYTES))).isTrue();
+		assertThat(this.mailbox.onClientMessage(1, request(2 * CONNECTION_BYTES))).isTrue();
 		assertThat(this.mailbox.onClientMessage(1, request(1))).isFalse();
-		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(2 * LINK_BYTES)))).isTrue();
+		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(2 * CONNECTION_BYTES)))).isTrue();
 	}
 
 	@Test
@@ -72,19 +72,19 @@ class MailboxTests {
 
 	@Test
 	void pollingFreesCapacity() {
-		this.mailbox.onClientMessage(1, request(2 * LINK_BYTES));
+		this.mailbox.onClientMessage(1, request(2 * CONNECTION_BYTES));
 		this.mailbox.poll();
-		assertThat(this.mailbox.onClientMessage(1, request(2 * LINK_BYTES))).isTrue();
+		assertThat(this.mailbox.onClientMessage(1, request(2 * CONNECTION_BYTES))).isTrue();
 	}
 
 	@Test
 	void droppingOutdatedEventsFreesCapacityAndKeepsTheOthersInOrder() {
 		this.mailbox.put(call(1));
-		this.mailbox.onPeerMessage(new Forward(HEADER, request(3 * LINK_BYTES)));
+		this.mailbox.onPeerMessage(new Forward(HEADER, request(3 * CONNECTION_BYTES)));
 		this.mailbox.put(call(2));
 		this.mailbox.dropOutdated();
 		assertThat(this.mailbox.size()).isEqualTo(2);
-		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(3 * LINK_BYTES)))).isTrue();
+		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(3 * CONNECTION_BYTES)))).isTrue();
 		assertThat(this.mailbox.poll()).isEqualTo(call(1));
 		assertThat(this.mailbox.poll()).isEqualTo(call(2));
 	}
@@ -112,7 +112,7 @@ class MailboxTests {
 
 	@Test
 	@Timeout(20)
-	void eventsOfManyThreadsArriveOnceAndInTheOrderOfEachThread() throws InterruptedException {
+	void concurrentEventsArriveOnceInPerThreadOrder() throws InterruptedException {
 		int threads = 4;
 		int each = 20_000;
 		List<Thread> producers = new ArrayList<>();
@@ -146,7 +146,7 @@ class MailboxTests {
 
 	@Test
 	void endsOfOthersAreNeverRefused() {
-		this.mailbox.onPeerMessage(new Forward(HEADER, request(4 * LINK_BYTES)));
+		this.mailbox.onPeerMessage(new Forward(HEADER, request(4 * CONNECTION_BYTES)));
 		this.mailbox.onClientClosed(1);
 		this.mailbox.onPeerGone(1);
 		this.mailbox.onSuperseded("test");

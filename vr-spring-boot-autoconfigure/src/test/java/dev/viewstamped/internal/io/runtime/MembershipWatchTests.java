@@ -38,17 +38,17 @@ class MembershipWatchTests {
 	}
 
 	@Test
-	void othersAreMembersAndStandbysWithoutOneself() {
+	void othersAreMembersAndStandbysExceptSelf() {
 		assertThat(MemberLookup.others(MEMBERSHIP, 3)).containsExactly(new Member(2, "c:1"), new Member(4, "e:1"),
 				new Member(5, "f:1"));
 	}
 
 	@Test
-	void replicaWithoutPlaceIsRetiredAndSaysWhereTheGroupIs() {
+	void removedReplicaIsRetiredAndReportsGroupLocation() {
 		MembershipWatch watch = new MembershipWatch(0, "a:1", false);
 		ReplicaReport waiting = DiagnosisTests.replica(Status.RECOVERING, 1, null);
 		assertThat(watch.report(waiting)).isSameAs(waiting);
-		assertThat(watch.moved(LOCATION)).isEqualTo(MemberLookup.NONE);
+		assertThat(watch.onRelocation(LOCATION)).isEqualTo(MemberLookup.NONE);
 		ReplicaReport report = watch.report(waiting);
 		assertThat(report.status()).isEqualTo(Status.RETIRED);
 		Condition condition = Objects.requireNonNull(report.condition());
@@ -56,16 +56,16 @@ class MembershipWatchTests {
 		assertThat(ConditionMessages.of(condition))
 			.isEqualTo("a:1 is no longer a member of the group. The members in epoch 2 are "
 					+ "c:1, d:1, e:1. Stop this process. To rejoin, start it with vr.join=c:1,d:1,e:1 instead of vr.members");
-		assertThat(watch.isLost(report)).isFalse();
+		assertThat(watch.shouldRejoin(report)).isFalse();
 	}
 
 	@Test
-	void replicaThatAsksForItsPlaceIsLostUnlessItWasMemberSinceItStarted() {
+	void retiredJoiningReplicaIsLostUnlessItWasMemberSinceStartup() {
 		MembershipWatch watch = new MembershipWatch(0, "a:1", true);
-		assertThat(watch.isLost(DiagnosisTests.replica(Status.VIEW_CHANGE, 1, null))).isFalse();
-		assertThat(watch.isLost(DiagnosisTests.replica(Status.RETIRED, 1, null))).isTrue();
-		assertThat(watch.isLost(DiagnosisTests.replica(Status.NORMAL, 3, null))).isFalse();
-		assertThat(watch.isLost(DiagnosisTests.replica(Status.RETIRED, 1, null))).isFalse();
+		assertThat(watch.shouldRejoin(DiagnosisTests.replica(Status.VIEW_CHANGE, 1, null))).isFalse();
+		assertThat(watch.shouldRejoin(DiagnosisTests.replica(Status.RETIRED, 1, null))).isTrue();
+		assertThat(watch.shouldRejoin(DiagnosisTests.replica(Status.NORMAL, 3, null))).isFalse();
+		assertThat(watch.shouldRejoin(DiagnosisTests.replica(Status.RETIRED, 1, null))).isFalse();
 	}
 
 }

@@ -11,12 +11,12 @@ import dev.viewstamped.internal.protocol.client.ClientSession;
 record NamedCall(String name, long bytes) implements LoopEvent.Call {
 
 	@Override
-	public void begin(ClientSession session) {
+	public void dispatch(ClientSession session) {
 		throw new AssertionError("This test has no session");
 	}
 
 	@Override
-	public void refuse(String why) {
+	public void reject(String why) {
 		throw new AssertionError(why);
 	}
 

@@ -40,17 +40,17 @@ class NodeStorageTests {
 	private Path path;
 
 	@Test
-	void stateOfTheLifeThatBecameAMemberIsKept() {
-		leaveStateOfStandby();
+	void stateOfIncarnationThatBecameMemberIsRetained() {
+		writeStandbyState();
 		try (NodeStorage storage = storage()) {
 			storage.openIn(location(GROUP, 0), 1);
-			assertThat(Objects.requireNonNull(storage.readAhead()).promises().configuration()).isEqualTo(FIRST);
+			assertThat(Objects.requireNonNull(storage.readAhead()).persistentState().configuration()).isEqualTo(FIRST);
 		}
 	}
 
 	@Test
-	void stateOfAnEarlierLifeIsGone() {
-		leaveStateOfStandby();
+	void stateOfEarlierIncarnationIsDiscarded() {
+		writeStandbyState();
 		try (NodeStorage storage = storage()) {
 			storage.openIn(location(GROUP, 1), 1);
 			assertThat(storage.readAhead()).isNull();
@@ -58,8 +58,8 @@ class NodeStorageTests {
 	}
 
 	@Test
-	void stateOfAnotherGroupIsGone() {
-		leaveStateOfStandby();
+	void stateOfAnotherGroupIsDiscarded() {
+		writeStandbyState();
 		try (NodeStorage storage = storage()) {
 			storage.openIn(location(new UUID(3, 4), 0), 1);
 			assertThat(storage.readAhead()).isNull();
@@ -67,8 +67,8 @@ class NodeStorageTests {
 	}
 
 	@Test
-	void stateOfAnotherMemberIsGone() {
-		leaveStateOfStandby();
+	void stateOfAnotherMemberIsDiscarded() {
+		writeStandbyState();
 		try (NodeStorage storage = storage()) {
 			storage.openIn(location(GROUP, 0), 2);
 			assertThat(storage.readAhead()).isNull();
@@ -79,11 +79,11 @@ class NodeStorageTests {
 	}
 
 	@Test
-	void stateThatWasGivenUpIsLost() {
-		leaveStateOfStandby();
+	void discardedStateIsReportedAsLost() {
+		writeStandbyState();
 		try (NodeStorage storage = storage()) {
 			storage.open(1);
-			storage.giveUp();
+			storage.discard();
 			assertThat(storage.storedMember()).isEqualTo(MemberLookup.NONE);
 			storage.openIn(location(GROUP, 0), 1);
 			assertThat(storage.storage().load()).isNull();
@@ -91,13 +91,13 @@ class NodeStorageTests {
 		}
 	}
 
-	private void leaveStateOfStandby() {
+	private void writeStandbyState() {
 		try (NodeStorage storage = storage()) {
 			storage.open(1);
 			assertThat(storage.readAhead()).isNull();
 			storage.storage().load();
 			storage.storage()
-				.promise(new PersistentState(GROUP, FIRST, 0, 0, 0, CrashVector.of(0, 0), 0, Versions.OLDEST_PROTOCOL));
+				.persist(new PersistentState(GROUP, FIRST, 0, 0, 0, CrashVector.of(0, 0), 0, Versions.OLDEST_PROTOCOL));
 			storage.storage().flush();
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(20))
@@ -115,8 +115,8 @@ class NodeStorageTests {
 	 * Return a location with members 0, 1 and 2, in which member 1 started the epoch with
 	 * the given incarnation.
 	 */
-	private static GroupLocation location(UUID group, long life) {
-		return new GroupLocation(group, new Membership(configuration(1, 0, 1, 2), List.of(0L, life, 0L), FIRST,
+	private static GroupLocation location(UUID group, long incarnation) {
+		return new GroupLocation(group, new Membership(configuration(1, 0, 1, 2), List.of(0L, incarnation, 0L), FIRST,
 				new Viewstamp(0, 0, 4), List.of(), 3, 0, Versions.FIRST), 0);
 	}
 

@@ -44,7 +44,7 @@ class NodeWatchTests {
 	private final NodeWatch watch = new NodeWatch(logger, SECOND);
 
 	@Test
-	void recoveryIsNoWarningBeforeItTakesLong(CapturedOutput output) {
+	void recoveryIsLoggedAsWarningOnlyWhenSlow(CapturedOutput output) {
 		this.watch.accept(report(3, RECOVERING), 0);
 		this.watch.accept(report(3, RECOVERING), SECOND - 1);
 		assertThat(output).doesNotContain("Waiting");
@@ -76,18 +76,18 @@ class NodeWatchTests {
 	}
 
 	@Test
-	void silenceOfOthersIsNoProgress(CapturedOutput output) {
+	void growingPeerSilenceIsNotLoggedAsProgress(CapturedOutput output) {
 		for (int second = 0; second < 9; second++) {
 			Diagnosis shown = new Diagnosis(RECOVERING, List.of(new ConnectionReport(1, "b", false, null, second + 1)));
 			NodeReport report = report(3, RECOVERING);
-			this.watch.accept(new NodeReport(report.group(), report.replica(), -1, shown, report.links(),
+			this.watch.accept(new NodeReport(report.group(), report.replica(), -1, shown, report.connections(),
 					report.counters(), null), second * SECOND);
 		}
 		assertThat(lines(output, "Unreachable")).hasSize(1);
 	}
 
 	@Test
-	void conditionIsOverAlsoWhenAnotherOneCameBetween(CapturedOutput output) {
+	void endOfConditionIsLoggedDespiteBriefIntermediateCondition(CapturedOutput output) {
 		this.watch.accept(report(3, RECOVERING), 0);
 		this.watch.accept(report(3, RECOVERING), SECOND);
 		this.watch.accept(report(3, NO_QUORUM), SECOND + 1);
@@ -97,7 +97,7 @@ class NodeWatchTests {
 	}
 
 	@Test
-	void conditionThatFollowsAnotherOneEndsIt(CapturedOutput output) {
+	void newConditionEndsPreviousOne(CapturedOutput output) {
 		this.watch.accept(report(3, RECOVERING), 0);
 		this.watch.accept(report(3, RECOVERING), SECOND);
 		this.watch.accept(report(3, NO_QUORUM), SECOND + 1);
@@ -119,14 +119,14 @@ class NodeWatchTests {
 	}
 
 	@Test
-	void clientIsNamedAsOne(CapturedOutput output) {
+	void clientIsIdentifiedInLog(CapturedOutput output) {
 		this.watch.accept(client("connection refused", 0), 0);
 		this.watch.accept(client("connection refused", 0), SECOND);
 		assertThat(output).contains("Client of group 'config': no-quorum: Waiting for a primary");
 	}
 
 	@Test
-	void clientSaysWhatElseKeepsItFromItsGroup(CapturedOutput output) {
+	void clientLogsEachNewConnectionProblem(CapturedOutput output) {
 		this.watch.accept(client("connection refused", 0), 0);
 		this.watch.accept(client("connection refused", 0), SECOND);
 		for (int second = 2; second < 9; second++) {
@@ -144,7 +144,7 @@ class NodeWatchTests {
 	}
 
 	@Test
-	void firstLineSaysWhatIsLostWhen(CapturedOutput output) {
+	void firstLineDescribesWhenDataIsLost(CapturedOutput output) {
 		new NodeWatch(logger, SECOND).accept(report(1, null), 0);
 		assertThat(output).contains("Member 0 of 1 in group 'config' keeps its state in memory only. "
 				+ "The data is lost when this process stops");
@@ -155,25 +155,24 @@ class NodeWatchTests {
 	}
 
 	@Test
-	void firstLineSaysWhereTheStateIsOnDisk(CapturedOutput output) {
+	void firstLineNamesStorageDirectory(CapturedOutput output) {
 		NodeReport report = report(3, null);
 		StorageReport storage = new StorageReport("/data", false, false, 0, 0, 0, 0, 0, 0, -1, 0, 0);
-		new NodeWatch(logger, SECOND).accept(
-				new NodeReport(report.group(), report.replica(), -1, null, report.links(), report.counters(), storage),
-				0);
+		new NodeWatch(logger, SECOND).accept(new NodeReport(report.group(), report.replica(), -1, null,
+				report.connections(), report.counters(), storage), 0);
 		assertThat(output).contains("Member 0 of 3 in group 'config' keeps its state on disk in /data. The data "
 				+ "survives an outage of all members and the loss of up to 1 of their directories at a time");
 	}
 
 	@Test
-	void newGroupIsNamedWithTheMember(CapturedOutput output) {
+	void bootstrapIsLoggedWithMemberId(CapturedOutput output) {
 		this.watch.accept(report(3, null), 0);
 		assertThat(output).contains("Member 0 of group 'config': Formed a new, empty group "
 				+ "00000000000000070000000000000007 because none of the members [0, 1, 2] had any state");
 	}
 
 	@Test
-	void memberWithAWrongClockIsNamedOnce(CapturedOutput output) {
+	void memberWithSkewedClockIsLoggedOnce(CapturedOutput output) {
 		ClockWatch clocks = new ClockWatch(logger);
 		clocks.accept("Member 0", clock(2, 0));
 		assertThat(output).doesNotContain("clock");

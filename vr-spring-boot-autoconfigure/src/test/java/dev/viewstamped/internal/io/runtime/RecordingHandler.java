@@ -25,7 +25,7 @@ class RecordingHandler implements EventLoop.Handler {
 	volatile Runnable onGap = () -> {
 	};
 
-	int batch = EventLoop.BATCH;
+	int batch = EventLoop.DEFAULT_BATCH_SIZE;
 
 	boolean more;
 
@@ -44,7 +44,7 @@ class RecordingHandler implements EventLoop.Handler {
 	}
 
 	@Override
-	public int batch() {
+	public int batchSize() {
 		return this.batch;
 	}
 
@@ -61,7 +61,7 @@ class RecordingHandler implements EventLoop.Handler {
 	}
 
 	@Override
-	public void gap(Mailbox mailbox, long nanos) {
+	public void onGap(Mailbox mailbox, long nanos) {
 		this.calls.add("gap " + mailbox.size());
 		this.gapNanos = nanos;
 		mailbox.drain((event) -> {
@@ -70,7 +70,7 @@ class RecordingHandler implements EventLoop.Handler {
 	}
 
 	@Override
-	public void end(Mailbox mailbox, @Nullable Throwable failure) {
+	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		this.calls.add("end " + failure);
 	}
 

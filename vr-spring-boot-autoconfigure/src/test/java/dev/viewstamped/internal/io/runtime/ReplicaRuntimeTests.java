@@ -62,7 +62,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @ExtendWith(OutputCaptureExtension.class)
 class ReplicaRuntimeTests {
 
-	private static final byte[] QUESTION = new byte[0];
+	private static final byte[] QUERY = new byte[0];
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -87,7 +87,7 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void groupOfOneExecutesCommandsInTheirOrder(CapturedOutput output) throws Exception {
+	void groupOfOneExecutesCommandsInOrder(CapturedOutput output) throws Exception {
 		this.runtime.start();
 		CompletableFuture<Reply> last = CompletableFuture.failedFuture(new IllegalStateException());
 		for (int i = 0; i < 500; i++) {
@@ -100,7 +100,7 @@ class ReplicaRuntimeTests {
 		}
 		assertThat(text(reply.result())).isEqualTo(expected.toString());
 		QueryReply read = this.runtime.client()
-			.query(QUESTION, Consistency.LINEARIZABLE, 0, TIMEOUT)
+			.query(QUERY, Consistency.LINEARIZABLE, 0, TIMEOUT)
 			.get(20, TimeUnit.SECONDS);
 		assertThat(text(read.result())).isEqualTo(expected.toString());
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).commitNumber() >= 500);
@@ -113,7 +113,7 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void futuresCompleteOnThreadsOfTheClient() throws Exception {
+	void futuresCompleteOnClientThreads() throws Exception {
 		this.service.hold();
 		this.runtime.start();
 		CompletableFuture<String> thread = this.runtime.client()
@@ -140,7 +140,7 @@ class ReplicaRuntimeTests {
 		write("a");
 		assertThat(read(Consistency.STALE)).isEqualTo("a");
 		this.runtime.stop(TIMEOUT);
-		assertThat(this.runtime.client().query(QUESTION, Consistency.STALE, 0, TIMEOUT)).failsWithin(TIMEOUT)
+		assertThat(this.runtime.client().query(QUERY, Consistency.STALE, 0, TIMEOUT)).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(ReplicaUnavailableException.class);
 	}
@@ -154,7 +154,7 @@ class ReplicaRuntimeTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "STALE", "LINEARIZABLE" })
-	void everyCallerReadsWhatItHasWritten(Consistency consistency) {
+	void everyCallerReadsItsOwnWrites(Consistency consistency) {
 		this.runtime.start();
 		List<CompletableFuture<Boolean>> callers = Stream.of("a", "b", "c")
 			.map((letter) -> CompletableFuture.supplyAsync(() -> readsItsWrites(letter, consistency)))
@@ -177,13 +177,13 @@ class ReplicaRuntimeTests {
 	}
 
 	private String read(Consistency consistency) {
-		return text(this.runtime.client().waiting().query(QUESTION, consistency, 0, TIMEOUT).join().result());
+		return text(this.runtime.client().waiting().query(QUERY, consistency, 0, TIMEOUT).join().result());
 	}
 
 	@Test
-	void errorOfTheServiceStopsTheReplica(CapturedOutput output) {
-		AtomicBoolean wornOut = new AtomicBoolean();
-		this.onFatalError = () -> wornOut.set(true);
+	void serviceErrorStopsTheReplica(CapturedOutput output) {
+		AtomicBoolean fatalError = new AtomicBoolean();
+		this.onFatalError = () -> fatalError.set(true);
 		this.runtime.start();
 		CompletableFuture<Reply> reply = this.runtime.client().submit(bytes("error"), TIMEOUT);
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
@@ -192,7 +192,7 @@ class ReplicaRuntimeTests {
 			.isEqualTo(Code.HANDLER_ERROR);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> reply.get(20, TimeUnit.SECONDS));
 		Awaitility.await().atMost(TIMEOUT).until(() -> !this.runtime.isRunning());
-		assertThat(wornOut).as("a restart fixes it").isTrue();
+		assertThat(fatalError).as("a restart fixes it").isTrue();
 		assertThat(this.runtime.client().submit(bytes("a"), TIMEOUT)).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(ReplicaUnavailableException.class);
@@ -210,14 +210,14 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void stopFailsWhatIsPendingAndWhatComesLater() {
+	void stopFailsPendingAndSubsequentCalls() {
 		this.service.hold();
 		this.runtime.start();
 		CompletableFuture<Reply> running = this.runtime.client().submit(bytes("a"), Duration.ofHours(1));
 		Awaitility.await().atMost(TIMEOUT).until(this.service::isHeld);
 		CompletableFuture<Reply> waiting = this.runtime.client().submit(bytes("b"), Duration.ofHours(1));
-		CompletableFuture<QueryReply> looking = this.runtime.client()
-			.query(QUESTION, Consistency.LINEARIZABLE, 0, Duration.ofHours(1));
+		CompletableFuture<QueryReply> reading = this.runtime.client()
+			.query(QUERY, Consistency.LINEARIZABLE, 0, Duration.ofHours(1));
 		Thread stopper = new Thread(() -> this.runtime.stop(TIMEOUT));
 		stopper.start();
 		Awaitility.await().atMost(TIMEOUT).until(() -> stopper.getState() == Thread.State.TIMED_WAITING);
@@ -225,28 +225,28 @@ class ReplicaRuntimeTests {
 		assertThat(waiting).failsWithin(TIMEOUT)
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(ReplicaUnavailableException.class);
-		Awaitility.await().atMost(TIMEOUT).until(() -> running.isDone() && looking.isDone());
+		Awaitility.await().atMost(TIMEOUT).until(() -> running.isDone() && reading.isDone());
 		assertThat(this.runtime.isRunning()).isFalse();
 		assertThat(this.runtime.client().submit(bytes("c"), TIMEOUT)).failsWithin(TIMEOUT);
 	}
 
 	@Test
-	void repairOfReplicaThatIsWellIsRefused() {
+	void repairOfHealthyReplicaIsRefused() {
 		this.runtime.start();
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.NORMAL);
-		RepairResult answer = this.runtime.repair();
-		assertThat(answer.begun()).isFalse();
-		assertThat(answer.message()).isEqualTo("Member 0 has not stopped, so there is nothing to repair");
+		RepairResult result = this.runtime.repair();
+		assertThat(result.started()).isFalse();
+		assertThat(result.message()).isEqualTo("Member 0 has not stopped, so there is nothing to repair");
 	}
 
 	@Test
-	void repairAfterAnErrorOfTheServiceIsRefused() {
+	void repairAfterServiceErrorIsRefused() {
 		this.runtime.start();
 		this.runtime.client().submit(bytes("error"), TIMEOUT);
 		Awaitility.await().atMost(TIMEOUT).until(() -> replica(this.runtime.report()).status() == Status.STOPPED);
-		RepairResult answer = this.runtime.repair();
-		assertThat(answer.begun()).isFalse();
-		assertThat(answer.message()).startsWith("Member 0 stopped with condition 'handler-error'")
+		RepairResult result = this.runtime.repair();
+		assertThat(result.started()).isFalse();
+		assertThat(result.message()).startsWith("Member 0 stopped with condition 'handler-error'")
 			.containsIgnoringCase("restart the application");
 	}
 
@@ -268,12 +268,12 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
-	void logSaysAtTraceWhichMessagesAreIgnoredAndWhy(CapturedOutput output) {
+	void ignoredMessagesAreLoggedWithReasonAtTraceLevel(CapturedOutput output) {
 		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
 		logging.setLogLevel("dev.viewstamped.internal.protocol.replica", LogLevel.TRACE);
 		try {
 			Replica replica = new Replica(options(), new ReplicaNetwork(this.runtime.transport()),
-					new SystemTime(Clock.systemUTC()), new SecureRandom(), this.service, Checkpointing.atOnce(),
+					new SystemTime(Clock.systemUTC()), new SecureRandom(), this.service, Checkpointing.directExecutor(),
 					Storage.NONE);
 			replica.start();
 			replica.onMessage(new PrepareOk(new Header(new UUID(1, 2), 3, 4, 0, 0), 1));
@@ -307,8 +307,8 @@ class ReplicaRuntimeTests {
 		ReplicaOptions options = options();
 		ClientOptions client = new ClientOptions(1000, 1000, 1 << 20, timeout.toNanos(), timeout.toNanos(),
 				timeout.toNanos());
-		TransportSettings transport = new TransportSettings("test", 0, options.boot(), 1, null, null, null, 1 << 20,
-				1 << 20, timeout);
+		TransportSettings transport = new TransportSettings("test", 0, options.processId(), 1, null, null, null,
+				1 << 20, 1 << 20, timeout);
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 				service, null, new SystemTime(Clock.systemUTC()), random, null, threads, () -> this.onFatalError.run());
 	}

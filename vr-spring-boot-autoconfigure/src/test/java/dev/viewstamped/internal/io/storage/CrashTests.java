@@ -2,8 +2,8 @@ package dev.viewstamped.internal.io.storage;
 
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.io.storage.MemoryDirectory.Died;
 import dev.viewstamped.internal.io.storage.MemoryDirectory.PowerLoss;
+import dev.viewstamped.internal.io.storage.MemoryDirectory.SimulatedCrash;
 import dev.viewstamped.internal.io.storage.ScriptedRun.Expected;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import org.junit.jupiter.api.Tag;
@@ -18,9 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CrashTests {
 
 	@Test
-	void liveWhenNothingFailsStoresAll() {
+	void runWithoutFailuresStoresEverything() {
 		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-		run.live();
+		run.runFullScript();
 		run.lanes.runAll();
 		assertThat(run.failures).isEmpty();
 		assertThat(run.notices).isEmpty();
@@ -32,52 +32,52 @@ class CrashTests {
 	}
 
 	@Test
-	void loadWhenProcessDiedAtAnyOperationHasAllThatWasStored() {
-		forEachDeath((run) -> goOn(run, run.directory.nextProcess()));
+	void loadAfterCrashAtAnyOperationRecoversStoredState() {
+		forEachCrashPoint((run) -> verifyRecovery(run, run.directory.afterRestart()));
 	}
 
 	@Test
-	void loadWhenMachineStoppedAtAnyOperationHasAllThatWasStored() {
-		forEachDeath((run) -> {
+	void loadAfterPowerLossAtAnyOperationRecoversStoredState() {
+		forEachCrashPoint((run) -> {
 			for (PowerLoss loss : PowerLoss.values()) {
-				goOn(run, run.directory.nextMachine(loss));
+				verifyRecovery(run, run.directory.afterPowerLoss(loss));
 			}
 		});
 	}
 
 	@Test
-	void loadWhenMachineStopsAtAnyOperationOfTheLoadBeforeHasAllThatWasStored() {
-		forEachDeath((run) -> {
+	void loadAfterPowerLossDuringPreviousLoadRecoversStoredState() {
+		forEachCrashPoint((run) -> {
 			int operation = 1 + run.directory.operations() % 3;
-			ScriptedRun second = new ScriptedRun(run.directory.nextProcess(), Expected.NOTHING);
-			while (dies(second, operation)) {
+			ScriptedRun second = new ScriptedRun(run.directory.afterRestart(), Expected.NOTHING);
+			while (crashesDuringLoad(second, operation)) {
 				PowerLoss loss = (operation % 2 == 0) ? PowerLoss.FORGETS : PowerLoss.LOSES_EVEN_PIECES;
-				ScriptedRun last = new ScriptedRun(second.directory.nextMachine(loss), Expected.NOTHING);
+				ScriptedRun last = new ScriptedRun(second.directory.afterPowerLoss(loss), Expected.NOTHING);
 				run.check(last.open(), last);
-				second = new ScriptedRun(run.directory.nextProcess(), Expected.NOTHING);
+				second = new ScriptedRun(run.directory.afterRestart(), Expected.NOTHING);
 				operation += 3;
 			}
 		});
 	}
 
 	@Test
-	void newLifeWhenProcessDiesAtAnyOperationHasBegunOrNot() {
-		int operations = beginNewLife(new MemoryDirectory(), Integer.MAX_VALUE).directory.operations();
+	void newIncarnationStartsAtomicallyDespiteCrashAtAnyOperation() {
+		int operations = startNewIncarnation(new MemoryDirectory(), Integer.MAX_VALUE).directory.operations();
 		for (int operation = 1; operation <= operations; operation++) {
-			ScriptedRun run = beginNewLife(new MemoryDirectory(), operation);
-			goOn(run, run.directory.nextProcess());
+			ScriptedRun run = startNewIncarnation(new MemoryDirectory(), operation);
+			verifyRecovery(run, run.directory.afterRestart());
 			for (PowerLoss loss : PowerLoss.values()) {
-				goOn(run, run.directory.nextMachine(loss));
+				verifyRecovery(run, run.directory.afterPowerLoss(loss));
 			}
 		}
 	}
 
-	private static ScriptedRun beginNewLife(MemoryDirectory directory, int dieAt) {
+	private static ScriptedRun startNewIncarnation(MemoryDirectory directory, int dieAt) {
 		ScriptedRun run = new ScriptedRun(directory, Expected.NOTHING);
-		directory.dieAt(dieAt);
+		directory.crashAt(dieAt);
 		try {
 			run.open();
-			run.promise(1);
+			run.persist(1);
 			run.append(1, 4);
 			run.flushAndRun();
 			run.append(1, 1);
@@ -91,35 +91,35 @@ class CrashTests {
 			run.flushAndRun();
 			assertThat(run.storage().whyStateLost()).isNull();
 		}
-		catch (Died ex) {
+		catch (SimulatedCrash ex) {
 			assertThat(dieAt).isLessThan(Integer.MAX_VALUE);
 		}
 		return run;
 	}
 
-	private static boolean dies(ScriptedRun run, int operation) {
-		run.directory.dieAt(operation);
+	private static boolean crashesDuringLoad(ScriptedRun run, int operation) {
+		run.directory.crashAt(operation);
 		try {
 			run.open();
 			return false;
 		}
-		catch (Died ex) {
+		catch (SimulatedCrash ex) {
 			return true;
 		}
 	}
 
-	private static void forEachDeath(Consumer<ScriptedRun> check) {
+	private static void forEachCrashPoint(Consumer<ScriptedRun> check) {
 		ScriptedRun whole = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-		whole.live();
+		whole.runFullScript();
 		int operations = whole.directory.operations();
 		assertThat(operations).isGreaterThan(150);
 		for (int operation = 1; operation <= operations; operation++) {
 			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-			run.directory.dieAt(operation);
+			run.directory.crashAt(operation);
 			try {
-				run.live();
+				run.runFullScript();
 			}
-			catch (Died ex) {
+			catch (SimulatedCrash ex) {
 				assertThat(run.failures).isEmpty();
 			}
 			check.accept(run);
@@ -130,18 +130,18 @@ class CrashTests {
 	 * Recover in a new process, write more data, and simulate a power loss as soon as
 	 * that data is stored.
 	 */
-	private static void goOn(ScriptedRun run, MemoryDirectory directory) {
+	private static void verifyRecovery(ScriptedRun run, MemoryDirectory directory) {
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		StoredState found = next.open();
 		next.states.set(0, run.check(found, next));
 		// State that was loaded counts as stored
-		ScriptedRun again = new ScriptedRun(directory.nextMachine(PowerLoss.FORGETS), Expected.NOTHING);
+		ScriptedRun again = new ScriptedRun(directory.afterPowerLoss(PowerLoss.FORGETS), Expected.NOTHING);
 		assertThat(next.check(again.open(), again)).isEqualTo(next.states.get(0));
-		next.promise(9);
+		next.persist(9);
 		next.append(9, 1);
 		next.flushAndRun();
 		assertThat(next.failures).isEmpty();
-		ScriptedRun last = new ScriptedRun(directory.nextMachine(PowerLoss.FORGETS), Expected.NOTHING);
+		ScriptedRun last = new ScriptedRun(directory.afterPowerLoss(PowerLoss.FORGETS), Expected.NOTHING);
 		assertThat(next.check(last.open(), last)).isEqualTo(next.last());
 	}
 

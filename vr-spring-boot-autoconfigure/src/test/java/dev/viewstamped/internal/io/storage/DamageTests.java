@@ -20,7 +20,7 @@ class DamageTests {
 	private final ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
 
 	@Test
-	void loadWhenAnyBitOfJournalIsFlippedHasNeverWrongState() {
+	void loadWhenAnyJournalBitIsFlippedNeverReturnsWrongState() {
 		writeJournal();
 		int lost = 0;
 		for (String name : this.run.directory.list()) {
@@ -28,9 +28,9 @@ class DamageTests {
 				int size = (int) this.run.directory.size(name);
 				for (int position = 0; position < size; position++) {
 					for (int bit = 0; bit < 8; bit += 3) {
-						MemoryDirectory directory = this.run.directory.nextProcess();
+						MemoryDirectory directory = this.run.directory.afterRestart();
 						directory.flip(name, position, bit);
-						lost += isLostOrRight(directory) ? 1 : 0;
+						lost += verifyAndCheckLost(directory) ? 1 : 0;
 					}
 				}
 			}
@@ -39,7 +39,7 @@ class DamageTests {
 	}
 
 	@Test
-	void loadWhenJournalIsCutAnywhereLosesOnlyWhatWasNeverStored() {
+	void loadWhenJournalIsTruncatedDropsOnlyUnsyncedData() {
 		writeJournal();
 		String name = this.run.directory.list()
 			.stream()
@@ -48,25 +48,25 @@ class DamageTests {
 			.orElseThrow();
 		SyncedMark mark = readMark();
 		assertThat(SegmentHeader.fileName(mark.segment())).isEqualTo(name);
-		int kept = 0;
+		int recovered = 0;
 		for (int size = 0; size <= this.run.directory.size(name); size++) {
 			for (boolean zeros : List.of(true, false)) {
 				int end = size;
-				MemoryDirectory directory = this.run.directory.nextProcess();
+				MemoryDirectory directory = this.run.directory.afterRestart();
 				directory.change(name, (bytes) -> zeros ? Arrays.copyOf(Arrays.copyOf(bytes, end), bytes.length)
 						: Arrays.copyOf(bytes, end));
-				boolean lost = isLostOrRight(directory);
+				boolean lost = verifyAndCheckLost(directory);
 				assertThat(lost).as("Cut at %d with mark %s", size, mark).isEqualTo(size < mark.position());
-				kept += lost ? 0 : 1;
+				recovered += lost ? 0 : 1;
 			}
 		}
-		assertThat(kept).isGreaterThan(20);
+		assertThat(recovered).isGreaterThan(20);
 	}
 
 	@Test
-	void loadWhenMarkIsLostTooTrustsAtMostTheLastBatchToBeUnsynced() {
+	void loadWithoutSyncMarkTreatsOnlyLastBatchAsUnsynced() {
 		this.run.open();
-		this.run.promise(1);
+		this.run.persist(1);
 		this.run.flushAndRun();
 		for (int i = 0; i < 4; i++) {
 			this.run.append(1, 1);
@@ -76,78 +76,78 @@ class DamageTests {
 		this.run.stored--;
 		int lost = 0;
 		for (int position = 0; position < this.run.directory.size("journal-1"); position++) {
-			MemoryDirectory directory = this.run.directory.nextProcess();
+			MemoryDirectory directory = this.run.directory.afterRestart();
 			directory.flip("journal-1", position, position % 8);
-			lost += isLostOrRight(directory) ? 1 : 0;
+			lost += verifyAndCheckLost(directory) ? 1 : 0;
 		}
 		assertThat(lost).isGreaterThan(200);
 	}
 
 	@Test
-	void loadWhenSegmentIsMissingIsLost() {
+	void loadWhenSegmentIsMissingReportsStateLost() {
 		writeJournal();
 		for (String name : this.run.directory.list()) {
 			if (SegmentHeader.segment(name) > 0) {
-				MemoryDirectory directory = this.run.directory.nextProcess();
+				MemoryDirectory directory = this.run.directory.afterRestart();
 				remove(directory, name);
-				assertThat(isLostOrRight(directory)).isTrue();
+				assertThat(verifyAndCheckLost(directory)).isTrue();
 			}
 		}
 	}
 
 	@Test
-	void loadWhenAnyByteOfSuperblockIsFlippedHasAll() {
+	void loadWhenAnySuperblockByteIsCorruptRecoversEverything() {
 		writeJournal();
 		for (int position = 0; position < SuperblockFile.COPIES * SuperblockFile.BLOCK_BYTES; position++) {
 			if (position % SuperblockFile.BLOCK_BYTES < 400 || position % 64 == 0) {
-				MemoryDirectory directory = this.run.directory.nextProcess();
+				MemoryDirectory directory = this.run.directory.afterRestart();
 				directory.flip(SuperblockFile.FILE, position, position % 8);
-				assertThat(isLostOrRight(directory)).isFalse();
+				assertThat(verifyAndCheckLost(directory)).isFalse();
 			}
 		}
 	}
 
 	@Test
-	void loadWhenAllButOneCopyOfSuperblockAreDestroyedHasAll() {
-		this.run.live();
+	void loadWithOneIntactSuperblockCopyRecoversEverything() {
+		this.run.runFullScript();
 		for (int copy = 0; copy < SuperblockFile.COPIES; copy++) {
-			MemoryDirectory directory = this.run.directory.nextProcess();
+			MemoryDirectory directory = this.run.directory.afterRestart();
 			for (int other = 0; other < SuperblockFile.COPIES; other++) {
 				if (other != copy) {
 					directory.flip(SuperblockFile.FILE, other * SuperblockFile.BLOCK_BYTES + 20, 1);
 				}
 			}
-			assertThat(isLostOrRight(directory)).isFalse();
+			assertThat(verifyAndCheckLost(directory)).isFalse();
 		}
 	}
 
 	@Test
-	void loadWhenAllCopiesOfSuperblockAreDestroyedIsLost() {
-		this.run.live();
-		MemoryDirectory directory = this.run.directory.nextProcess();
+	void loadWithNoIntactSuperblockCopyReportsStateLost() {
+		this.run.runFullScript();
+		MemoryDirectory directory = this.run.directory.afterRestart();
 		directory.change(SuperblockFile.FILE, (bytes) -> new byte[bytes.length]);
-		assertThat(isLostOrRight(directory)).isTrue();
-		MemoryDirectory another = this.run.directory.nextProcess();
+		assertThat(verifyAndCheckLost(directory)).isTrue();
+		MemoryDirectory another = this.run.directory.afterRestart();
 		remove(another, SuperblockFile.FILE);
-		assertThat(isLostOrRight(another)).isTrue();
+		assertThat(verifyAndCheckLost(another)).isTrue();
 	}
 
 	@Test
-	void loadWhenLatestCheckpointIsDamagedHasAllFromTheOneBefore() {
-		this.run.live();
+	void loadWhenLatestCheckpointIsCorruptRecoversFromPreviousOne() {
+		this.run.runFullScript();
 		this.run.lanes.runAll();
 		String latest = latestCheckpoint();
 		int size = (int) this.run.directory.size(latest);
 		for (int position = 0; position < size; position++) {
-			MemoryDirectory directory = this.run.directory.nextProcess();
+			MemoryDirectory directory = this.run.directory.afterRestart();
 			directory.flip(latest, position, position % 8);
-			assertThat(isLostOrRight(directory)).isFalse();
+			assertThat(verifyAndCheckLost(directory)).isFalse();
 			int end = position;
-			MemoryDirectory cut = this.run.directory.nextProcess();
+			MemoryDirectory cut = this.run.directory.afterRestart();
 			cut.change(latest, (bytes) -> Arrays.copyOf(bytes, end));
-			assertThat(isLostOrRight(cut)).isFalse();
+			assertThat(verifyAndCheckLost(cut)).isFalse();
 		}
-		MemoryDirectory directory = this.run.directory.nextProcess();
+		MemoryDirectory directory = this.run.directory.afterRestart();
 		remove(directory, latest);
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		StoredState found = next.open();
@@ -157,9 +157,9 @@ class DamageTests {
 	}
 
 	@Test
-	void loadWhenNoCheckpointCanBeReadIsLost() {
-		this.run.live();
-		MemoryDirectory directory = this.run.directory.nextProcess();
+	void loadWhenNoCheckpointIsReadableReportsStateLost() {
+		this.run.runFullScript();
+		MemoryDirectory directory = this.run.directory.afterRestart();
 		for (String name : directory.list()) {
 			if (CheckpointFile.isName(name)) {
 				directory.flip(name, 30, 2);
@@ -170,21 +170,21 @@ class DamageTests {
 		assertThat(next.storage().whyStateLost()).isNotNull();
 		// Even if the corruption disappears, state that other members consider lost must
 		// not come back
-		ScriptedRun third = new ScriptedRun(directory.nextProcess(), Expected.NOTHING);
+		ScriptedRun third = new ScriptedRun(directory.afterRestart(), Expected.NOTHING);
 		assertThat(next.storage().whyStateLost()).contains(directory.location()).contains("No checkpoint can be read");
 		assertThat(third.open()).isNull();
 		assertThat(third.storage().whyStateLost()).isNotNull();
 		third.install(90, List.of(), 9);
 		third.flushAndRun();
-		ScriptedRun last = new ScriptedRun(directory.nextProcess(), Expected.NOTHING);
+		ScriptedRun last = new ScriptedRun(directory.afterRestart(), Expected.NOTHING);
 		assertThat(last.open()).isNull();
-		ScriptedRun recovered = new ScriptedRun(third.directory.nextProcess(), Expected.NOTHING);
+		ScriptedRun recovered = new ScriptedRun(third.directory.afterRestart(), Expected.NOTHING);
 		third.check(recovered.open(), recovered);
 		assertThat(recovered.storage().whyStateLost()).isNull();
 	}
 
 	@Test
-	void loadWhenDirectoryIsEmptyIsNothingAndNotLost() {
+	void loadWhenDirectoryIsEmptyReturnsNullWithoutReportingLoss() {
 		assertThat(this.run.open()).isNull();
 		assertThat(this.run.storage().whyStateLost()).isNull();
 		assertThat(this.run.notices).isEmpty();
@@ -195,7 +195,7 @@ class DamageTests {
 	 */
 	private void writeJournal() {
 		this.run.open();
-		this.run.promise(1);
+		this.run.persist(1);
 		this.run.append(1, 4);
 		this.run.flushAndRun();
 		this.run.append(1, 4);
@@ -237,7 +237,7 @@ class DamageTests {
 		}
 	}
 
-	private boolean isLostOrRight(MemoryDirectory directory) {
+	private boolean verifyAndCheckLost(MemoryDirectory directory) {
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		StoredState found = next.open();
 		if (found == null) {

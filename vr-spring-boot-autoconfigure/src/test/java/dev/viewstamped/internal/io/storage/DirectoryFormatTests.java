@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.io.storage.MemoryDirectory.Died;
 import dev.viewstamped.internal.io.storage.MemoryDirectory.PowerLoss;
+import dev.viewstamped.internal.io.storage.MemoryDirectory.SimulatedCrash;
 import dev.viewstamped.internal.io.storage.ScriptedRun.Expected;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -45,8 +45,8 @@ class DirectoryFormatTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void directoryHasTheBytesOfItsFormat(DirectoryFormat format) throws IOException {
-		String text = text(live(format).directory);
+	void writtenDirectoryMatchesReferenceDump(DirectoryFormat format) throws IOException {
+		String text = text(writeAllRecordKinds(format).directory);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(format)), text);
 		assertThat(text).as("If no release has written this format yet, copy %s to the resources of this test", written)
 			.isEqualTo(read(format));
@@ -56,19 +56,19 @@ class DirectoryFormatTests {
 	@EnumSource
 	void directoryOfEachFormatIsRead(DirectoryFormat format) throws IOException {
 		ScriptedRun next = new ScriptedRun(directory(read(format)), Expected.NOTHING);
-		assertThat(live(format).last().matches(next.open(), false)).isTrue();
+		assertThat(writeAllRecordKinds(format).last().matches(next.open(), false)).isTrue();
 		assertThat(next.notices).isEmpty();
 	}
 
 	@Test
-	void laterFormatIsRefusedWithTheReleaseThatReadsIt() {
-		MemoryDirectory directory = live(DirectoryFormat.newest()).directory;
+	void newerFormatIsRejectedWithRequiredReleaseInMessage() {
+		MemoryDirectory directory = writeAllRecordKinds(DirectoryFormat.newest()).directory;
 		int next = DirectoryFormat.newest().number() + 1;
 		directory.change(SuperblockFile.FILE, (bytes) -> FileDirectoryTests.withVersion(bytes, next));
 		assertThatThrownBy(() -> StorageIdentity.peek(directory)).isInstanceOf(StorageException.class)
 			.hasMessage("The directory memory was written in format %s, but this version of the library only reads "
 					+ "formats 2 to %s", next, next - 1)
-			.extracting((ex) -> ((StorageException) ex).getCure())
+			.extracting((ex) -> ((StorageException) ex).getRemedy())
 			.isEqualTo("Run the application with vr-spring-boot " + DirectoryFormat.newest().release()
 					+ " or later, or set vr.storage.directory to another directory");
 	}
@@ -78,8 +78,8 @@ class DirectoryFormatTests {
 	 * next release must be able to resume from that directory.
 	 */
 	@Test
-	void formatFollowsWhatAnEarlierReleaseHasStoppedAt() throws IOException {
-		MemoryDirectory directory = live(DirectoryFormat.FORMAT_3).directory;
+	void formatIsUpgradedAfterOlderReleaseStoppedAtUpgradeEntry() throws IOException {
+		MemoryDirectory directory = writeAllRecordKinds(DirectoryFormat.FORMAT_3).directory;
 		SuperblockFile file = new SuperblockFile(directory);
 		Superblock found = Objects.requireNonNull(file.read());
 		file.write(new Superblock(DirectoryFormat.FORMAT_2, found.identity(), found.state(), found.generation(),
@@ -90,10 +90,10 @@ class DirectoryFormatTests {
 	}
 
 	@Test
-	void whenProcessDiesWhileTheLogComesToALaterVersionTheReleaseBeforeReadsAllOrRefuses() {
-		forEachDeath((run) -> {
+	void previousReleaseReadsAllOrRefusesAfterCrashDuringUpgradeByLogEntry() {
+		forEachCrashPoint((run) -> {
 			run.open();
-			run.promise(1);
+			run.persist(1);
 			run.append(1, 3);
 			run.flushAndRun();
 			run.upgrade(1, LATER_PROTOCOL);
@@ -107,10 +107,10 @@ class DirectoryFormatTests {
 	}
 
 	@Test
-	void whenProcessDiesWhileAViewBringsALaterVersionTheReleaseBeforeReadsAllOrRefuses() {
-		forEachDeath((run) -> {
+	void previousReleaseReadsAllOrRefusesAfterCrashDuringUpgradeByViewChange() {
+		forEachCrashPoint((run) -> {
 			run.open();
-			run.promise(1);
+			run.persist(1);
 			run.append(1, 3);
 			run.flushAndRun();
 			run.protocol = LATER_PROTOCOL;
@@ -120,10 +120,10 @@ class DirectoryFormatTests {
 	}
 
 	@Test
-	void whenProcessDiesWhileItTakesACheckpointOfALaterVersionTheReleaseBeforeReadsAllOrRefuses() {
-		forEachDeath((run) -> {
+	void previousReleaseReadsAllOrRefusesAfterCrashDuringUpgradeByCheckpoint() {
+		forEachCrashPoint((run) -> {
 			run.open();
-			run.promise(1);
+			run.persist(1);
 			run.append(1, 3);
 			run.flushAndRun();
 			run.protocol = LATER_PROTOCOL;
@@ -139,33 +139,33 @@ class DirectoryFormatTests {
 	 * can be rolled back just as they can.
 	 */
 	@Test
-	void newLifeBeginsWithTheFormatOfItsGroup() {
-		ScriptedRun run = live(DirectoryFormat.FORMAT_3);
+	void newIncarnationUsesFormatOfItsGroup() {
+		ScriptedRun run = writeAllRecordKinds(DirectoryFormat.FORMAT_3);
 		run.distrust();
 		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FORMAT_3);
 		ScriptedRun next = new ScriptedRun(run.directory, Expected.LOST);
 		next.open();
-		next.promise(3);
+		next.persist(3);
 		next.flushAndRun();
 		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FORMAT_2);
 	}
 
-	private static void forEachDeath(Consumer<ScriptedRun> life) {
+	private static void forEachCrashPoint(Consumer<ScriptedRun> script) {
 		ScriptedRun whole = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-		life.accept(whole);
+		script.accept(whole);
 		Set<Boolean> refused = new HashSet<>();
 		for (int operation = 1; operation <= whole.directory.operations() + 1; operation++) {
 			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-			run.directory.dieAt(operation);
+			run.directory.crashAt(operation);
 			try {
-				life.accept(run);
+				script.accept(run);
 			}
-			catch (Died ex) {
+			catch (SimulatedCrash ex) {
 				assertThat(run.failures).isEmpty();
 			}
-			refused.add(isRefusedOrWhole(run, run.directory.nextProcess()));
+			refused.add(verifyAndCheckRefused(run, run.directory.afterRestart()));
 			for (PowerLoss loss : PowerLoss.values()) {
-				refused.add(isRefusedOrWhole(run, run.directory.nextMachine(loss)));
+				refused.add(verifyAndCheckRefused(run, run.directory.afterPowerLoss(loss)));
 			}
 		}
 		assertThat(refused).containsExactlyInAnyOrder(true, false);
@@ -175,13 +175,13 @@ class DirectoryFormatTests {
 	 * Verify that this release reads the directory and that the previous release either
 	 * reads or rejects it.
 	 */
-	private static boolean isRefusedOrWhole(ScriptedRun run, MemoryDirectory directory) {
+	private static boolean verifyAndCheckRefused(ScriptedRun run, MemoryDirectory directory) {
 		boolean refused = formats(directory).contains(DirectoryFormat.FORMAT_3);
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		StoredState found = next.open();
 		run.check(found, next);
 		if (!refused && found != null) {
-			assertThat(found.promises().protocol()).isEqualTo(Versions.OLDEST_PROTOCOL);
+			assertThat(found.persistentState().protocol()).isEqualTo(Versions.OLDEST_PROTOCOL);
 			assertThat(found.entries()).noneMatch((entry) -> entry.operation() == Operation.UPGRADE);
 		}
 		return refused;
@@ -194,11 +194,11 @@ class DirectoryFormatTests {
 	private static Set<DirectoryFormat> formats(MemoryDirectory directory) {
 		Set<DirectoryFormat> formats = EnumSet.noneOf(DirectoryFormat.class);
 		for (int copy = 0; copy < SuperblockFile.COPIES && directory.size(SuperblockFile.FILE) >= 0; copy++) {
-			int begin = copy * SuperblockFile.BLOCK_BYTES;
+			int offset = copy * SuperblockFile.BLOCK_BYTES;
 			MemoryDirectory one = new MemoryDirectory();
 			try {
 				ByteBuffer block = ByteBuffer.allocate(SuperblockFile.BLOCK_BYTES);
-				directory.read(SuperblockFile.FILE, begin, block);
+				directory.read(SuperblockFile.FILE, offset, block);
 				one.write(SuperblockFile.FILE, 0, block.flip());
 				Superblock superblock = new SuperblockFile(one).read();
 				if (superblock != null) {
@@ -215,10 +215,10 @@ class DirectoryFormatTests {
 	/**
 	 * Run a script that writes every kind of record.
 	 */
-	private static ScriptedRun live(DirectoryFormat format) {
+	private static ScriptedRun writeAllRecordKinds(DirectoryFormat format) {
 		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
 		run.open();
-		run.promise(1);
+		run.persist(1);
 		run.append(1, 5);
 		run.commit(4);
 		run.flushAndRun();

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class FailureTests {
 
 	@Test
-	void storageWhenAnyOperationFailsStopsAndKeepsWhatWasStored() {
+	void failureOfAnyOperationStopsStorageWithoutLosingStoredState() {
 		int operations = operations();
 		for (int operation = 1; operation <= operations; operation++) {
 			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
@@ -25,7 +25,7 @@ class FailureTests {
 	}
 
 	@Test
-	void storageWhenAnySynchronizationFailsStopsAndKeepsWhatWasStored() {
+	void failureOfAnySyncStopsStorageWithoutLosingStoredState() {
 		int operations = operations();
 		for (int operation = 1; operation < operations - 1; operation++) {
 			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
@@ -37,28 +37,28 @@ class FailureTests {
 	@Test
 	void loadWhenDiskIsFullThrowsAndLosesNothing() {
 		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-		run.live();
+		run.runFullScript();
 		run.lanes.runAll();
-		MemoryDirectory directory = run.directory.nextProcess();
+		MemoryDirectory directory = run.directory.afterRestart();
 		directory.failAt(1);
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
 		assertThatThrownBy(next::open).isInstanceOf(StorageException.class)
 			.hasMessageContaining("No space left")
 			.hasMessageContaining("memory");
-		ScriptedRun last = new ScriptedRun(directory.nextProcess(), Expected.NOTHING);
+		ScriptedRun last = new ScriptedRun(directory.afterRestart(), Expected.NOTHING);
 		assertThat(run.check(last.open(), last)).isEqualTo(run.last());
 	}
 
 	private static int operations() {
 		ScriptedRun whole = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
-		whole.live();
+		whole.runFullScript();
 		return whole.directory.operations();
 	}
 
 	private static void check(ScriptedRun run) {
 		boolean opened = true;
 		try {
-			run.live();
+			run.runFullScript();
 			run.lanes.runAll();
 			assertThat(run.failures).singleElement().asString().contains("memory").contains("restart the application");
 			assertThat(run.storage().report().failed()).isTrue();
@@ -74,11 +74,11 @@ class FailureTests {
 			run.lanes.runAll();
 			assertThat(run.directory.operations()).isEqualTo(operations);
 		}
-		ScriptedRun next = new ScriptedRun(run.directory.nextProcess(), Expected.NOTHING);
+		ScriptedRun next = new ScriptedRun(run.directory.afterRestart(), Expected.NOTHING);
 		next.states.set(0, run.check(next.open(), next));
-		ScriptedRun last = new ScriptedRun(next.directory.nextMachine(PowerLoss.FORGETS), Expected.NOTHING);
+		ScriptedRun last = new ScriptedRun(next.directory.afterPowerLoss(PowerLoss.FORGETS), Expected.NOTHING);
 		assertThat(next.check(last.open(), last)).isEqualTo(next.last());
-		ScriptedRun other = new ScriptedRun(run.directory.nextMachine(PowerLoss.FORGETS), Expected.NOTHING);
+		ScriptedRun other = new ScriptedRun(run.directory.afterPowerLoss(PowerLoss.FORGETS), Expected.NOTHING);
 		run.check(other.open(), other);
 	}
 

@@ -47,7 +47,7 @@ class FileDirectoryTests {
 	private Path parent;
 
 	@Test
-	void storageWhenOpenedAgainHasEverythingWithFewSynchronizations() throws InterruptedException {
+	void storageBatchesSyncsAndRecoversEverythingWhenReopened() throws InterruptedException {
 		int count = 5_000;
 		Path path = this.parent.resolve("a").resolve("b");
 		AtomicLong stored = new AtomicLong();
@@ -61,7 +61,7 @@ class FileDirectoryTests {
 		try (FileDirectory directory = FileDirectory.open(path); DurableStorage storage = open(directory, listener)) {
 			assertThat(storage.load()).isNull();
 			assertThat(storage.flush()).isZero();
-			storage.promise(Samples.promises(1));
+			storage.persist(Samples.persistentState(1));
 			for (int i = 1; i <= count; i++) {
 				storage.append(Samples.entry(1, i));
 				storage.flush();
@@ -70,7 +70,7 @@ class FileDirectoryTests {
 				}
 			}
 			storage.commit(count);
-			storage.promise(Samples.promises(2));
+			storage.persist(Samples.persistentState(2));
 			assertThat(storage.flush()).isEqualTo(count + 2);
 			assertThat(allStored.await(30, TimeUnit.SECONDS)).isTrue();
 			StorageReport report = storage.report();
@@ -82,14 +82,14 @@ class FileDirectoryTests {
 			StoredState state = Objects.requireNonNull(storage.load());
 			long base = count - state.entries().size();
 			assertThat(Samples.text(state.entries())).isEqualTo(Samples.text(Samples.entries(1, base + 1, count)));
-			assertThat(state.promises().view()).isEqualTo(2);
-			assertThat(state.promises().commitNumber()).isEqualTo(count);
+			assertThat(state.persistentState().view()).isEqualTo(2);
+			assertThat(state.persistentState().commitNumber()).isEqualTo(count);
 		}
 	}
 
 	@Test
 	@Tag("slow")
-	void openWhenThisProcessHasTheDirectoryLeavesItLockedForOthers() throws Exception {
+	void failedSecondOpenLeavesDirectoryLockedForOtherProcesses() throws Exception {
 		Path path = this.parent.resolve("member");
 		try (FileDirectory directory = FileDirectory.open(path)) {
 			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> FileDirectory.open(path))
@@ -103,12 +103,12 @@ class FileDirectoryTests {
 	}
 
 	@Test
-	void finishWhenMuchOfTheLogFollowsWritesTheLatestCheckpoint() {
+	void finishWithLongLogTailWritesLatestCheckpoint() {
 		Path path = this.parent.resolve("member");
 		Snapshot state = Snapshot.EMPTY.with("replica", new byte[8000]);
 		try (FileDirectory directory = FileDirectory.open(path); DurableStorage storage = openSmall(directory)) {
 			assertThat(storage.load()).isNull();
-			storage.promise(Samples.promises(1));
+			storage.persist(Samples.persistentState(1));
 			Samples.entries(1, 1, 30).forEach(storage::append);
 			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 30), state));
 			Samples.entries(1, 31, 46).forEach(storage::append);
@@ -130,7 +130,7 @@ class FileDirectoryTests {
 				DurableStorage storage = DurableStorage.open(fullAt("checkpoint-46", directory), Samples.IDENTITY,
 						Samples.SMALL, new StorageThreads(new GroupThreads()), new FailureRecorder(failures))) {
 			storage.load();
-			storage.promise(Samples.promises(1));
+			storage.persist(Samples.persistentState(1));
 			Snapshot state = Snapshot.EMPTY.with("replica", new byte[8000]);
 			Samples.entries(1, 1, 30).forEach(storage::append);
 			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 30), state));
@@ -159,7 +159,7 @@ class FileDirectoryTests {
 	}
 
 	@Test
-	void openWhenDirectoryIsLockedSaysSo() {
+	void openWhenDirectoryIsLockedThrowsException() {
 		FileDirectory directory = FileDirectory.open(this.parent);
 		assertThatThrownBy(() -> FileDirectory.open(this.parent)).isInstanceOf(StorageException.class)
 			.hasMessageContaining(this.parent.toString())
@@ -173,14 +173,14 @@ class FileDirectoryTests {
 	 * This happens when a replica is stopped while it is waiting for disk I/O.
 	 */
 	@Test
-	void whoUsesTheDirectoryAfterItsEndDoesNotDisturbTheNextOwner() throws IOException {
+	void useAfterCloseDoesNotAffectNextOwner() throws IOException {
 		fill();
 		FileDirectory directory = FileDirectory.open(this.parent);
 		directory.close();
 		directory.close();
 		FileDirectory next = FileDirectory.open(this.parent);
 		Map<String, String> before = contents();
-		assertThatThrownBy(() -> StorageIdentity.distrust(directory)).isInstanceOf(StorageException.class);
+		assertThatThrownBy(() -> StorageIdentity.markLost(directory)).isInstanceOf(StorageException.class);
 		assertThatIOException().isThrownBy(() -> directory.write("new", 0, ByteBuffer.allocate(1)));
 		assertThatIOException().isThrownBy(() -> directory.sync(SuperblockFile.FILE));
 		assertThatIOException().isThrownBy(() -> directory.trim(SuperblockFile.FILE, 0));
@@ -192,7 +192,7 @@ class FileDirectoryTests {
 	}
 
 	@Test
-	void nobodyButTheUserOfThisProcessMayReadWhatIsKept() throws IOException {
+	void filesAreAccessibleOnlyToOwner() throws IOException {
 		Path path = this.parent.resolve("a").resolve("b");
 		try (FileDirectory directory = FileDirectory.open(path)) {
 			directory.write("new", 0, ByteBuffer.allocate(1));
@@ -214,7 +214,7 @@ class FileDirectoryTests {
 	}
 
 	@Test
-	void openWhenPathIsFileSaysSo() throws IOException {
+	void openWhenPathIsFileThrowsException() throws IOException {
 		Path file = Files.createFile(this.parent.resolve("file"));
 		assertThatThrownBy(() -> FileDirectory.open(file)).isInstanceOf(StorageException.class)
 			.hasMessageContaining(file.toString())
@@ -223,19 +223,19 @@ class FileDirectoryTests {
 	}
 
 	@Test
-	void openWhenDirectoryIsReadOnlySaysSo() throws IOException {
+	void openWhenDirectoryIsReadOnlyThrowsException() throws IOException {
 		assumeFalse("root".equals(System.getProperty("user.name")), "root may write everywhere");
 		Path path = Files.createDirectory(this.parent.resolve("read-only"));
 		Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("r-xr-xr-x"));
 		assertThatThrownBy(() -> FileDirectory.open(path)).isInstanceOf(StorageException.class)
 			.hasMessageContaining(path.toString())
-			.extracting((ex) -> ((StorageException) ex).getCure())
+			.extracting((ex) -> ((StorageException) ex).getRemedy())
 			.asString()
 			.contains("vr.storage.directory");
 	}
 
 	@Test
-	void openWhenDirectoryIsOfAnotherReplicaLeavesItAsItWas() throws IOException {
+	void openWhenDirectoryBelongsToAnotherReplicaLeavesItUnchanged() throws IOException {
 		fill();
 		Map<String, String> before = contents();
 		for (StorageIdentity other : List.of(new StorageIdentity("group", 2), new StorageIdentity("other", 1))) {
@@ -253,9 +253,9 @@ class FileDirectoryTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 99 })
-	void openWhenFormatIsAnotherLeavesItAsItWas(int version) {
+	void openWhenFormatIsUnsupportedLeavesDirectoryUnchanged(int version) {
 		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), ScriptedRun.Expected.NOTHING);
-		run.live();
+		run.runFullScript();
 		run.directory.change(SuperblockFile.FILE, (bytes) -> withVersion(bytes, version));
 		Map<String, String> before = run.directory.contents();
 		ScriptedRun next = new ScriptedRun(run.directory, ScriptedRun.Expected.NOTHING);
@@ -283,7 +283,7 @@ class FileDirectoryTests {
 				new Recorder((sequence) -> {
 				}));
 		storage.load();
-		storage.promise(Samples.promises(1));
+		storage.persist(Samples.persistentState(1));
 		storage.append(Samples.entry(1, 1));
 		storage.flush();
 		lanes.runAll();
@@ -313,12 +313,12 @@ class FileDirectoryTests {
 		}
 
 		@Override
-		public void failed(String message) {
+		public void onFailure(String message) {
 			this.failures.add(message);
 		}
 
 		@Override
-		public void noticed(String message) {
+		public void onNotice(String message) {
 			throw new AssertionError(message);
 		}
 
@@ -335,12 +335,12 @@ class FileDirectoryTests {
 		}
 
 		@Override
-		public void failed(String message) {
+		public void onFailure(String message) {
 			throw new AssertionError(message);
 		}
 
 		@Override
-		public void noticed(String message) {
+		public void onNotice(String message) {
 			throw new AssertionError(message);
 		}
 

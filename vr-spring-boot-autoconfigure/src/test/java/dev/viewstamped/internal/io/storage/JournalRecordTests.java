@@ -36,15 +36,15 @@ class JournalRecordTests {
 	}
 
 	@Test
-	void promisesHaveTheBytesOfEarlierVersions() throws Exception {
+	void persistentStateHasTheBytesOfEarlierVersions() throws Exception {
 		Configuration configuration = new Configuration(0,
 				List.of(new Member(0, "a:1"), new Member(1, "\u00fc:1"), new Member(2, "c:1")));
-		PersistentState promises = new PersistentState(new UUID(7, 8), configuration, 2, -1, 3,
+		PersistentState persistentState = new PersistentState(new UUID(7, 8), configuration, 2, -1, 3,
 				CrashVector.of(1, 3, 200), 5, Versions.OLDEST_PROTOCOL);
-		PersistentStateCodec.write(this.out, promises);
+		PersistentStateCodec.write(this.out, persistentState);
 		assertThat(hex()).isEqualTo("0000000000000007000000000000000800030003613a310104c3bc3a310203633a31"
 				+ "02ffffffffffffffffff0103030103c80105");
-		assertThat(PersistentStateCodec.read(new ByteReader(this.out.toByteArray()))).isEqualTo(promises);
+		assertThat(PersistentStateCodec.read(new ByteReader(this.out.toByteArray()))).isEqualTo(persistentState);
 	}
 
 	private String hex() {

@@ -19,7 +19,7 @@ class MemberIdentityTests {
 	private final ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
 
 	@Test
-	void peekFindsNothingBeforeStateIsKept() {
+	void peekFindsNothingBeforeStateIsWritten() {
 		assertThat(StorageIdentity.peek(this.run.directory)).isNull();
 		this.run.open();
 		assertThat(StorageIdentity.peek(this.run.directory)).isNull();
@@ -27,23 +27,23 @@ class MemberIdentityTests {
 
 	@Test
 	void peekFindsTheMemberAndChangesNothing() {
-		keepSomething();
-		MemoryDirectory next = this.run.directory.nextProcess();
+		writeSomeState();
+		MemoryDirectory next = this.run.directory.afterRestart();
 		assertThat(StorageIdentity.peek(next)).isEqualTo(Samples.IDENTITY);
 		assertThat(next.contents()).isEqualTo(this.run.directory.contents());
 	}
 
 	@Test
-	void peekFindsNothingWhenTheStateWasGivenUp() {
-		keepSomething();
-		StorageIdentity.distrust(this.run.directory);
+	void peekFindsNothingWhenStateWasDiscarded() {
+		writeSomeState();
+		StorageIdentity.markLost(this.run.directory);
 		assertThat(StorageIdentity.peek(this.run.directory)).isNull();
 	}
 
 	@Test
-	void stateThatWasGivenUpIsLost() {
-		keepSomething();
-		StorageIdentity.distrust(this.run.directory);
+	void discardedStateIsReportedAsLost() {
+		writeSomeState();
+		StorageIdentity.markLost(this.run.directory);
 		ScriptedRun next = new ScriptedRun(this.run.directory, Expected.LOST);
 		assertThat(next.open()).isNull();
 		assertThat(next.storage().whyStateLost())
@@ -57,77 +57,77 @@ class MemberIdentityTests {
 	@Test
 	void directoryThatWasAlwaysEmptyHasLostNothing() {
 		this.run.open();
-		StorageIdentity.distrust(this.run.directory);
+		StorageIdentity.markLost(this.run.directory);
 		ScriptedRun next = new ScriptedRun(this.run.directory, Expected.NOTHING);
 		assertThat(next.open()).isNull();
 		assertThat(next.storage().whyStateLost()).isNull();
 	}
 
 	@Test
-	void readAheadIsWhatLoadReturnsThen() {
-		keepSomething();
-		DurableStorage storage = DurableStorage.open(this.run.directory.nextProcess(), Samples.IDENTITY, Samples.SMALL,
+	void loadReturnsStateFromReadAhead() {
+		writeSomeState();
+		DurableStorage storage = DurableStorage.open(this.run.directory.afterRestart(), Samples.IDENTITY, Samples.SMALL,
 				new QueuedLanes(), this.run);
 		StoredState state = Objects.requireNonNull(storage.readAhead());
-		assertThat(state.promises().configuration()).isEqualTo(Samples.promises(1).configuration());
+		assertThat(state.persistentState().configuration()).isEqualTo(Samples.persistentState(1).configuration());
 		assertThat(storage.load()).isSameAs(state);
 	}
 
 	@Test
-	void openAnewRemovesTheStateOfAnotherMember() {
-		keepSomething();
-		MemoryDirectory next = this.run.directory.nextProcess();
-		DurableStorage storage = openAnew(next, OTHER);
+	void resetRemovesStateOfAnotherMember() {
+		writeSomeState();
+		MemoryDirectory next = this.run.directory.afterRestart();
+		DurableStorage storage = resetAndOpen(next, OTHER);
 		assertThat(storage.load()).isNull();
 		assertThat(storage.whyStateLost()).isNull();
 		assertThat(next.list()).noneMatch((name) -> SegmentHeader.segment(name) > 0);
 	}
 
 	@Test
-	void openAnewRemovesTheStateOfAnEarlierLife() {
-		keepSomething();
-		DurableStorage storage = openAnew(this.run.directory.nextProcess(), Samples.IDENTITY);
+	void resetRemovesStateOfEarlierIncarnation() {
+		writeSomeState();
+		DurableStorage storage = resetAndOpen(this.run.directory.afterRestart(), Samples.IDENTITY);
 		assertThat(storage.load()).isNull();
 	}
 
 	@Test
-	void openAnewThatWasCutShortLeavesNoState() {
-		keepSomething();
+	void interruptedResetLeavesNoPartialState() {
+		writeSomeState();
 		for (int operation = 1; operation < 8; operation++) {
-			MemoryDirectory next = this.run.directory.nextProcess();
+			MemoryDirectory next = this.run.directory.afterRestart();
 			next.failAt(operation);
 			try {
-				openAnew(next, OTHER);
+				resetAndOpen(next, OTHER);
 			}
 			catch (StorageException ex) {
 				assertThat(ex).hasMessageContaining("cannot be written");
 			}
-			MemoryDirectory afterwards = next.nextProcess();
+			MemoryDirectory afterwards = next.afterRestart();
 			if (StorageIdentity.peek(afterwards) == null) {
-				assertThat(openAnew(afterwards, OTHER).load()).isNull();
+				assertThat(resetAndOpen(afterwards, OTHER).load()).isNull();
 			}
 		}
 	}
 
 	@Test
-	void openAnewOfAnotherGroupIsRefused() {
-		keepSomething();
-		MemoryDirectory next = this.run.directory.nextProcess();
+	void resetForAnotherGroupIsRefused() {
+		writeSomeState();
+		MemoryDirectory next = this.run.directory.afterRestart();
 		assertThatExceptionOfType(StorageException.class)
-			.isThrownBy(() -> openAnew(next, new StorageIdentity("other", 1)))
+			.isThrownBy(() -> resetAndOpen(next, new StorageIdentity("other", 1)))
 			.withMessageContaining("belongs to member 1 of group 'group'");
 		assertThat(next.contents()).isEqualTo(this.run.directory.contents());
 	}
 
-	private void keepSomething() {
+	private void writeSomeState() {
 		this.run.open();
-		this.run.promise(1);
+		this.run.persist(1);
 		this.run.append(1, 3);
 		this.run.flushAndRun();
 	}
 
-	private DurableStorage openAnew(MemoryDirectory directory, StorageIdentity identity) {
-		identity.makeRoom(directory);
+	private DurableStorage resetAndOpen(MemoryDirectory directory, StorageIdentity identity) {
+		identity.clearPreviousState(directory);
 		return DurableStorage.open(directory, identity, Samples.SMALL, new QueuedLanes(), this.run);
 	}
 

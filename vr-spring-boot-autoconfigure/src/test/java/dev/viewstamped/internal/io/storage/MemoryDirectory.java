@@ -26,7 +26,7 @@ final class MemoryDirectory implements StorageDirectory {
 
 	private int operations;
 
-	private int dieAt = Integer.MAX_VALUE;
+	private int crashAt = Integer.MAX_VALUE;
 
 	private int failAt = Integer.MAX_VALUE;
 
@@ -58,7 +58,7 @@ final class MemoryDirectory implements StorageDirectory {
 	 * Thrown to simulate a process crash.
 	 */
 	@SuppressWarnings("serial")
-	static final class Died extends Error {
+	static final class SimulatedCrash extends Error {
 
 	}
 
@@ -88,8 +88,8 @@ final class MemoryDirectory implements StorageDirectory {
 		return this.operations;
 	}
 
-	void dieAt(int operation) {
-		this.dieAt = operation;
+	void crashAt(int operation) {
+		this.crashAt = operation;
 	}
 
 	/**
@@ -110,14 +110,14 @@ final class MemoryDirectory implements StorageDirectory {
 	/**
 	 * Return the directory as a restarted process on the same machine would see it.
 	 */
-	MemoryDirectory nextProcess() {
+	MemoryDirectory afterRestart() {
 		return copy(this.files, (content) -> content.cached, this.durableFiles);
 	}
 
 	/**
 	 * Return the directory as it would be after a power loss.
 	 */
-	MemoryDirectory nextMachine(PowerLoss loss) {
+	MemoryDirectory afterPowerLoss(PowerLoss loss) {
 		boolean names = loss != PowerLoss.FORGETS && loss != PowerLoss.LOSES_ODD_PIECES;
 		SortedMap<String, Content> found = names ? this.files : this.durableFiles;
 		MemoryDirectory next = copy(found, (content) -> survivors(content, loss), found);
@@ -178,15 +178,15 @@ final class MemoryDirectory implements StorageDirectory {
 		Content content = this.files.computeIfAbsent(name, (missing) -> new Content());
 		byte[] bytes = new byte[from.remaining()];
 		from.get(bytes);
-		boolean dies = ++this.operations >= this.dieAt;
+		boolean crashes = ++this.operations >= this.crashAt;
 		boolean fails = this.operations >= this.failAt && !this.failsOnlySync;
-		if (dies || fails) {
+		if (crashes || fails) {
 			bytes = Arrays.copyOf(bytes, bytes.length / 2);
 		}
 		content.cached = put(content.cached, (int) position, bytes, 0, bytes.length);
 		content.unsynced.add(new Write((int) position, bytes));
-		if (dies) {
-			throw new Died();
+		if (crashes) {
+			throw new SimulatedCrash();
 		}
 		if (fails) {
 			throw new IOException("No space left on device");
@@ -251,8 +251,8 @@ final class MemoryDirectory implements StorageDirectory {
 
 	private void operate(Runnable failure) throws IOException {
 		this.operations++;
-		if (this.operations >= this.dieAt) {
-			throw new Died();
+		if (this.operations >= this.crashAt) {
+			throw new SimulatedCrash();
 		}
 		if (this.operations >= this.failAt) {
 			failure.run();

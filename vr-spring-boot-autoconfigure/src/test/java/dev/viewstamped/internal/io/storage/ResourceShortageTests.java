@@ -23,31 +23,32 @@ class ResourceShortageTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "Too many open files", "Too many open files in system", "No space left on device",
 			"Disk quota exceeded" })
-	void shortageThatPassesIsNoFailure(String reason) throws IOException {
-		assertThat(sitOut(this.shortage, 2, reason)).isEqualTo("done");
+	void transientShortageIsRetried(String reason) throws IOException {
+		assertThat(runWithRetry(this.shortage, 2, reason)).isEqualTo("done");
 		assertThat(this.attempts).hasValue(3);
 	}
 
 	@Test
-	void shortageThatStaysIsAFailure() {
-		assertThatIOException().isThrownBy(() -> sitOut(new ResourceShortage("somewhere", 0), 1, "Too many open files"))
+	void persistentShortageThrowsException() {
+		assertThatIOException()
+			.isThrownBy(() -> runWithRetry(new ResourceShortage("somewhere", 0), 1, "Too many open files"))
 			.withMessageContaining("Too many open files");
 	}
 
 	@Test
-	void shortageIsNotSatOutBeforeTheEnd() {
-		this.shortage.hurry();
-		assertThatIOException().isThrownBy(() -> sitOut(this.shortage, 1, "No space left on device"));
+	void shortageIsNotRetriedDuringShutdown() {
+		this.shortage.disableRetries();
+		assertThatIOException().isThrownBy(() -> runWithRetry(this.shortage, 1, "No space left on device"));
 	}
 
 	@Test
-	void diskThatFailsIsNotTriedAgain() {
-		assertThatIOException().isThrownBy(() -> sitOut(this.shortage, 1, "Input/output error"));
+	void diskErrorIsNotRetried() {
+		assertThatIOException().isThrownBy(() -> runWithRetry(this.shortage, 1, "Input/output error"));
 		assertThat(this.attempts).hasValue(1);
 	}
 
-	private String sitOut(ResourceShortage policy, int failures, String reason) throws IOException {
-		return policy.sitOut(() -> {
+	private String runWithRetry(ResourceShortage policy, int failures, String reason) throws IOException {
+		return policy.retry(() -> {
 			if (this.attempts.incrementAndGet() <= failures) {
 				throw new FileSystemException("journal-1", null, reason);
 			}

@@ -52,11 +52,11 @@ final class Samples {
 		return entries;
 	}
 
-	static PersistentState promises(long view) {
-		return promises(view, Versions.OLDEST_PROTOCOL);
+	static PersistentState persistentState(long view) {
+		return persistentState(view, Versions.OLDEST_PROTOCOL);
 	}
 
-	static PersistentState promises(long view, int protocol) {
+	static PersistentState persistentState(long view, int protocol) {
 		Configuration configuration = new Configuration(0,
 				List.of(new Member(0, "a:1"), new Member(1, "b:1"), new Member(2, "c:1")));
 		return new PersistentState(GROUP, configuration, view, Math.max(0, view - 1), 3, CrashVector.of(1, 3, 2), 0,

@@ -40,32 +40,33 @@ final class ScriptedRun implements StorageListener {
 	/**
 	 * An expected state, including the whole log from the first entry.
 	 *
-	 * @param promises the persistent state, or {@code null} if there is none
+	 * @param persistentState the persistent state, or {@code null} if there is none
 	 * @param log the log
 	 * @param base the op-number up to which the log exists only as a checkpoint
 	 * @param lost whether the state is absent because it is no longer trusted
 	 * @param commitNumber the commit-number that was passed to the storage
 	 */
-	record Expected(@Nullable PersistentState promises, List<Entry> log, long base, boolean lost, long commitNumber) {
+	record Expected(@Nullable PersistentState persistentState, List<Entry> log, long base, boolean lost,
+			long commitNumber) {
 
 		static final Expected NOTHING = new Expected(null, List.of(), 0, false, 0);
 
 		static final Expected LOST = new Expected(null, List.of(), 0, true, 0);
 
-		Expected promised(PersistentState newPromises) {
-			return new Expected(newPromises, this.log, this.base, false, this.commitNumber);
+		Expected withPersistentState(PersistentState newState) {
+			return new Expected(newState, this.log, this.base, false, this.commitNumber);
 		}
 
-		Expected keeping(long newBase, List<Entry> newLog) {
-			return new Expected(this.promises, newLog, newBase, false, this.commitNumber);
+		Expected withLog(long newBase, List<Entry> newLog) {
+			return new Expected(this.persistentState, newLog, newBase, false, this.commitNumber);
 		}
 
 		Expected committed(long newCommitNumber) {
-			return new Expected(this.promises, this.log, this.base, this.lost, newCommitNumber);
+			return new Expected(this.persistentState, this.log, this.base, this.lost, newCommitNumber);
 		}
 
 		boolean matches(@Nullable StoredState found, boolean foundLost) {
-			PersistentState expected = this.promises;
+			PersistentState expected = this.persistentState;
 			if (found == null || expected == null) {
 				return found == null && expected == null && foundLost == this.lost;
 			}
@@ -76,13 +77,13 @@ final class ScriptedRun implements StorageListener {
 			}
 			boolean sameState = checkpoint == null || checkpoint.digest().equals(Samples.checkpoint(from).digest());
 			List<Entry> suffix = this.log.subList((int) from, this.log.size());
-			long commitNumber = found.promises().commitNumber();
+			long commitNumber = found.persistentState().commitNumber();
 			return sameState && Samples.text(found.entries()).equals(Samples.text(suffix))
-					&& samePromises(expected, found.promises()) && commitNumber >= from
+					&& samePersistentState(expected, found.persistentState()) && commitNumber >= from
 					&& commitNumber <= Math.max(from, this.commitNumber);
 		}
 
-		private static boolean samePromises(PersistentState expected, PersistentState found) {
+		private static boolean samePersistentState(PersistentState expected, PersistentState found) {
 			return found.equals(expected.withCommitNumber(found.commitNumber()));
 		}
 
@@ -101,12 +102,12 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	@Override
-	public void failed(String message) {
+	public void onFailure(String message) {
 		this.failures.add(message);
 	}
 
 	@Override
-	public void noticed(String message) {
+	public void onNotice(String message) {
 		this.notices.add(message);
 	}
 
@@ -123,9 +124,9 @@ final class ScriptedRun implements StorageListener {
 		return this.states.get(this.states.size() - 1);
 	}
 
-	void promise(long view) {
-		this.states.add(last().promised(promises(view)));
-		storage().promise(promises(view));
+	void persist(long view) {
+		this.states.add(last().withPersistentState(persistentState(view)));
+		storage().persist(persistentState(view));
 	}
 
 	void append(long view, int count) {
@@ -137,7 +138,7 @@ final class ScriptedRun implements StorageListener {
 	void append(Entry entry) {
 		List<Entry> log = new ArrayList<>(last().log());
 		log.add(entry);
-		this.states.add(last().keeping(last().base(), log));
+		this.states.add(last().withLog(last().base(), log));
 		storage().append(entry);
 	}
 
@@ -146,26 +147,26 @@ final class ScriptedRun implements StorageListener {
 	 */
 	void upgrade(long view, int newProtocol) {
 		this.protocol = newProtocol;
-		promise(view);
+		persist(view);
 		append(Samples.entry(view, last().log().size() + 1, Operation.UPGRADE));
 	}
 
-	private PersistentState promises(long view) {
-		return Samples.promises(view, this.protocol);
+	private PersistentState persistentState(long view) {
+		return Samples.persistentState(view, this.protocol);
 	}
 
 	void replace(int keep, List<Entry> suffix, long view) {
 		List<Entry> log = new ArrayList<>(last().log().subList(0, keep));
 		log.addAll(suffix);
-		this.states.add(last().promised(promises(view)).keeping(last().base(), log));
-		storage().replace(keep, suffix, promises(view));
+		this.states.add(last().withPersistentState(persistentState(view)).withLog(last().base(), log));
+		storage().replace(keep, suffix, persistentState(view));
 	}
 
 	void install(long opNumber, List<Entry> suffix, long view) {
 		List<Entry> log = new ArrayList<>(Samples.entries(view, 1, opNumber));
 		log.addAll(suffix);
-		this.states.add(last().promised(promises(view)).keeping(opNumber, log));
-		storage().install(Samples.checkpoint(opNumber), suffix, promises(view));
+		this.states.add(last().withPersistentState(persistentState(view)).withLog(opNumber, log));
+		storage().install(Samples.checkpoint(opNumber), suffix, persistentState(view));
 	}
 
 	void commit(long commitNumber) {
@@ -183,7 +184,7 @@ final class ScriptedRun implements StorageListener {
 	void distrust() {
 		this.states.add(Expected.LOST);
 		storage().close();
-		StorageIdentity.distrust(this.directory);
+		StorageIdentity.markLost(this.directory);
 	}
 
 	void flush() {
@@ -200,9 +201,9 @@ final class ScriptedRun implements StorageListener {
 	 * Run a script that covers every storage operation. It ends with a batch that is
 	 * written but not synced.
 	 */
-	void live() {
+	void runFullScript() {
 		assertThat(open()).isNull();
-		promise(1);
+		persist(1);
 		flushAndRun();
 		for (int i = 0; i < 4; i++) {
 			append(1, 3);
@@ -215,7 +216,7 @@ final class ScriptedRun implements StorageListener {
 		this.lanes.runAll();
 		append(1, 8);
 		flushAndRun();
-		promise(2);
+		persist(2);
 		replace(15, Samples.entries(2, 16, 18), 2);
 		commit(18);
 		flush();

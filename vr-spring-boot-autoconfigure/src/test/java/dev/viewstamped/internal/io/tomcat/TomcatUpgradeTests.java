@@ -16,10 +16,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TomcatUpgradeTests {
 
 	@Test
-	void connectionThatTomcatDoesNotGiveIsNotTaken() {
+	void connectionThatTomcatDoesNotReleaseIsNotTakenOver() {
 		List<Throwable> reasons = new ArrayList<>();
 		TomcatUpgrade upgrade = new TomcatUpgrade();
-		upgrade.to((socket) -> {
+		upgrade.onTakeover((socket) -> {
 			throw new AssertionError("taken");
 		}, reasons::add);
 		upgrade.init(new WebConnection() {

@@ -30,49 +30,50 @@ class ChangingPeersTests {
 	}
 
 	@Test
-	void processWithoutAMemberIdIsLinkedOnceItHasOne() {
+	void processIsConnectedOnceItHasMemberId() {
 		TransportNode first = member(0, new Ports(1));
 		TransportNode joiner = newcomer(TransportSettings.NO_MEMBER);
-		first.transport.exchangeWith(List.of(joiner.member(5)));
-		patiently().until(() -> problem(first, 5).contains("has no member ID yet"));
+		first.transport.setPeers(List.of(joiner.member(5)));
+		eventually().until(() -> problem(first, 5).contains("has no member ID yet"));
 		assertThat(first.transport.condition()).isNull();
-		assertThat(joiner.transport.links()).isEmpty();
+		assertThat(joiner.transport.connections()).isEmpty();
 		joiner.become(5);
-		joiner.transport.exchangeWith(List.of(first.member()));
+		joiner.transport.setPeers(List.of(first.member()));
 		awaitExchange(first, joiner);
-		assertThat(joiner.transport.links()).extracting(ConnectionReport::address)
+		assertThat(joiner.transport.connections()).extracting(ConnectionReport::address)
 			.containsExactly("localhost:" + first.port);
 		assertThat(first.transport.condition()).isNull();
 		assertThat(joiner.transport.condition()).isNull();
 		joiner.become(TransportSettings.NO_MEMBER);
-		assertThat(joiner.transport.links()).isEmpty();
-		patiently().until(() -> problem(first, 5).contains("has no member ID yet"));
+		assertThat(joiner.transport.connections()).isEmpty();
+		eventually().until(() -> problem(first, 5).contains("has no member ID yet"));
 	}
 
 	@Test
 	void laterMembersFindEachOtherWithoutAMemberList() {
 		TransportNode one = newcomer(7);
 		TransportNode other = newcomer(9);
-		one.transport.exchangeWith(List.of(other.member()));
-		other.transport.exchangeWith(List.of(one.member()));
+		one.transport.setPeers(List.of(other.member()));
+		other.transport.setPeers(List.of(one.member()));
 		awaitExchange(one, other);
 	}
 
 	@Test
-	void strangerCanBeToldThoughItIsNotDialled() {
+	void unknownPeerReceivesMessagesWithoutOutboundConnection() {
 		TransportNode first = member(0, new Ports(2));
-		TransportNode stranger = newcomer(TransportSettings.NO_MEMBER);
-		stranger.become(7);
-		stranger.transport.exchangeWith(List.of(first.member()));
-		patiently().until(() -> first.strangers.contains(stranger.member()));
+		TransportNode unknownPeer = newcomer(TransportSettings.NO_MEMBER);
+		unknownPeer.become(7);
+		unknownPeer.transport.setPeers(List.of(first.member()));
+		eventually().until(() -> first.unknownPeers.contains(unknownPeer.member()));
 		first.send(7, 3);
-		patiently().until(() -> stranger.hasReceived(0, 3));
-		patiently().until(() -> first.strangers.size() >= 2);
-		assertThat(first.transport.links()).extracting(ConnectionReport::memberId).containsExactly(1);
+		eventually().until(() -> unknownPeer.hasReceived(0, 3));
+		eventually().until(() -> first.unknownPeers.size() >= 2);
+		assertThat(first.transport.connections()).extracting(ConnectionReport::memberId).containsExactly(1);
 		assertThat(first.transport.condition()).isNull();
-		assertThat(stranger.transport.links().get(0).connected()).as("no connection is opened to it").isFalse();
-		first.transport.exchangeWith(List.copyOf(Set.copyOf(first.strangers)));
-		awaitExchange(first, stranger);
+		assertThat(unknownPeer.transport.connections().get(0).connected()).as("no connection is opened to it")
+			.isFalse();
+		first.transport.setPeers(List.copyOf(Set.copyOf(first.unknownPeers)));
+		awaitExchange(first, unknownPeer);
 	}
 
 	/**
@@ -80,12 +81,12 @@ class ChangingPeersTests {
 	 * has a different ID.
 	 */
 	@Test
-	void whoeverDialsUnderALaterIdIsAStranger() {
+	void peerThatExpectsAnotherMemberIdIsReportedAsUnknown() {
 		TransportNode first = member(0, new Ports(1));
-		TransportNode stranger = newcomer(TransportSettings.NO_MEMBER);
-		stranger.become(7);
-		stranger.transport.exchangeWith(List.of(first.member(5)));
-		patiently().until(() -> first.strangers.contains(stranger.member()));
+		TransportNode unknownPeer = newcomer(TransportSettings.NO_MEMBER);
+		unknownPeer.become(7);
+		unknownPeer.transport.setPeers(List.of(first.member(5)));
+		eventually().until(() -> first.unknownPeers.contains(unknownPeer.member()));
 	}
 
 	/**
@@ -93,77 +94,80 @@ class ChangingPeersTests {
 	 * and neither supersedes the other.
 	 */
 	@Test
-	void strangersAreHeardWithoutBeingMembers() {
+	void messagesFromUnknownPeersAreReceived() {
 		TransportNode first = member(0, new Ports(1));
-		List<TransportNode> strangers = List.of(newcomer(TransportSettings.NO_MEMBER),
+		List<TransportNode> unknownPeers = List.of(newcomer(TransportSettings.NO_MEMBER),
 				newcomer(TransportSettings.NO_MEMBER));
-		for (TransportNode stranger : strangers) {
-			stranger.become(7);
-			stranger.transport.exchangeWith(List.of(first.member()));
-			patiently().until(() -> first.strangers.contains(stranger.member()));
-			first.transport.listenTo(stranger.member());
-			patiently().until(() -> {
-				stranger.send(0, stranger.port);
-				return first.hasReceived(7, stranger.port);
+		for (TransportNode unknownPeer : unknownPeers) {
+			unknownPeer.become(7);
+			unknownPeer.transport.setPeers(List.of(first.member()));
+			eventually().until(() -> first.unknownPeers.contains(unknownPeer.member()));
+			first.transport.listenTo(unknownPeer.member());
+			eventually().until(() -> {
+				unknownPeer.send(0, unknownPeer.port);
+				return first.hasReceived(7, unknownPeer.port);
 			});
 		}
-		assertThat(first.transport.links()).isEmpty();
-		assertThat(strangers).allSatisfy((stranger) -> assertThat(stranger.superseded).isEmpty());
-		first.transport.exchangeWith(List.of());
-		patiently().until(() -> strangers.stream()
-			.allMatch((stranger) -> stranger.transport.links().stream().noneMatch(ConnectionReport::connected)));
+		assertThat(first.transport.connections()).isEmpty();
+		assertThat(unknownPeers).allSatisfy((unknownPeer) -> assertThat(unknownPeer.superseded).isEmpty());
+		first.transport.setPeers(List.of());
+		eventually().until(() -> unknownPeers.stream()
+			.allMatch((unknownPeer) -> unknownPeer.transport.connections()
+				.stream()
+				.noneMatch(ConnectionReport::connected)));
 	}
 
 	@Test
-	void memberThatIsNotAmongTheOthersAnyMoreBecomesAStranger() {
+	void removedMemberBecomesUnknownPeer() {
 		Ports ports = new Ports(3);
 		TransportNode first = member(0, ports);
 		TransportNode second = member(1, ports);
 		TransportNode third = member(2, ports);
 		awaitExchange(first, third);
-		first.transport.exchangeWith(List.of(second.member()));
-		patiently().until(() -> first.strangers.contains(new Member(2, ports.peers().get(2).toString())));
-		assertThat(first.transport.links()).extracting(ConnectionReport::memberId).containsExactly(1);
-		patiently().until(
-				() -> third.transport.links().stream().anyMatch((link) -> link.memberId() == 0 && !link.connected()));
+		first.transport.setPeers(List.of(second.member()));
+		eventually().until(() -> first.unknownPeers.contains(new Member(2, ports.peers().get(2).toString())));
+		assertThat(first.transport.connections()).extracting(ConnectionReport::memberId).containsExactly(1);
+		eventually().until(() -> third.transport.connections()
+			.stream()
+			.anyMatch((connection) -> connection.memberId() == 0 && !connection.connected()));
 		assertThat(first.gone).doesNotContain(2);
-		first.transport.exchangeWith(List.of(second.member(), new Member(2, "unused")));
+		first.transport.setPeers(List.of(second.member(), new Member(2, "unused")));
 		awaitExchange(first, third);
 	}
 
 	@Test
-	void memberThatBecomesAnotherIsReachedUnderItsNewId() {
+	void memberWhoseIdChangesIsReachedUnderNewId() {
 		Ports ports = new Ports(2);
 		TransportNode first = member(0, ports);
 		TransportNode second = member(1, ports);
 		awaitExchange(first, second);
 		second.become(4);
-		second.transport.exchangeWith(List.of(first.member()));
-		first.transport.exchangeWith(List.of(second.member(1), second.member(4)), Set.of(1));
+		second.transport.setPeers(List.of(first.member()));
+		first.transport.setPeers(List.of(second.member(1), second.member(4)), Set.of(1));
 		awaitExchange(first, second);
-		patiently().until(() -> problem(first, 1).contains("is now member 4"));
+		eventually().until(() -> problem(first, 1).contains("is now member 4"));
 		assertThat(first.transport.condition()).isNull();
 		assertThat(second.transport.condition()).isNull();
 		assertThat(second.superseded).isEmpty();
 	}
 
 	@Test
-	void refusalsOfFormerMembersAreNoCondition() {
+	void refusalsFromFormerMembersRaiseNoCondition() {
 		Ports ports = new Ports(2);
 		TransportNode first = member(0, ports);
 		TransportNode second = node(TransportNode.settings("another", 1, 2, "a secret"), ports);
 		ports.set(1, second.port);
 		second.transport.start();
-		patiently().until(() -> first.transport.condition() != null);
-		first.transport.exchangeWith(List.of(second.member()), Set.of(1));
+		eventually().until(() -> first.transport.condition() != null);
+		first.transport.setPeers(List.of(second.member()), Set.of(1));
 		assertThat(first.transport.condition()).isNull();
 	}
 
 	@Test
-	void addressThatIsNoneIsNotDialled() {
+	void invalidAddressIsNotConnectedTo() {
 		TransportNode first = member(0, new Ports(1));
-		first.transport.exchangeWith(List.of(new Member(3, "no address"), new Member(4, "localhost:0")));
-		patiently().untilAsserted(() -> assertThat(first.transport.links()).extracting(ConnectionReport::problem)
+		first.transport.setPeers(List.of(new Member(3, "no address"), new Member(4, "localhost:0")));
+		eventually().untilAsserted(() -> assertThat(first.transport.connections()).extracting(ConnectionReport::problem)
 			.containsExactly("address not known yet", "address not known yet"));
 	}
 
@@ -187,16 +191,16 @@ class ChangingPeersTests {
 	}
 
 	private static String problem(TransportNode node, int memberId) {
-		return node.transport.links()
+		return node.transport.connections()
 			.stream()
-			.filter((link) -> link.memberId() == memberId)
-			.map((link) -> String.valueOf(link.problem()))
+			.filter((connection) -> connection.memberId() == memberId)
+			.map((connection) -> String.valueOf(connection.problem()))
 			.findFirst()
 			.orElseThrow();
 	}
 
 	private static void awaitExchange(TransportNode one, TransportNode other) {
-		patiently().untilAsserted(() -> {
+		eventually().untilAsserted(() -> {
 			one.send(other.member().memberId(), 1);
 			other.send(one.member().memberId(), 2);
 			assertThat(other.hasReceived(one.member().memberId(), 1)).isTrue();
@@ -204,7 +208,7 @@ class ChangingPeersTests {
 		});
 	}
 
-	private static ConditionFactory patiently() {
+	private static ConditionFactory eventually() {
 		return Awaitility.await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(20));
 	}
 

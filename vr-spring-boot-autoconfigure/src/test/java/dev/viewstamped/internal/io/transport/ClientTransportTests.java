@@ -51,38 +51,38 @@ class ClientTransportTests {
 		Ports ports = new Ports(2);
 		TransportNode replica = node(1, ports);
 		ClientTransport client = client("test", 2, "a secret", ports);
-		patiently().until(() -> client.isConnected(1));
+		eventually().until(() -> client.isConnected(1));
 		assertThat(client.targets()).isEqualTo(2);
 		assertThat(client.isConnected(0)).isFalse();
 		assertThat(client.send(0, new LocatePrimary(CLIENT))).isFalse();
 		assertThat(client.send(1, new LocatePrimary(CLIENT))).isTrue();
 		client.flush();
-		patiently().until(() -> !replica.clientMessages.isEmpty());
-		long link = replica.clientMessages.element().getKey();
-		assertThat(link).isPositive();
-		assertThat(replica.clientMessages).containsExactly(Map.entry(link, new LocatePrimary(CLIENT)));
-		PrimaryLocation answer = new PrimaryLocation(TransportNode.GROUP_ID, CLIENT, 0, 3, -1);
-		replica.transport.reply(link, answer);
+		eventually().until(() -> !replica.clientMessages.isEmpty());
+		long connection = replica.clientMessages.element().getKey();
+		assertThat(connection).isPositive();
+		assertThat(replica.clientMessages).containsExactly(Map.entry(connection, new LocatePrimary(CLIENT)));
+		PrimaryLocation response = new PrimaryLocation(TransportNode.GROUP_ID, CLIENT, 0, 3, -1);
+		replica.transport.reply(connection, response);
 		replica.transport.flush();
-		patiently().until(() -> this.received.contains(Map.entry(1, answer)));
-		patiently().until(() -> !this.unread && !replica.unread);
+		eventually().until(() -> this.received.contains(Map.entry(1, response)));
+		eventually().until(() -> !this.unread && !replica.unread);
 		QueryRequest large = new QueryRequest(CLIENT, 1, Consistency.STALE, 0, 1000, new byte[1 << 20]);
 		assertThat(client.send(1, large)).isTrue();
 		client.flush();
-		patiently().until(() -> replica.clientMessages.size() == 2);
+		eventually().until(() -> replica.clientMessages.size() == 2);
 	}
 
 	@Test
-	void replicaLearnsOfTheEndOfALink() {
+	void replicaIsNotifiedWhenConnectionCloses() {
 		Ports ports = new Ports(1);
 		TransportNode replica = node(0, ports);
 		ClientTransport client = client("test", 1, "a secret", ports);
-		patiently().until(() -> client.isConnected(0));
+		eventually().until(() -> client.isConnected(0));
 		client.reset();
-		patiently().until(() -> replica.closedClients.contains(1L));
-		patiently().until(() -> client.isConnected(0));
+		eventually().until(() -> replica.closedClients.contains(1L));
+		eventually().until(() -> client.isConnected(0));
 		client.close();
-		patiently().until(() -> replica.closedClients.contains(2L));
+		eventually().until(() -> replica.closedClients.contains(2L));
 		assertThat(replica.closedClients).containsExactly(1L, 2L);
 	}
 
@@ -103,7 +103,7 @@ class ClientTransportTests {
 	}
 
 	@Test
-	void listNeedsNotBeThatOfTheMembers() {
+	void addressListNeedNotMatchMemberList() {
 		Ports ports = new Ports(3);
 		TransportNode first = node(1, ports);
 		TransportNode second = node(2, ports);
@@ -112,27 +112,27 @@ class ClientTransportTests {
 		own.set(1, first.port);
 		own.set(2, second.port);
 		ClientTransport client = client("test", 4, "a secret", own);
-		patiently().until(() -> client.isConnected(0) && client.isConnected(1) && client.isConnected(2));
+		eventually().until(() -> client.isConnected(0) && client.isConnected(1) && client.isConnected(2));
 		assertThat(client.condition()).isNull();
 		assertThat(client.targets()).isEqualTo(4);
 		assertThat(IntStream.range(0, 4).map(client::memberId)).containsExactly(2, 1, 2, -1);
-		patiently().untilAsserted(() -> assertThat(client.links()).containsExactly(
+		eventually().untilAsserted(() -> assertThat(client.connections()).containsExactly(
 				new ConnectionReport(2, "localhost:" + second.port, true, null),
 				new ConnectionReport(1, "localhost:" + first.port, true, null),
 				new ConnectionReport(2, "localhost:" + second.port, true, null),
 				new ConnectionReport(-1, "localhost:0", false, "address not known yet")));
 		assertThat(client.send(0, new LocatePrimary(CLIENT))).isTrue();
 		client.flush();
-		patiently().until(() -> !second.clientMessages.isEmpty());
-		PrimaryLocation answer = new PrimaryLocation(TransportNode.GROUP_ID, CLIENT, 0, 4, 1);
-		second.transport.reply(second.clientMessages.element().getKey(), answer);
+		eventually().until(() -> !second.clientMessages.isEmpty());
+		PrimaryLocation response = new PrimaryLocation(TransportNode.GROUP_ID, CLIENT, 0, 4, 1);
+		second.transport.reply(second.clientMessages.element().getKey(), response);
 		second.transport.flush();
-		patiently().until(() -> this.received.contains(Map.entry(0, answer)));
+		eventually().until(() -> this.received.contains(Map.entry(0, response)));
 		assertThat(first.clientMessages).isEmpty();
 	}
 
 	@Test
-	void followedMembersAreTargetsUntilTheyAreGone() {
+	void followedMembersAreTargetsUntilRemoved() {
 		Ports ports = new Ports(3);
 		TransportNode first = node(0, ports);
 		TransportNode second = node(1, ports);
@@ -140,39 +140,39 @@ class ClientTransportTests {
 		Ports seeds = new Ports(1);
 		seeds.set(0, first.port);
 		ClientTransport client = client("test", 1, "a secret", seeds);
-		client.follow(List.of(first.member(), second.member()));
-		patiently().until(() -> client.isConnected(0) && client.isConnected(1));
+		client.updateTargets(List.of(first.member(), second.member()));
+		eventually().until(() -> client.isConnected(0) && client.isConnected(1));
 		assertThat(IntStream.range(0, client.targets()).map(client::memberId)).containsExactly(0, 1);
-		client.follow(List.of(second.member(), third.member()));
-		patiently().until(() -> client.isConnected(2));
+		client.updateTargets(List.of(second.member(), third.member()));
+		eventually().until(() -> client.isConnected(2));
 		assertThat(client.isConnected(0)).as("a seed address is retained").isTrue();
 		assertThat(client.isConnected(1)).isTrue();
-		client.follow(List.of(third.member()));
+		client.updateTargets(List.of(third.member()));
 		assertThat(client.isConnected(1)).isFalse();
 		assertThat(client.send(1, new LocatePrimary(CLIENT))).isFalse();
 		assertThat(client.targets()).isEqualTo(3);
-		assertThat(client.links()).extracting(ConnectionReport::memberId).containsExactly(0, 2);
-		patiently().until(() -> second.closedClients.size() == 1);
-		client.follow(List.of(third.member(), second.member()));
-		patiently().until(() -> client.isConnected(1));
+		assertThat(client.connections()).extracting(ConnectionReport::memberId).containsExactly(0, 2);
+		eventually().until(() -> second.closedClients.size() == 1);
+		client.updateTargets(List.of(third.member(), second.member()));
+		eventually().until(() -> client.isConnected(1));
 		assertThat(client.memberId(1)).isEqualTo(1);
 		assertThat(client.targets()).isEqualTo(3);
 		assertThat(client.send(1, new LocatePrimary(CLIENT))).isTrue();
 		client.flush();
-		patiently().until(() -> second.clientMessages.size() == 1);
-		PrimaryLocation answer = new PrimaryLocation(TransportNode.GROUP_ID, CLIENT, 1, 4, 1);
-		second.transport.reply(second.clientMessages.element().getKey(), answer);
+		eventually().until(() -> second.clientMessages.size() == 1);
+		PrimaryLocation response = new PrimaryLocation(TransportNode.GROUP_ID, CLIENT, 1, 4, 1);
+		second.transport.reply(second.clientMessages.element().getKey(), response);
 		second.transport.flush();
-		patiently().until(() -> this.received.contains(Map.entry(1, answer)));
+		eventually().until(() -> this.received.contains(Map.entry(1, response)));
 	}
 
 	@Test
-	void linksSayWhyAMemberCannotBeReached() {
+	void connectionReportsExplainUnreachableMembers() {
 		Ports ports = new Ports(2);
 		TransportNode replica = node(0, ports);
 		replica.close();
 		ClientTransport client = client("test", 2, "a secret", ports);
-		patiently().untilAsserted(() -> assertThat(client.links()).containsExactly(
+		eventually().untilAsserted(() -> assertThat(client.connections()).containsExactly(
 				new ConnectionReport(-1, "localhost:" + replica.port, false, "connection refused"),
 				new ConnectionReport(-1, "localhost:0", false, "address not known yet")));
 	}
@@ -195,11 +195,11 @@ class ClientTransportTests {
 	}
 
 	private static void awaitCondition(ClientTransport client, Code code) {
-		patiently().untilAsserted(
+		eventually().untilAsserted(
 				() -> assertThat(client.condition()).isNotNull().extracting(Condition::code).isEqualTo(code));
 	}
 
-	private static ConditionFactory patiently() {
+	private static ConditionFactory eventually() {
 		return Awaitility.await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(20));
 	}
 

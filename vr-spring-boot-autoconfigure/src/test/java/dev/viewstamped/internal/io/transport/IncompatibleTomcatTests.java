@@ -65,7 +65,7 @@ class IncompatibleTomcatTests {
 		start(2, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
-			.until(() -> changed.transport.links().stream().filter(ConnectionReport::connected).count() == 2);
+			.until(() -> changed.transport.connections().stream().filter(ConnectionReport::connected).count() == 2);
 	}
 
 	private TransportNode start(int memberId, RequestUpgradeStrategy upgrades) {

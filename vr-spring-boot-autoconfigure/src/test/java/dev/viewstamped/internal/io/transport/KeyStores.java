@@ -37,7 +37,8 @@ public final class KeyStores {
 	 * @param name the alias and common name of the certificate
 	 * @param file the file to write
 	 */
-	public static void make(String name, Path file) throws IOException, InterruptedException, GeneralSecurityException {
+	public static void create(String name, Path file)
+			throws IOException, InterruptedException, GeneralSecurityException {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
 		for (String property : ITERATIONS) {

@@ -24,7 +24,7 @@ class MemberFenceTests {
 	private final List<UUID> processes = new ArrayList<>();
 
 	private final MemberFence fence = new MemberFence(new AddressBook(TransportNode.settings(0, 3), this.ports),
-			this::probe, (memberId, boot) -> this.processes.add(boot));
+			this::probe, (memberId, processId) -> this.processes.add(processId));
 
 	@BeforeEach
 	void knowAddresses() {
@@ -32,46 +32,47 @@ class MemberFenceTests {
 	}
 
 	@Test
-	void admitWhenProcessIsKnownDoesNotAsk() {
-		this.fence.answered(1, KNOWN);
+	void admitWhenProcessIsKnownDoesNotProbe() {
+		this.fence.recordProcess(1, KNOWN);
 		assertThat(this.fence.admit(1, KNOWN)).isCompletedWithValue(Optional.empty());
 		assertThat(this.probes).isEmpty();
 	}
 
 	@Test
-	void admitWhenKnownProcessStillAnswersRefuses() {
-		this.fence.answered(1, KNOWN);
+	void admitWhenKnownProcessStillRespondsRefuses() {
+		this.fence.recordProcess(1, KNOWN);
 		CompletableFuture<Optional<Refusal>> decision = this.fence.admit(1, OTHER);
 		assertThat(decision).isNotDone();
-		answer(0, KNOWN);
+		completeProbe(0, KNOWN);
 		assertThat(decision.join()).hasValueSatisfying((refusal) -> {
 			assertThat(refusal.reason()).isEqualTo(Refusal.Reason.DUPLICATE_MEMBER);
-			assertThat(refusal.text()).isEqualTo("Member ID 1 is in use by the process at localhost:9002 (process ID "
-					+ KNOWN + "). Give this process a different vr.member-id, or stop the other process");
+			assertThat(refusal.message())
+				.isEqualTo("Member ID 1 is in use by the process at localhost:9002 (process ID " + KNOWN
+						+ "). Give this process a different vr.member-id, or stop the other process");
 		});
 	}
 
 	@Test
-	void admitWhenNewcomerAnswersAcceptsAndTellsOfIt() {
-		this.fence.answered(1, KNOWN);
+	void admitWhenNewProcessRespondsAcceptsAndNotifiesListener() {
+		this.fence.recordProcess(1, KNOWN);
 		CompletableFuture<Optional<Refusal>> decision = this.fence.admit(1, OTHER);
-		answer(0, OTHER);
+		completeProbe(0, OTHER);
 		assertThat(decision).isCompletedWithValue(Optional.empty());
 		assertThat(this.processes).containsExactly(KNOWN, OTHER);
 	}
 
 	@Test
-	void admitWhenNobodyAnswersAccepts() {
-		this.fence.answered(1, KNOWN);
+	void admitWhenProbeFailsAccepts() {
+		this.fence.recordProcess(1, KNOWN);
 		CompletableFuture<Optional<Refusal>> decision = this.fence.admit(1, OTHER);
-		this.probes.get(0).completeExceptionally(ConnectFailedException.noAnswer());
+		this.probes.get(0).completeExceptionally(ConnectFailedException.timedOut());
 		assertThat(decision).isCompletedWithValue(Optional.empty());
 	}
 
 	@Test
-	void admitWhenNothingIsKnownAsks() {
+	void admitWhenNoProcessIsKnownProbes() {
 		CompletableFuture<Optional<Refusal>> decision = this.fence.admit(1, OTHER);
-		answer(0, KNOWN);
+		completeProbe(0, KNOWN);
 		assertThat(decision.join()).isPresent();
 	}
 
@@ -91,8 +92,8 @@ class MemberFenceTests {
 		return probe;
 	}
 
-	private void answer(int probe, UUID boot) {
-		this.probes.get(probe).complete(new Identity("test", 1, boot, 3, this.ports.describe(), ""));
+	private void completeProbe(int probe, UUID processId) {
+		this.probes.get(probe).complete(new Identity("test", 1, processId, 3, this.ports.describe(), ""));
 	}
 
 }

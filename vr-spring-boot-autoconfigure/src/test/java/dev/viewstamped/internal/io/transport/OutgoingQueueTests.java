@@ -33,7 +33,7 @@ class OutgoingQueueTests {
 	private final OutgoingQueue<ClientMessage> queue = new OutgoingQueue<>(this.codec, MAX_FRAME_BYTES, MAX_BYTES);
 
 	@Test
-	void largeMessagesNeedNoLargerArraysAndRespectABoundBelowTheFrameSize() throws Exception {
+	void largeMessagesUseTightArraysAndRespectQueueLimit() throws Exception {
 		int payloadBytes = 300_000;
 		OutgoingQueue<ClientMessage> large = new OutgoingQueue<>(this.codec, 17 << 20, 10 * payloadBytes);
 		int accepted = 0;
@@ -50,7 +50,7 @@ class OutgoingQueueTests {
 	}
 
 	@Test
-	void takeReturnsAllMessagesInAsFewFramesAsTheyFitIn() throws Exception {
+	void takePacksMessagesIntoFewestFrames() throws Exception {
 		List<ClientMessage> messages = new ArrayList<>();
 		for (int i = 0; i < 100; i++) {
 			messages.add(new Evicted(ID, ID, i));
@@ -70,7 +70,7 @@ class OutgoingQueueTests {
 	}
 
 	@Test
-	void offerWhenFullReturnsFalseAndKeepsWhatIsQueued() throws Exception {
+	void offerWhenFullReturnsFalseAndRetainsQueuedMessages() throws Exception {
 		int accepted = 0;
 		while (this.queue.offer(new Evicted(ID, ID, accepted))) {
 			accepted++;
@@ -105,7 +105,7 @@ class OutgoingQueueTests {
 	}
 
 	@Test
-	void offerWhileABatchIsSentGoesToTheNextOne() throws Exception {
+	void offerWhileBatchIsInFlightGoesToNextBatch() throws Exception {
 		this.queue.offer(new LocatePrimary(ID));
 		FrameBatch<ClientMessage> first = take();
 		this.queue.offer(new Evicted(ID, ID, 1));
@@ -116,10 +116,10 @@ class OutgoingQueueTests {
 	}
 
 	@Test
-	void whatIsPassedOnGoesToTheWriterBeforeWhatFollows() throws Exception {
+	void delegatedBatchReachesWriterBeforeLaterMessages() throws Exception {
 		this.queue.offer(new LocatePrimary(ID));
 		FrameBatch<ClientMessage> first = take();
-		this.queue.passOn();
+		this.queue.delegateToWriter();
 		this.queue.offer(new Evicted(ID, ID, 1));
 		assertThat(this.queue.flush()).isNull();
 		assertThat(this.queue.take()).isSameAs(first);
@@ -132,21 +132,21 @@ class OutgoingQueueTests {
 	}
 
 	@Test
-	void whatIsPassedOnAndNotBegunIsForgottenWithTheRest() throws Exception {
+	void closeDiscardsDelegatedBatchThatWriterHasNotTaken() throws Exception {
 		this.queue.offer(new LocatePrimary(ID));
 		take();
-		assertThat(this.queue.passOn()).isTrue();
+		assertThat(this.queue.delegateToWriter()).isTrue();
 		this.queue.offer(new LocatePrimary(ID));
 		assertThat(this.queue.close()).isEqualTo(2);
 		assertThat(this.queue.take()).isNull();
 	}
 
 	@Test
-	void whatIsPassedOnTooLateIsNotTaken() {
+	void batchCannotBeDelegatedAfterClose() {
 		this.queue.offer(new LocatePrimary(ID));
 		take();
 		assertThat(this.queue.close()).isZero();
-		assertThat(this.queue.passOn()).isFalse();
+		assertThat(this.queue.delegateToWriter()).isFalse();
 	}
 
 	@Test
@@ -158,7 +158,7 @@ class OutgoingQueueTests {
 	}
 
 	@Test
-	void closeForgetsWhatWaitsAndEndsTheWriter() throws Exception {
+	void closeDiscardsQueuedMessagesAndStopsWriter() throws Exception {
 		this.queue.offer(new LocatePrimary(ID));
 		this.queue.offer(new LocatePrimary(ID));
 		assertThat(this.queue.close()).isEqualTo(2);

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PortClosingTests {
 
 	@Test
-	void whoeverHasConnectedWhenThePortClosesIsServed() throws Exception {
+	void connectionsInTheBacklogAreServedWhenThePortCloses() throws Exception {
 		CountDownLatch arrived = new CountDownLatch(1);
 		List<Socket> callers = new ArrayList<>();
 		try (TransportNode node = new TransportNode(TransportNode.settings(0, 1), new Ports(1),

@@ -42,7 +42,7 @@ class ReplicaTransportTests {
 	void messagesFlowBetweenAllMembers() {
 		Ports ports = new Ports(3);
 		List<TransportNode> nodes = List.of(start(0, ports), start(1, ports), start(2, ports));
-		patiently().untilAsserted(() -> {
+		eventually().untilAsserted(() -> {
 			for (int from = 0; from < 3; from++) {
 				for (int to = 0; to < 3; to++) {
 					if (from != to) {
@@ -52,53 +52,54 @@ class ReplicaTransportTests {
 				}
 			}
 		});
-		patiently().untilAsserted(() -> assertThat(nodes.get(0).transport.links()).extracting(ConnectionReport::problem)
-			.containsExactly(null, null));
+		eventually()
+			.untilAsserted(() -> assertThat(nodes.get(0).transport.connections()).extracting(ConnectionReport::problem)
+				.containsExactly(null, null));
 		assertThat(nodes.get(0).transport.condition()).isNull();
 		assertThat(nodes.get(0).transport.counters().received()).isPositive();
 		assertThat(nodes.get(0).transport.counters().malformed()).isZero();
 	}
 
 	@Test
-	void linksSayWhyAPeerCannotBeReached() {
+	void connectionReportsExplainUnreachablePeer() {
 		Ports ports = new Ports(3);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(1, ports);
 		awaitUp(first, 1);
 		second.close();
-		patiently().untilAsserted(() -> assertThat(first.transport.links()).containsExactly(
+		eventually().untilAsserted(() -> assertThat(first.transport.connections()).containsExactly(
 				new ConnectionReport(1, "localhost:" + second.port, false, "connection refused"),
 				new ConnectionReport(2, "localhost:0", false, "address not known yet")));
-		patiently().untilAsserted(() -> assertThat(first.gone).containsExactly(1));
+		eventually().untilAsserted(() -> assertThat(first.gone).containsExactly(1));
 	}
 
 	@Test
 	@Tag("slow")
-	void linksSayHowLongAPeerIsSilent() throws Exception {
+	void connectionReportsShowHowLongPeerHasBeenSilent() throws Exception {
 		Ports ports = new Ports(2);
 		try (ServerSocket silent = new ServerSocket(0)) {
 			ports.set(1, silent.getLocalPort());
 			TransportNode first = start(0, ports);
-			patiently().until(() -> String.valueOf(problem(first)).startsWith("no answer for"));
+			eventually().until(() -> String.valueOf(problem(first)).startsWith("no answer for"));
 			first.advance(Duration.ofMinutes(10));
-			patiently().untilAsserted(() -> assertThat(problem(first)).startsWith("no answer for 6"));
+			eventually().untilAsserted(() -> assertThat(problem(first)).startsWith("no answer for 6"));
 		}
 	}
 
 	@Test
-	void linksSayThatAnAddressIsNoReplica() {
+	void connectionReportsShowThatAddressIsNotAReplica() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(0, ports);
 		MemberAddresses elsewhere = () -> List.of(ports.peers().get(0),
 				URI.create("ws://localhost:" + first.port + "/other"));
 		TransportNode second = node(TransportNode.settings(0, 2), elsewhere);
 		second.transport.start();
-		patiently()
-			.untilAsserted(() -> assertThat(second.transport.links().get(0).problem()).contains("HTTP status 404"));
+		eventually().untilAsserted(
+				() -> assertThat(second.transport.connections().get(0).problem()).contains("HTTP status 404"));
 	}
 
 	@Test
-	void addressesThatCannotBeToldDoNotEndTheDialling() {
+	void addressLookupFailureDoesNotStopConnectAttempts() {
 		Ports ports = new Ports(2);
 		AtomicBoolean broken = new AtomicBoolean();
 		MemberAddresses addresses = () -> {
@@ -111,7 +112,7 @@ class ReplicaTransportTests {
 		ports.set(0, first.port);
 		broken.set(true);
 		first.transport.start();
-		patiently().untilAsserted(() -> assertThat(first.transport.links().get(0).problem())
+		eventually().untilAsserted(() -> assertThat(first.transport.connections().get(0).problem())
 			.isEqualTo("cannot connect: no addresses today"));
 		broken.set(false);
 		start(1, ports);
@@ -119,15 +120,15 @@ class ReplicaTransportTests {
 	}
 
 	@Test
-	void secretThatDiffersIsUnauthorized() {
+	void mismatchedSecretIsUnauthorized() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("test", 0, 2, "a secret"), ports, ports);
 		TransportNode second = start(TransportNode.settings("test", 1, 2, "another"), ports, ports);
 		awaitCondition(first, Code.UNAUTHORIZED, "localhost:" + second.port,
 				"Set the same vr.transport.secret on all members");
 		awaitCondition(second, Code.UNAUTHORIZED, "localhost:" + first.port, "vr.transport.secret");
-		assertThat(first.transport.links().get(0).connected()).isFalse();
-		assertThat(first.transport.links().get(0).problem()).startsWith("handshake refused: ");
+		assertThat(first.transport.connections().get(0).connected()).isFalse();
+		assertThat(first.transport.connections().get(0).problem()).startsWith("handshake refused: ");
 		assertThat(first.transport.counters().malformed()).isPositive();
 	}
 
@@ -141,7 +142,7 @@ class ReplicaTransportTests {
 	}
 
 	@Test
-	void linksAreOpenWithoutASecret() {
+	void connectionsSucceedWithoutSecret() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("test", 0, 2, null), ports, ports);
 		TransportNode second = start(TransportNode.settings("test", 1, 2, null), ports, ports);
@@ -150,7 +151,7 @@ class ReplicaTransportTests {
 	}
 
 	@Test
-	void groupThatDiffersIsRefused() {
+	void mismatchedGroupIsRefused() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(TransportNode.settings("a", 0, 2, "s"), ports, ports);
 		TransportNode second = start(TransportNode.settings("b", 1, 2, "s"), ports, ports);
@@ -159,7 +160,7 @@ class ReplicaTransportTests {
 	}
 
 	@Test
-	void memberListThatDiffersIsRefused() {
+	void mismatchedMemberListIsRefused() {
 		Ports ports = new Ports(3);
 		Ports others = new Ports(3);
 		others.set(2, 1);
@@ -178,11 +179,11 @@ class ReplicaTransportTests {
 		}
 		others.set(2, 2);
 		awaitUp(first, 1);
-		patiently().untilAsserted(() -> assertThat(first.transport.condition()).isNull());
+		eventually().untilAsserted(() -> assertThat(first.transport.condition()).isNull());
 	}
 
 	@Test
-	void memberThatIsNotTheOneDialledIsRefused() {
+	void unexpectedMemberIdIsRefused() {
 		Ports ports = new Ports(3);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(TransportNode.settings(2, 3), ports, 1);
@@ -193,27 +194,27 @@ class ReplicaTransportTests {
 	}
 
 	@Test
-	void secondProcessOfAMemberIsRefusedWhileTheFirstAnswers() {
+	void duplicateMemberIsRefusedWhileOriginalResponds() {
 		Ports ports = new Ports(3);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(1, ports);
 		awaitUp(first, 1);
 		awaitUp(second, 0);
-		TransportNode double1 = node(TransportNode.settings(1, 3), ports);
-		double1.transport.start();
-		awaitCondition(double1, Code.MEMBER_MISMATCH,
+		TransportNode duplicate = node(TransportNode.settings(1, 3), ports);
+		duplicate.transport.start();
+		awaitCondition(duplicate, Code.MEMBER_MISMATCH,
 				"Member ID 1 is in use by the process at localhost:" + second.port,
 				"Give this process a different vr.member-id, or stop the other process");
-		assertThat(double1.superseded).isEmpty();
+		assertThat(duplicate.superseded).isEmpty();
 		first.send(1, 5);
-		patiently().until(() -> second.hasReceived(0, 5));
-		assertThat(double1.peerMessages).isEmpty();
+		eventually().until(() -> second.hasReceived(0, 5));
+		assertThat(duplicate.peerMessages).isEmpty();
 		assertThat(first.transport.condition()).isNull();
 		assertThat(second.superseded).isEmpty();
 	}
 
 	@Test
-	void newProcessTakesOverAnAddressAndTheOldOneLearnsOfIt() {
+	void oldProcessIsNotifiedWhenNewProcessTakesOverItsAddress() {
 		Ports ports = new Ports(2);
 		Ports oldPorts = new Ports(2);
 		TransportNode first = start(0, ports);
@@ -229,10 +230,10 @@ class ReplicaTransportTests {
 		oldPorts.set(1, next.port);
 		next.transport.start();
 		awaitUp(next, 0);
-		patiently().untilAsserted(() -> assertThat(old.superseded).hasSize(1));
+		eventually().untilAsserted(() -> assertThat(old.superseded).hasSize(1));
 		assertThat(old.superseded.peek()).contains("Member ID 1 is in use by the process at localhost:" + next.port);
 		assertThat(next.superseded).isEmpty();
-		patiently().untilAsserted(() -> {
+		eventually().untilAsserted(() -> {
 			first.send(1, 6);
 			assertThat(next.hasReceived(0, 6)).isTrue();
 		});
@@ -243,13 +244,13 @@ class ReplicaTransportTests {
 	 * new process connects.
 	 */
 	@Test
-	void memberThatDialsInFromAnotherAddressIsDialledThereAtOnce() throws Exception {
+	void inboundConnectionFromNewAddressTriggersImmediateReconnect() throws Exception {
 		Ports ports = new Ports(2);
 		try (ServerSocket silent = new ServerSocket(0)) {
 			ports.set(1, silent.getLocalPort());
-			TransportSettings patient = new TransportSettings("test", 0, UUID.randomUUID(), 2, "a secret", "a secret",
-					null, 1 << 20, 1 << 22, Duration.ofMinutes(5));
-			TransportNode first = start(patient, ports, ports);
+			TransportSettings longTimeout = new TransportSettings("test", 0, UUID.randomUUID(), 2, "a secret",
+					"a secret", null, 1 << 20, 1 << 22, Duration.ofMinutes(5));
+			TransportNode first = start(longTimeout, ports, ports);
 			try (Socket unanswered = silent.accept()) {
 				TransportNode second = start(1, ports);
 				awaitUp(first, 1);
@@ -273,16 +274,16 @@ class ReplicaTransportTests {
 	}
 
 	@Test
-	void messageOfAnotherSenderClosesTheLink() {
+	void messageWithWrongSenderClosesConnection() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(1, ports);
 		awaitConnected(first);
 		first.transport.send(1, new PrepareOk(new Header(TransportNode.GROUP_ID, 0, 0, 1, 1), 5));
 		first.transport.flush();
-		patiently().until(() -> second.transport.counters().malformed() == 1);
+		eventually().until(() -> second.transport.counters().malformed() == 1);
 		assertThat(second.peerMessages).isEmpty();
-		patiently().untilAsserted(() -> {
+		eventually().untilAsserted(() -> {
 			first.send(1, 6);
 			assertThat(second.hasReceived(0, 6)).isTrue();
 		});
@@ -290,25 +291,25 @@ class ReplicaTransportTests {
 
 	@Test
 	@Tag("slow")
-	void linkOnWhichNothingIsHeardIsMadeAnew() {
+	void silentConnectionIsReestablished() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(1, ports);
 		awaitConnected(first);
 		first.send(1, 1);
-		patiently().until(() -> second.hasReceived(0, 1));
+		eventually().until(() -> second.hasReceived(0, 1));
 		second.advance(Duration.ofSeconds(3));
-		patiently().until(() -> String.valueOf(problem(second)).startsWith("no answer for"));
+		eventually().until(() -> String.valueOf(problem(second)).startsWith("no answer for"));
 		second.advance(Duration.ofSeconds(10));
-		patiently().until(() -> problem(second) == null);
-		patiently().untilAsserted(() -> {
+		eventually().until(() -> problem(second) == null);
+		eventually().untilAsserted(() -> {
 			first.send(1, 2);
 			assertThat(second.hasReceived(0, 2)).isTrue();
 		});
 	}
 
 	@Test
-	void resetDropsLinksAndDialsAnew() {
+	void resetDropsConnectionsAndReconnects() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(0, ports);
 		TransportNode second = start(1, ports);
@@ -317,7 +318,7 @@ class ReplicaTransportTests {
 		first.transport.send(1, TransportNode.message(0, 1));
 		first.transport.reset();
 		first.transport.flush();
-		patiently().untilAsserted(() -> {
+		eventually().untilAsserted(() -> {
 			first.send(1, 2);
 			second.send(0, 3);
 			assertThat(second.hasReceived(0, 2)).isTrue();
@@ -348,9 +349,9 @@ class ReplicaTransportTests {
 		return node;
 	}
 
-	private TransportNode start(TransportSettings settings, Ports ports, int place) {
+	private TransportNode start(TransportSettings settings, Ports ports, int index) {
 		TransportNode node = node(settings, ports);
-		ports.set(place, node.port);
+		ports.set(index, node.port);
 		node.transport.start();
 		return node;
 	}
@@ -362,21 +363,21 @@ class ReplicaTransportTests {
 	}
 
 	private static void awaitConnected(TransportNode node) {
-		patiently().until(() -> node.transport.links().get(0).connected());
+		eventually().until(() -> node.transport.connections().get(0).connected());
 	}
 
 	private static @Nullable String problem(TransportNode node) {
-		return node.transport.links().get(0).problem();
+		return node.transport.connections().get(0).problem();
 	}
 
 	private static void awaitUp(TransportNode node, int memberId) {
-		patiently().untilAsserted(
-				() -> assertThat(node.transport.links()).filteredOn((report) -> report.memberId() == memberId)
+		eventually().untilAsserted(
+				() -> assertThat(node.transport.connections()).filteredOn((report) -> report.memberId() == memberId)
 					.allMatch((report) -> report.connected() && report.problem() == null));
 	}
 
 	private static void awaitCondition(TransportNode node, Code code, String... texts) {
-		patiently().untilAsserted(() -> {
+		eventually().untilAsserted(() -> {
 			Condition condition = node.transport.condition();
 			assertThat(condition).isNotNull();
 			assertThat(condition).extracting(Condition::code).isEqualTo(code);
@@ -385,7 +386,7 @@ class ReplicaTransportTests {
 		});
 	}
 
-	private static ConditionFactory patiently() {
+	private static ConditionFactory eventually() {
 		return Awaitility.await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(20));
 	}
 

@@ -59,7 +59,7 @@ class TransportNode implements AutoCloseable {
 
 	final Queue<Integer> gone = new ConcurrentLinkedQueue<>();
 
-	final Queue<Member> strangers = new ConcurrentLinkedQueue<>();
+	final Queue<Member> unknownPeers = new ConcurrentLinkedQueue<>();
 
 	final Queue<String> superseded = new ConcurrentLinkedQueue<>();
 
@@ -101,7 +101,7 @@ class TransportNode implements AutoCloseable {
 	 */
 	TransportNode(TransportSettings settings, MemberAddresses addresses, RequestUpgradeStrategy upgrades,
 			String... properties) {
-		this(settings, ProtocolRange.SPOKEN, addresses, upgrades, properties);
+		this(settings, ProtocolRange.SUPPORTED, addresses, upgrades, properties);
 	}
 
 	/**
@@ -150,7 +150,7 @@ class TransportNode implements AutoCloseable {
 
 	void become(int memberId) {
 		this.memberId = memberId;
-		this.transport.become(memberId, member(memberId).address(), UUID.randomUUID());
+		this.transport.assumeIdentity(memberId, member(memberId).address(), UUID.randomUUID());
 	}
 
 	/**
@@ -236,9 +236,9 @@ class TransportNode implements AutoCloseable {
 		}
 
 		@Override
-		public boolean onClientMessage(long link, ClientMessage message) {
+		public boolean onClientMessage(long connection, ClientMessage message) {
 			TransportNode.this.unread = true;
-			return TransportNode.this.clientMessages.add(Map.entry(link, message));
+			return TransportNode.this.clientMessages.add(Map.entry(connection, message));
 		}
 
 		@Override
@@ -247,8 +247,8 @@ class TransportNode implements AutoCloseable {
 		}
 
 		@Override
-		public void onClientClosed(long link) {
-			TransportNode.this.closedClients.add(link);
+		public void onClientClosed(long connection) {
+			TransportNode.this.closedClients.add(connection);
 		}
 
 		@Override
@@ -257,13 +257,13 @@ class TransportNode implements AutoCloseable {
 		}
 
 		@Override
-		public void onStranger(Member stranger) {
-			TransportNode.this.strangers.add(stranger);
+		public void onUnknownPeer(Member unknownPeer) {
+			TransportNode.this.unknownPeers.add(unknownPeer);
 		}
 
 		@Override
-		public void onSuperseded(String why) {
-			TransportNode.this.superseded.add(why);
+		public void onSuperseded(String reason) {
+			TransportNode.this.superseded.add(reason);
 		}
 
 	}

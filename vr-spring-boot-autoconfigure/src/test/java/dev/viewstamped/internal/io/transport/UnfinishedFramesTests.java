@@ -77,7 +77,7 @@ class UnfinishedFramesTests {
 	}
 
 	@Test
-	void framesThatNeverEndTakeNoMoreThanTheirBudgetAndEndInTime() throws Exception {
+	void unfinishedFramesStayWithinBudgetAndTimeOut() throws Exception {
 		long budget = settings(0).maxUnfinishedBytes();
 		int fitting = (int) (budget / MEGABYTE);
 		List<WebSocketSession> sessions = new ArrayList<>();
@@ -98,7 +98,7 @@ class UnfinishedFramesTests {
 		QueryRequest query = new QueryRequest(UUID.randomUUID(), 1, Consistency.STALE, 0, 1000, new byte[MEGABYTE]);
 		MessageCodec<ClientMessage> codec = new MessageCodec<>(ClientMessageCodec.types());
 		ByteWriter out = new ByteWriter(2 * MEGABYTE);
-		codec.begin(out);
+		codec.writeHeader(out);
 		codec.write(out, query);
 		codec.seal(out, 0, out.position());
 		WebSocketSession session = connect();
@@ -117,7 +117,7 @@ class UnfinishedFramesTests {
 				});
 		WebSocketSession session = mock(WebSocketSession.class);
 		Map<String, Object> attributes = new HashMap<>();
-		assertThat(this.handler.begin(attributes)).isNotNull();
+		assertThat(this.handler.accept(attributes)).isNotNull();
 		given(session.getAttributes()).willReturn(attributes);
 		willAnswer((call) -> {
 			client.received(((BinaryMessage) call.getArgument(0)).getPayload(), true);
@@ -125,7 +125,7 @@ class UnfinishedFramesTests {
 		}).given(session).sendMessage(any());
 		willAnswer((call) -> this.closed.put(session, call.getArgument(0))).given(session).close(any());
 		this.handler.afterConnectionEstablished(session);
-		client.opened(new MemberWire(session));
+		client.opened(new MemberSocket(session));
 		assertThat(client.outcome()).isCompleted();
 		return session;
 	}
@@ -138,11 +138,11 @@ class UnfinishedFramesTests {
 	/**
 	 * Delivers a client's frames to the member.
 	 */
-	private final class MemberWire implements FrameSocket {
+	private final class MemberSocket implements FrameSocket {
 
 		private final WebSocketSession session;
 
-		MemberWire(WebSocketSession session) {
+		MemberSocket(WebSocketSession session) {
 			this.session = session;
 		}
 

@@ -17,14 +17,14 @@ class FrameAssemblerTests {
 	private final FrameAssembler assembler = new FrameAssembler(this.budget);
 
 	@Test
-	void frameInOnePartTakesNothing() throws Exception {
+	void unfragmentedFrameUsesNoBudget() throws Exception {
 		ByteBuffer frame = part(900);
 		assertThat(this.assembler.add(frame, true, MAX)).isSameAs(frame);
 		assertThat(this.budget.availablePermits()).isEqualTo(250);
 	}
 
 	@Test
-	void whatFrameTookIsGivenBackWhenItIsComplete() throws Exception {
+	void budgetIsReleasedWhenFrameIsComplete() throws Exception {
 		assertThat(this.assembler.add(part(100), false, MAX)).isNull();
 		assertThat(this.budget.availablePermits()).isEqualTo(150);
 		assertThat(this.assembler.add(part(30), true, MAX)).isEqualTo(part(130));
@@ -32,7 +32,7 @@ class FrameAssemblerTests {
 	}
 
 	@Test
-	void allFramesTogetherTakeNoMoreThanTheBudget() throws Exception {
+	void budgetIsSharedByAllAssemblers() throws Exception {
 		FrameAssembler other = new FrameAssembler(this.budget);
 		other.add(part(200), false, MAX);
 		assertThatIOException().isThrownBy(() -> this.assembler.add(part(100), false, MAX));
@@ -43,7 +43,7 @@ class FrameAssemblerTests {
 	}
 
 	@Test
-	void closedOneTakesNothingMore() throws Exception {
+	void closedAssemblerUsesNoBudget() throws Exception {
 		this.assembler.add(part(100), false, MAX);
 		this.assembler.close();
 		assertThat(this.assembler.add(part(100), false, MAX)).isNull();

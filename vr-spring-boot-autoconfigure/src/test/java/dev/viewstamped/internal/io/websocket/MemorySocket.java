@@ -12,7 +12,7 @@ public final class MemorySocket implements ByteSocket {
 
 	private ByteBuffer toRead = ByteBuffer.allocate(0);
 
-	int room = Integer.MAX_VALUE;
+	int capacity = Integer.MAX_VALUE;
 
 	public static MemorySocket of(byte[] toRead) {
 		MemorySocket socket = new MemorySocket();
@@ -34,7 +34,7 @@ public final class MemorySocket implements ByteSocket {
 
 	@Override
 	public void offer(ByteBuffer bytes) {
-		byte[] part = new byte[Math.min(bytes.remaining(), this.room)];
+		byte[] part = new byte[Math.min(bytes.remaining(), this.capacity)];
 		bytes.get(part);
 		this.written.writeBytes(part);
 	}
@@ -48,7 +48,7 @@ public final class MemorySocket implements ByteSocket {
 
 	@Override
 	public void close() {
-		this.room = 0;
+		this.capacity = 0;
 	}
 
 }

@@ -26,12 +26,12 @@ class WebSocketFramesTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 3, 7, 8, 125, 126, 127, 65535, 65536, 65537, 1_000_003 })
-	void serverUnmasksWhatAClientSends(int length) throws Exception {
+	void serverCanUnmaskClientFrames(int length) throws Exception {
 		byte[] message = bytes(length);
 		MemorySocket socket = new MemorySocket();
 		WebSocketOutput output = new WebSocketOutput(socket, this.random);
-		output.writeBinary(withRoom(message));
-		output.writeBinary(withRoom(message));
+		output.writeBinary(withHeaderSpace(message));
+		output.writeBinary(withHeaderSpace(message));
 		ByteBuffer sent = socket.written();
 		assertThat(unmask(sent, 0x82)).isEqualTo(message);
 		assertThat(unmask(sent, 0x82)).isEqualTo(message);
@@ -39,11 +39,11 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void eachFrameHasAKeyOfItsOwn() throws Exception {
+	void eachFrameHasItsOwnMaskingKey() throws Exception {
 		MemorySocket socket = new MemorySocket();
 		WebSocketOutput output = new WebSocketOutput(socket, this.random);
 		for (int i = 0; i < 200; i++) {
-			output.writeBinary(withRoom(new byte[4]));
+			output.writeBinary(withHeaderSpace(new byte[4]));
 		}
 		ByteBuffer sent = socket.written();
 		List<Integer> keys = new ArrayList<>();
@@ -65,7 +65,7 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void messagesArriveWholeWhateverTheirFramesAndReads() throws Exception {
+	void messagesAreReassembledRegardlessOfFragmentation() throws Exception {
 		ByteArrayOutputStream sent = new ByteArrayOutputStream();
 		List<byte[]> messages = new ArrayList<>();
 		for (int i = 0; i < 300; i++) {
@@ -96,14 +96,14 @@ class WebSocketFramesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whatOneEndSendsTheOtherOneReads(boolean masked) throws Exception {
+	void writtenFramesCanBeReadBack(boolean masked) throws Exception {
 		MemorySocket socket = new MemorySocket();
 		WebSocketOutput output = new WebSocketOutput(socket, masked ? this.random : null);
 		List<byte[]> messages = new ArrayList<>();
 		for (int i = 0; i < 200; i++) {
 			byte[] message = bytes(this.random.nextInt((i % 50 == 0) ? 300_000 : 3000));
 			messages.add(message);
-			output.writeBinary(withRoom(message));
+			output.writeBinary(withHeaderSpace(message));
 			output.writePong(ByteBuffer.wrap(bytes(this.random.nextInt(20))));
 		}
 		output.writeClose(1001, "stopped");
@@ -122,22 +122,22 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void whatIsOfferedGoesAsFarAsItDoesAndTheRestBeforeWhatFollows() throws Exception {
+	void partiallyWrittenFrameIsCompletedBeforeNextFrame() throws Exception {
 		MemorySocket socket = new MemorySocket();
 		WebSocketOutput output = new WebSocketOutput(socket, null);
 		byte[] first = bytes(1000);
-		socket.room = 10;
-		assertThat(output.offerBinary(withRoom(first))).isEqualTo(FrameSocket.Offer.TAKEN);
+		socket.capacity = 10;
+		assertThat(output.offerBinary(withHeaderSpace(first))).isEqualTo(FrameSocket.Offer.PARTIAL);
 		assertThat(socket.written().remaining()).isEqualTo(10);
 		byte[] second = bytes(1000);
-		ByteBuffer refused = withRoom(second);
+		ByteBuffer refused = withHeaderSpace(second);
 		assertThat(output.offerBinary(refused)).isEqualTo(FrameSocket.Offer.REFUSED);
 		output.writeBinary(refused);
-		socket.room = Integer.MAX_VALUE;
+		socket.capacity = Integer.MAX_VALUE;
 		byte[] large = bytes(70_000);
-		assertThat(output.offerBinary(withRoom(large))).isEqualTo(FrameSocket.Offer.REFUSED);
+		assertThat(output.offerBinary(withHeaderSpace(large))).isEqualTo(FrameSocket.Offer.REFUSED);
 		byte[] third = bytes(100);
-		assertThat(output.offerBinary(withRoom(third))).isEqualTo(FrameSocket.Offer.SENT);
+		assertThat(output.offerBinary(withHeaderSpace(third))).isEqualTo(FrameSocket.Offer.SENT);
 		Received received = new Received();
 		WebSocketInput input = new WebSocketInput(inSmallParts(socket.written().array()), false);
 		for (int i = 0; i < 3; i++) {
@@ -147,7 +147,7 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void frameArrivesWholeWhateverItsSize() throws Exception {
+	void frameWithinLimitArrivesInOnePiece() throws Exception {
 		ByteArrayOutputStream sent = new ByteArrayOutputStream();
 		List<Integer> lengths = new ArrayList<>();
 		for (int i = 0; i < 300; i++) {
@@ -163,17 +163,17 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void frameThatIsTooLargeComesInParts() throws Exception {
+	void oversizedFrameArrivesInParts() throws Exception {
 		MemorySocket socket = new MemorySocket();
 		byte[] message = bytes(MAX_FRAME_BYTES + 1);
-		new WebSocketOutput(socket, this.random).writeBinary(withRoom(message));
+		new WebSocketOutput(socket, this.random).writeBinary(withHeaderSpace(message));
 		List<Integer> parts = new ArrayList<>();
 		Received received = new Received() {
 
 			@Override
-			public void received(ByteBuffer part, boolean last) {
+			public void onData(ByteBuffer part, boolean last) {
 				parts.add(part.remaining());
-				super.received(part, last);
+				super.onData(part, last);
 			}
 
 		};
@@ -183,7 +183,7 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void memoryOfALargeFrameIsGivenBackBeforeTheNextOneIsWaitedFor() throws Exception {
+	void largeFrameBufferIsReleasedBeforeNextRead() throws Exception {
 		ByteArrayOutputStream sent = new ByteArrayOutputStream();
 		frame(sent, 0x82, bytes(MAX_FRAME_BYTES));
 		MemorySocket socket = MemorySocket.of(sent.toByteArray());
@@ -199,7 +199,7 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void pingsAndTheEndAreToldBetweenTheFramesOfAMessage() throws Exception {
+	void controlFramesAreDeliveredBetweenFragments() throws Exception {
 		ByteArrayOutputStream sent = new ByteArrayOutputStream();
 		frame(sent, 0x02, new byte[] { 1 });
 		frame(sent, 0x89, new byte[] { 9, 9 });
@@ -217,13 +217,13 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void whatIsNotMaskedByAClientIsMalformed() {
+	void unmaskedClientFrameIsMalformed() {
 		WebSocketInput input = new WebSocketInput(MemorySocket.of(new byte[] { (byte) 0x82, 1, 7 })::read, true);
 		assertThatExceptionOfType(MalformedDataException.class).isThrownBy(() -> input.readFrame(new Received()));
 	}
 
 	@Test
-	void whatNoServerSendsIsMalformed() {
+	void invalidServerFramesAreMalformed() {
 		assertMalformed(0xc2, 0x01, 0);
 		assertMalformed(0x82, 0x81, 0, 0, 0, 0, 0);
 		assertMalformed(0x81, 0x01, 'a');
@@ -239,7 +239,7 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void randomBytesEndInNothingWorse() throws Exception {
+	void randomBytesCauseOnlyExpectedExceptions() throws Exception {
 		for (int i = 0; i < 2000; i++) {
 			WebSocketInput input = new WebSocketInput(inSmallParts(bytes(this.random.nextInt(2000))), i % 2 == 0);
 			Received received = new Received();
@@ -254,8 +254,8 @@ class WebSocketFramesTests {
 		}
 	}
 
-	private static ByteBuffer withRoom(byte[] message) {
-		return FrameSocket.withRoom(ByteBuffer.wrap(message));
+	private static ByteBuffer withHeaderSpace(byte[] message) {
+		return FrameSocket.withHeadroom(ByteBuffer.wrap(message));
 	}
 
 	private static void assertMalformed(int... bytes) {
@@ -343,7 +343,7 @@ class WebSocketFramesTests {
 		}
 
 		@Override
-		public void received(ByteBuffer part, boolean last) {
+		public void onData(ByteBuffer part, boolean last) {
 			this.message.writeBytes(copy(part));
 			if (last) {
 				this.messages.add(this.message.toByteArray());
@@ -352,12 +352,12 @@ class WebSocketFramesTests {
 		}
 
 		@Override
-		public void pinged(ByteBuffer content) throws IOException {
+		public void onPing(ByteBuffer content) throws IOException {
 			this.pings.add(copy(content));
 		}
 
 		@Override
-		public void closed(int code) {
+		public void onClose(int code) {
 			this.codes.add(code);
 		}
 

@@ -96,7 +96,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void prepareWithWhatAVersionDoesNotHaveIsNotWritten() {
+	void prepareWithOperationUnknownToVersionIsNotWritten() {
 		Entry entry = new Entry(0, 0, 1, 1, Operation.UPGRADE, new UUID(1, 2), 0, 0, 0, new byte[0]);
 		Prepare prepare = new Prepare(HEADER, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry));
 		assertThat(frame(this.peerCodec, List.of(prepare)).remaining()).isPositive();
@@ -125,7 +125,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void messageOfALaterVersionIsNeitherWrittenNorReadBefore() throws Exception {
+	void newerMessageTypeIsNeitherWrittenNorReadInOlderVersion() throws Exception {
 		MessageCodec<PeerMessage> codec = new MessageCodec<>(
 				List.of(PeerMessageCodec
 					.type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
@@ -187,7 +187,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void readWhenTooManyPagesAreAskedForThrows() {
+	void readWhenTooManyPagesAreRequestedThrows() {
 		GetPages many = new GetPages(HEADER, CHECKPOINT, 1, 0,
 				Collections.nCopies(PeerMessageCodec.MAX_RANGES + 1, new PageRange(List.of(), 0, 1)));
 		assertThatExceptionOfType(MalformedDataException.class)
@@ -196,7 +196,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "REGISTER", "ACKNOWLEDGE" })
-	void readWhenRequestThatIsNoCommandHasPayloadThrows(Operation operation) {
+	void readWhenNonCommandRequestHasPayloadThrows(Operation operation) {
 		Request request = new Request(Header.NO_GROUP, new UUID(1, 2), 0, 0, 0, 1, operation, new byte[1]);
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))))
@@ -207,7 +207,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@EnumSource(mode = Mode.EXCLUDE, names = { "COMMAND", "REGISTER", "ACKNOWLEDGE" })
-	void readWhenClientAsksForWhatThePrimaryMakesThrows(Operation operation) {
+	void readWhenClientRequestsPrimaryOnlyOperationThrows(Operation operation) {
 		Request request = new Request(Header.NO_GROUP, new UUID(1, 2), 0, 0, 0, 1, operation, new byte[0]);
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))))
@@ -229,13 +229,14 @@ class MessageCodecTests {
 
 	@Test
 	void readWhenAddressIsTooLongThrows() {
-		Join join = new Join(new UUID(1, 2), "x".repeat(ModelCodec.MAX_ADDRESS_BYTES + 1), new UUID(3, 4), Join.NOBODY);
+		Join join = new Join(new UUID(1, 2), "x".repeat(ModelCodec.MAX_ADDRESS_BYTES + 1), new UUID(3, 4),
+				Join.NO_PROCESS);
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(join))));
 	}
 
 	@Test
-	void readWhenTooManyMembersAreAskedForThrows() {
+	void readWhenTooManyMembersAreRequestedThrows() {
 		OperatorRequest request = new OperatorRequest(new UUID(1, 2), 1, OperatorCommand.RECONFIGURE, 0,
 				Collections.nCopies(Member.MAX_ID + 2, "a:1"));
 		assertThatExceptionOfType(MalformedDataException.class)
@@ -243,7 +244,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void readWhenSomebodySaysTooMuchReturnsItsBeginning() throws Exception {
+	void overlongMessageStringIsTruncated() throws Exception {
 		String text = "é".repeat(100_000);
 		OperatorReply reply = new OperatorReply(new UUID(1, 2), 1, OperatorReply.Outcome.INVALID, text, 0,
 				new GroupChange(0, GroupChange.Phase.NONE, List.of(), text));
@@ -264,7 +265,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void readNeverFailsButWithMalformedFrameException() {
+	void readThrowsOnlyMalformedFrameException() {
 		SplittableRandom random = new SplittableRandom(42);
 		RandomMessages messages = new RandomMessages(43);
 		List<Class<?>> types = Stream.concat(peerTypes(), clientTypes()).toList();
@@ -298,15 +299,15 @@ class MessageCodecTests {
 
 	private <M extends Message> void assertRoundTrips(MessageCodec<M> codec, Class<? extends M> type) throws Exception {
 		for (int version = Versions.OLDEST_PROTOCOL; version <= Versions.NEWEST_PROTOCOL; version++) {
-			MessageCodec<M> spoken = codec.of(version);
+			MessageCodec<M> versioned = codec.of(version);
 			RandomMessages messages = new RandomMessages(type.getName().hashCode(), version);
 			for (int i = 0; i < 200 && RandomMessages.isIn(version, type); i++) {
 				M message = messages.next(type);
-				ByteBuffer frame = frame(spoken, List.of(message));
-				List<M> read = spoken.read(frame.duplicate());
+				ByteBuffer frame = frame(versioned, List.of(message));
+				List<M> read = versioned.read(frame.duplicate());
 				assertThat(read).hasSize(1);
 				assertThat(content(read.get(0))).isEqualTo(content(message));
-				assertThat(frame(spoken, read)).isEqualTo(frame);
+				assertThat(frame(versioned, read)).isEqualTo(frame);
 			}
 		}
 	}
@@ -345,7 +346,7 @@ class MessageCodecTests {
 
 	private static <M extends Message> ByteBuffer frame(MessageCodec<M> codec, List<? extends M> messages) {
 		ByteWriter out = codec.writer(MAX_BYTES);
-		codec.begin(out);
+		codec.writeHeader(out);
 		messages.forEach((message) -> codec.write(out, message));
 		codec.seal(out, 0, out.position());
 		return ByteBuffer.wrap(out.toByteArray());

@@ -45,20 +45,20 @@ class MessageFormatTests {
 	 */
 	@ParameterizedTest
 	@MethodSource("versions")
-	void messagesHaveTheBytesOnRecord(int version) throws Exception {
+	void messageEncodingMatchesRecordedDigests(int version) throws Exception {
 		String formats = formats(new MessageCodec<>(PeerMessageCodec.types()).of(version), PeerMessage.class, version)
 				+ formats(new MessageCodec<>(ClientMessageCodec.types()).of(version), ClientMessage.class, version);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(version)),
 				formats);
 		assertThat(formats).as("If no release uses this version yet, copy %s to the resources of this test", written)
-			.isEqualTo(onRecord(version));
+			.isEqualTo(recordedDigests(version));
 	}
 
 	static IntStream versions() {
 		return IntStream.rangeClosed(Versions.OLDEST_PROTOCOL, Versions.NEWEST_PROTOCOL);
 	}
 
-	private static String onRecord(int version) throws IOException {
+	private static String recordedDigests(int version) throws IOException {
 		try (InputStream file = MessageFormatTests.class.getResourceAsStream(resource(version))) {
 			return (file != null) ? new String(file.readAllBytes(), StandardCharsets.US_ASCII) : "";
 		}
@@ -71,12 +71,12 @@ class MessageFormatTests {
 	private static <M extends Message> String formats(MessageCodec<M> codec, Class<M> family, int version) {
 		return Arrays.stream(family.getPermittedSubclasses())
 			.filter((type) -> RandomMessages.isIn(version, type))
-			.map((type) -> nameOnRecord(type) + " " + digest(codec, type.asSubclass(family), version) + "\n")
+			.map((type) -> recordedName(type) + " " + digest(codec, type.asSubclass(family), version) + "\n")
 			.sorted()
 			.collect(Collectors.joining());
 	}
 
-	private static String nameOnRecord(Class<?> type) {
+	private static String recordedName(Class<?> type) {
 		return (type != QueryInProgress.class) ? type.getSimpleName() : "QueryUnderWay";
 	}
 
@@ -105,7 +105,7 @@ class MessageFormatTests {
 	private static <M extends Message> ByteBuffer frameWithReplier(MessageCodec<M> codec, M message, int replier)
 			throws MalformedDataException {
 		ByteWriter out = codec.writer(MAX_BYTES);
-		codec.begin(out);
+		codec.writeHeader(out);
 		codec.write(out, message);
 		byte[] own = out.toByteArray();
 		int field = own.length - ((message instanceof Forward) ? 2 : 1);
@@ -124,7 +124,7 @@ class MessageFormatTests {
 
 	private static <M extends Message> ByteBuffer frame(MessageCodec<M> codec, M message) {
 		ByteWriter out = codec.writer(MAX_BYTES);
-		codec.begin(out);
+		codec.writeHeader(out);
 		codec.write(out, message);
 		codec.seal(out, 0, out.position());
 		return out.written();

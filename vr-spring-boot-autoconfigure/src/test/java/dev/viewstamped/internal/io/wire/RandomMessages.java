@@ -47,6 +47,15 @@ public class RandomMessages {
 	 */
 	private static final Map<Object, Integer> SINCE = Map.of(Operation.UPGRADE, 10, OperatorCommand.UPGRADE, 10);
 
+	/** The names that fields had when the golden files were recorded. */
+	private static final Map<String, String> ORIGINAL_NAMES = Map.ofEntries(
+			Map.entry("Prepare.legacyReplier", "replier"), Map.entry("Forward.senderReplies", "answered"),
+			Map.entry("GetPages.requestNumber", "question"), Map.entry("Hello.processId", "boot"),
+			Map.entry("HelloResponse.processId", "boot"), Map.entry("HelloResponse.status", "standing"),
+			Map.entry("HelloResponse.mayBootstrap", "mayForm"), Map.entry("Join.processId", "boot"),
+			Map.entry("NewPages.requestNumber", "question"), Map.entry("NewPages.remainingBytes", "rest"),
+			Map.entry("Propose.processIds", "boots"), Map.entry("Standby.processId", "boot"));
+
 	/** The replier that each request had in the versions before 12. */
 	private final Map<Request, Integer> legacyRepliers;
 
@@ -71,8 +80,8 @@ public class RandomMessages {
 	/**
 	 * Return whether the given protocol version supports a message type or constant.
 	 */
-	static boolean isIn(int version, Object what) {
-		return SINCE.getOrDefault(what, 0) <= version;
+	static boolean isIn(int version, Object element) {
+		return SINCE.getOrDefault(element, 0) <= version;
 	}
 
 	/**
@@ -207,7 +216,8 @@ public class RandomMessages {
 		long seed = this.random.nextLong();
 		for (int i = 0; i < components.length; i++) {
 			String name = components[i].getName();
-			values[i] = field(seed, components[i].getGenericType(), name.replace("legacyReplier", "replier"));
+			values[i] = field(seed, components[i].getGenericType(),
+					ORIGINAL_NAMES.getOrDefault(type.getSimpleName() + "." + name, name));
 		}
 		if (this.version < 11 && type == HelloResponse.class) {
 			values[values.length - 1] = new Versions(this.version, 0);

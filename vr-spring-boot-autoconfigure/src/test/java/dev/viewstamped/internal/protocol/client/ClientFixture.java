@@ -77,13 +77,13 @@ class ClientFixture {
 		Outcome<Reply> first = submit("first");
 		accept(this.network.next(), 10);
 		ScriptedNetwork.Sent command = this.network.next();
-		executed(command);
+		replyExecuted(command);
 		if (this.network.targets() > 1) {
 			locate(0, command.request().client(), GROUP, 0, 0);
 		}
 		assertThat(first.isDone()).isTrue();
 		advance(0);
-		this.network.forget();
+		this.network.clearSent();
 	}
 
 	/**
@@ -130,7 +130,7 @@ class ClientFixture {
 		return this.network.next();
 	}
 
-	void executed(ScriptedNetwork.Sent sent) {
+	void replyExecuted(ScriptedNetwork.Sent sent) {
 		reply(sent, GROUP, 0, 100 + sent.request().requestNumber(), Reply.Outcome.EXECUTED);
 	}
 
@@ -150,7 +150,7 @@ class ClientFixture {
 		receive(sent.target(), new Evicted(GROUP, request.client(), request.session()));
 	}
 
-	void answer(ScriptedNetwork.Sent sent, UUID groupId) {
+	void replyToQuery(ScriptedNetwork.Sent sent, UUID groupId) {
 		QueryRequest query = sent.query();
 		receive(sent.target(), new QueryReply(groupId, query.client(), query.queryNumber(), 0, 0, 5, new byte[0]));
 	}

@@ -50,7 +50,7 @@ class ClientSessionTests {
 		assertThat(sent.request().requestNumber()).isEqualTo(1);
 		assertThat(sent.request().acknowledged()).isZero();
 		assertThat(sent.request().payload()).isEqualTo(new byte[] { 'a' });
-		client.executed(sent);
+		client.replyExecuted(sent);
 		assertThat(outcome.reply().viewstamp().opNumber()).isEqualTo(101);
 		assertThat(client.session.pending()).isZero();
 		assertThat(client.session.groupId()).isEqualTo(ClientFixture.GROUP);
@@ -66,7 +66,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void replyToSomethingElseDoesNotRegister() {
+	void replyToAnotherRequestDoesNotRegister() {
 		ClientFixture client = new ClientFixture(1);
 		client.submit("a");
 		Request register = client.network.next().request();
@@ -76,7 +76,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void registerWhenNotAnsweredIsSentAgainUnderTheSameIdentity() {
+	void registerWithoutReplyIsRetriedWithSameClientId() {
 		ClientFixture client = new ClientFixture(3);
 		client.submit("a");
 		Sent first = client.network.next();
@@ -87,7 +87,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void registerWhenTooManySessionsTriesAgainUnderAnotherIdentityAndRejectsAtTheDeadline() {
+	void registerWhenTooManySessionsRetriesWithNewClientIdUntilDeadline() {
 		ClientFixture client = new ClientFixture(1);
 		Outcome<Reply> outcome = client.submit("a");
 		Set<UUID> identities = new HashSet<>();
@@ -134,7 +134,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void submitWhenNetworkDoesNotTakeItWaitsAndIsNoTransmission() {
+	void submitWhenNetworkRejectsSendWaitsWithoutCountingAttempt() {
 		ClientFixture client = ClientFixture.registered(1);
 		client.network.accept(0, false);
 		Outcome<Reply> outcome = client.submit("a");
@@ -143,24 +143,24 @@ class ClientSessionTests {
 		client.advance(1);
 		Sent sent = client.network.next();
 		assertThat(sent.request().attempt()).isEqualTo(1);
-		client.executed(sent);
+		client.replyExecuted(sent);
 		outcome.reply();
 	}
 
 	@Test
-	void timeoutWithoutReplyIsUnknownAndFinishesTheNumber() {
+	void timeoutWithoutReplyHasUnknownOutcomeAndAcknowledgesRequest() {
 		ClientFixture client = ClientFixture.registered(1);
 		Outcome<Reply> outcome = client.submit("a", 500 * ClientFixture.MILLI);
 		Sent sent = client.network.next();
 		client.advance(500);
 		assertThat(outcome.failure(CommandOutcomeUnknownException.class)).hasMessageContaining("500 ms")
 			.hasMessageContaining("may have been applied");
-		client.network.forget();
+		client.network.clearSent();
 		client.submit("b");
 		Request next = client.network.next().request();
 		assertThat(next.requestNumber()).isEqualTo(3);
 		assertThat(next.acknowledged()).isEqualTo(2);
-		client.executed(sent);
+		client.replyExecuted(sent);
 		assertThat(client.session.pending()).as("the late reply is dropped").isEqualTo(1);
 	}
 
@@ -172,7 +172,7 @@ class ClientSessionTests {
 		}
 		client.advance(2000);
 		long acknowledged = 0;
-		for (Request request : client.network.everyCommand()) {
+		for (Request request : client.network.allCommands()) {
 			assertThat(request.acknowledged()).isGreaterThanOrEqualTo(acknowledged);
 			acknowledged = request.acknowledged();
 			assertThat(request.requestNumber()).isGreaterThan(acknowledged).isLessThanOrEqualTo(acknowledged + 4);
@@ -180,7 +180,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void retryGrowsAndCountsAttempts() {
+	void retriesBackOffAndCountAttempts() {
 		ClientFixture client = ClientFixture.registered(1);
 		client.submit("a", 20_000 * ClientFixture.MILLI);
 		Sent sent = client.network.next();
@@ -199,7 +199,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void replyOutcomesEndTheCommand() {
+	void errorRepliesFailTheCommand() {
 		ClientFixture client = ClientFixture.registered(1);
 		Outcome<Reply> large = client.submit("a");
 		client.reply(client.network.next(), ClientFixture.GROUP, 0, 50, Reply.Outcome.RESULT_TOO_LARGE);
@@ -226,7 +226,7 @@ class ClientSessionTests {
 		Sent refused = client.network.next();
 		Sent other = client.network.next();
 		client.refuse(refused, Reason.NO_PRIMARY);
-		client.network.forget();
+		client.network.clearSent();
 		client.evict(other);
 		assertThat(sent.get(0).isDone()).as("all attempts were rejected").isFalse();
 		for (int i = 1; i < 4; i++) {
@@ -234,7 +234,7 @@ class ClientSessionTests {
 		}
 		Sent register = client.network.next();
 		assertThat(register.request().client()).isNotEqualTo(other.request().client());
-		client.executed(other);
+		client.replyExecuted(other);
 		client.refuse(other, Reason.BUSY);
 		client.accept(register, 77);
 		Sent first = client.network.next();
@@ -245,8 +245,8 @@ class ClientSessionTests {
 		assertThat(first.request().acknowledged()).isZero();
 		assertThat(first.request().payload()).isEqualTo(refused.request().payload());
 		assertThat(second.request().requestNumber()).isEqualTo(2);
-		client.executed(first);
-		client.executed(second);
+		client.replyExecuted(first);
+		client.replyExecuted(second);
 		sent.get(0).reply();
 		queued.reply();
 	}
@@ -273,7 +273,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void secondAnswerToRegisterIsIgnored() {
+	void secondReplyToRegisterIsIgnored() {
 		ClientFixture client = new ClientFixture(1);
 		client.submit("a");
 		Sent register = client.network.next();
@@ -286,7 +286,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void closeTellsSentFromUnsent() {
+	void closeDistinguishesSentFromUnsentCommands() {
 		ClientFixture client = ClientFixture.registered(1);
 		List<Outcome<Reply>> outcomes = new ArrayList<>();
 		for (int i = 0; i < 5; i++) {
@@ -335,7 +335,7 @@ class ClientSessionTests {
 	}
 
 	@Test
-	void networkThatAnswersWithinSendIsNoProblem() {
+	void synchronousReplyDuringSendIsHandled() {
 		ClientFixture client = new ClientFixture(1);
 		client.network.respond((target, message) -> {
 			Request request = (Request) message;

@@ -43,12 +43,12 @@ class CommandRefusalTests {
 		Sent second = this.client.awaitSent();
 		assertThat(second.target()).as("a busy primary does not cause a switch to another replica")
 			.isEqualTo(first.target());
-		this.client.executed(second);
+		this.client.replyExecuted(second);
 		outcome.reply();
 	}
 
 	@Test
-	void ce6RefusedRetryNeverSaysThatTheUnansweredFirstTransmissionDidNotHappen() {
+	void ce6RefusedRetryAfterUnansweredTransmissionLeavesOutcomeUnknown() {
 		Outcome<Reply> outcome = this.client.submit("a");
 		Sent lost = this.client.network.next();
 		assertThat(lost.target()).isZero();
@@ -89,7 +89,7 @@ class CommandRefusalTests {
 	}
 
 	@Test
-	void refusalOfTransmissionThatWasNotMadeIsIgnored() {
+	void refusalOfUnknownTransmissionIsIgnored() {
 		Outcome<Reply> outcome = this.client.submit("a");
 		Sent sent = this.client.network.next();
 		long number = sent.request().requestNumber();
@@ -101,7 +101,7 @@ class CommandRefusalTests {
 	}
 
 	@Test
-	void lateRefusalOfTheFirstTransmissionCompletesTheSet() {
+	void commandIsRejectedOnceAllTransmissionsAreRefused() {
 		Outcome<Reply> outcome = this.client.submit("a");
 		Sent first = this.client.network.next();
 		Sent second = this.client.awaitSent();
@@ -115,7 +115,7 @@ class CommandRefusalTests {
 	}
 
 	@Test
-	void refusedAsTooLargeIsRejectedAtOnce() {
+	void refusedAsTooLargeIsRejectedImmediately() {
 		Outcome<Reply> outcome = this.client.submit("a");
 		this.client.refuse(this.client.network.next(), Reason.TOO_LARGE);
 		CommandRejectedException ex = outcome.failure(CommandRejectedException.class);
@@ -124,7 +124,7 @@ class CommandRefusalTests {
 	}
 
 	@Test
-	void refusedForNoPrimaryIsSentSoonToAnotherReplicaAndUnavailableAtTheDeadline() {
+	void refusedForNoPrimaryIsRetriedOnOtherReplicasUntilDeadline() {
 		Outcome<Reply> outcome = this.client.submit("a");
 		Sent sent = this.client.network.next();
 		int transmissions = 0;
@@ -167,7 +167,7 @@ class CommandRefusalTests {
 		}
 		assertThat(request.refused(2, Reason.NO_PRIMARY)).isTrue();
 		assertThat(request.isCertainlyNotLogged()).isFalse();
-		assertThat(request.end("Timed out", 1)).isInstanceOf(CommandOutcomeUnknownException.class);
+		assertThat(request.toException("Timed out", 1)).isInstanceOf(CommandOutcomeUnknownException.class);
 	}
 
 }

@@ -27,10 +27,10 @@ class CommandWindowTests {
 			sent.add(client.network.next());
 		}
 		assertThat(sent).extracting((s) -> s.request().requestNumber()).containsExactly(2L, 3L, 4L, 5L);
-		client.executed(sent.get(1));
-		client.executed(sent.get(2));
+		client.replyExecuted(sent.get(1));
+		client.replyExecuted(sent.get(2));
 		assertThat(client.network.isQuiet()).as("2 is not finished, so 6 is beyond the window").isTrue();
-		client.executed(sent.get(0));
+		client.replyExecuted(sent.get(0));
 		Sent last = client.network.next();
 		assertThat(last.request().requestNumber()).isEqualTo(6);
 		assertThat(last.request().acknowledged()).isEqualTo(4);
@@ -49,7 +49,7 @@ class CommandWindowTests {
 	}
 
 	@Test
-	void submitWhenTooLargeIsRejectedAtOnce() {
+	void submitWhenTooLargeIsRejectedImmediately() {
 		ClientFixture client = ClientFixture.registered(1);
 		CommandRejectedException ex = client.submit("x".repeat(101)).failure(CommandRejectedException.class);
 		assertThat(ex.isRetryable()).isFalse();
@@ -77,7 +77,7 @@ class CommandWindowTests {
 		Outcome<Reply> queued = client.submit("queued", 200 * ClientFixture.MILLI);
 		client.advance(100);
 		client.network.next();
-		client.executed(client.network.next());
+		client.replyExecuted(client.network.next());
 		client.advance(100);
 		assertThat(queued.failure(CommandRejectedException.class).isRetryable()).isTrue();
 	}

@@ -19,21 +19,21 @@ class EpochRoutingTests {
 	private final ClientFixture client = ClientFixture.registered(3);
 
 	@Test
-	void groupIsNotAskedForInTheEpochOfTheAddressesGiven() {
+	void groupIsNotLocatedDuringInitialEpoch() {
 		this.client.advance(5000);
 		assertThat(this.client.network.groupLocated()).isEmpty();
 		assertThat(this.client.network.followed()).isEmpty();
 	}
 
 	@Test
-	void whoeverTellsOfALaterEpochIsAskedAtOnceWhereTheGroupIs() {
+	void replicaThatReportsLaterEpochIsAskedForGroupLocation() {
 		locate(2, 1, 0, 3);
 		this.client.advance(1);
 		assertThat(this.client.network.groupLocated()).containsExactly(2);
 	}
 
 	@Test
-	void laterEpochCountsThoughNoPrimaryIsKnownInIt() {
+	void laterEpochWithoutPrimaryTriggersGroupLookup() {
 		locate(1, 1, 0, -1);
 		this.client.advance(1);
 		assertThat(this.client.network.groupLocated()).containsExactly(1);
@@ -41,7 +41,7 @@ class EpochRoutingTests {
 	}
 
 	@Test
-	void answerOfALaterEpochIsEnoughToAsk() {
+	void replyFromLaterEpochTriggersGroupLookup() {
 		Outcome<Reply> outcome = this.client.submit("a");
 		Sent sent = this.client.network.next();
 		this.client.receive(1, Groups.reply(sent.request(), 1, 0));
@@ -65,7 +65,7 @@ class EpochRoutingTests {
 	}
 
 	@Test
-	void membersOfTheLaterEpochAreSentTo() {
+	void requestsAreRoutedToMembersOfLaterEpoch() {
 		this.client.submit("a");
 		this.client.network.next();
 		locate(2, 1, 0, -1);
@@ -85,7 +85,7 @@ class EpochRoutingTests {
 	}
 
 	@Test
-	void laterViewOfTheEpochStaysKnown() {
+	void groupLocationDoesNotOverrideLaterView() {
 		locate(1, 1, 4, 2);
 		found(1, 1, 3, 2, 3, 4);
 		assertThat(this.client.session.primary()).isEqualTo(2);
@@ -98,7 +98,7 @@ class EpochRoutingTests {
 	}
 
 	@Test
-	void membersOfAGroupThatWasReplacedAreLeft() {
+	void membersOfReplacedGroupAreNoLongerFollowed() {
 		found(1, 2, 0, 1, 2, 3);
 		this.client.receive(0, new PrimaryLocation(ClientFixture.OTHER_GROUP, identity(), 0, 0, 0));
 		assertThat(this.client.network.followed()).containsExactly(List.of(1, 2, 3), List.of());
@@ -114,7 +114,7 @@ class EpochRoutingTests {
 	}
 
 	private UUID identity() {
-		return this.client.network.everyCommand().get(0).client();
+		return this.client.network.allCommands().get(0).client();
 	}
 
 }

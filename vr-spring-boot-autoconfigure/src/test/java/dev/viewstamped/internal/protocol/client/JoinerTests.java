@@ -26,7 +26,7 @@ class JoinerTests {
 
 	private static final UUID GROUP = ClientFixture.GROUP;
 
-	private static final UUID BOOT = new UUID(5, 5);
+	private static final UUID PROCESS_ID = new UUID(5, 5);
 
 	private static final String ADDRESS = "new:9000";
 
@@ -37,7 +37,7 @@ class JoinerTests {
 	private final Joiner joiner = joiner(ADDRESS);
 
 	@Test
-	void everybodyReachedIsAskedWhereTheGroupIs() {
+	void allReachableTargetsAreAskedForGroupLocation() {
 		assertThat(ConditionMessages.of(this.joiner.waitingFor())).contains("Looking for the group: 3 of");
 		this.network.connect(1, false);
 		advance(1);
@@ -48,7 +48,7 @@ class JoinerTests {
 	}
 
 	@Test
-	void waitingForSaysThatNobodyIsReached() {
+	void waitingForReportsThatNoMemberIsReachable() {
 		for (int target = 0; target < 3; target++) {
 			this.network.connect(target, false);
 		}
@@ -58,17 +58,17 @@ class JoinerTests {
 	}
 
 	@Test
-	void primaryIsAskedToTakeInAndTheIdEndsIt() {
+	void joinIsSentToPrimaryAndCompletesWhenIdIsAssigned() {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 4, 0, 1, 2));
 		advance(1);
 		Sent sent = this.network.next();
 		assertThat(sent.target()).isEqualTo(1);
-		assertThat(sent.message()).isEqualTo(new Join(identity(), ADDRESS, BOOT, Join.NOBODY));
+		assertThat(sent.message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, Join.NO_PROCESS));
 		assertThat(ConditionMessages.of(this.joiner.waitingFor())).contains("epoch 0", "host0:9000", "accept new:9000",
 				"Attempts so far: 1");
 		assertThat(this.joiner.joined()).isNull();
-		GroupLocation location = Groups.location(GROUP, 0, 4, List.of(new Standby(3, ADDRESS, BOOT, 0)), 0, 1, 2);
+		GroupLocation location = Groups.location(GROUP, 0, 4, List.of(new Standby(3, ADDRESS, PROCESS_ID, 0)), 0, 1, 2);
 		found(1, location);
 		assertThat(this.joiner.joined()).isEqualTo(new Joiner.Joined(location, 3, true));
 		this.network.groupLocated().clear();
@@ -78,7 +78,7 @@ class JoinerTests {
 	}
 
 	@Test
-	void othersAreAskedToPassItOnInTurn() {
+	void joinIsAlsoSentThroughOtherMembersInTurn() {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 1, 0, 1, 2));
 		advance(1000);
@@ -89,27 +89,27 @@ class JoinerTests {
 	}
 
 	@Test
-	void standbyOfAnEarlierProcessAtTheAddressDoesNotEndIt() {
+	void standbyOfEarlierProcessAtSameAddressDoesNotCompleteJoin() {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, new UUID(6, 6), 0)), 0, 1, 2));
 		assertThat(this.joiner.joined()).isNull();
 		advance(1);
-		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, BOOT, new UUID(6, 6)));
-		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, BOOT, 1)), 0, 1, 2));
+		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(6, 6)));
+		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, PROCESS_ID, 1)), 0, 1, 2));
 		assertThat(this.joiner.joined()).extracting(Joiner.Joined::memberId).isEqualTo(3);
 	}
 
 	@Test
-	void placeOfTheLatestProcessAtTheAddressIsAskedFor() {
+	void joinReplacesLatestProcessAtSameAddress() {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, new UUID(6, 6), 1)), 0, 1, 2));
 		found(1, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, new UUID(4, 4), 0)), 0, 1, 2));
 		advance(1);
-		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, BOOT, new UUID(6, 6)));
+		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(6, 6)));
 		found(1, Groups.location(GROUP, 0, 0, List.of(new Standby(4, ADDRESS, new UUID(7, 7), 0)), 0, 1, 2));
 		found(2, Groups.location(GROUP, 0, 0, 0, 1, 2));
 		advance(200);
-		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, BOOT, new UUID(7, 7)));
+		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(7, 7)));
 	}
 
 	@Test
@@ -125,22 +125,22 @@ class JoinerTests {
 	}
 
 	@Test
-	void addressOfAMemberEndsItOnceAllThatAreReachedHaveTold() {
+	void joinAtMemberAddressCompletesOnceAllReachableTargetsRespond() {
 		Joiner member = joiner("host1:9000");
 		this.network.connect(1, false);
 		tick(member, 1);
 		GroupLocation location = Groups.location(GROUP, 0, 4, 0, 1, 2);
-		tell(member, 0, location);
+		deliverLocation(member, 0, location);
 		assertThat(member.joined()).isNull();
-		tell(member, 2, location);
+		deliverLocation(member, 2, location);
 		assertThat(member.joined()).isEqualTo(new Joiner.Joined(location, 1, false));
 	}
 
 	@Test
-	void addressOfAMemberEndsItThoughAnotherMemberIsSilent() {
+	void joinAtMemberAddressCompletesDespiteSilentMember() {
 		Joiner member = joiner("host1:9000");
 		tick(member, 1);
-		tell(member, 0, Groups.location(GROUP, 0, 4, 0, 1, 2));
+		deliverLocation(member, 0, Groups.location(GROUP, 0, 4, 0, 1, 2));
 		tick(member, 250);
 		assertThat(member.joined()).extracting(Joiner.Joined::memberId).isEqualTo(1);
 		assertThat(this.network.isQuiet()).as("does not ask to join").isTrue();
@@ -150,30 +150,30 @@ class JoinerTests {
 	 * None of the members that the outdated replica knows is reachable.
 	 */
 	@Test
-	void replicaThatWasReplacedLongAgoIsContradicted() {
+	void locationFromLongRetiredReplicaIsOverridden() {
 		Joiner member = joiner("host6:9000");
 		tick(member, 1);
-		tell(member, 2, Groups.location(GROUP, 4, 0, 5, 6, 7));
+		deliverLocation(member, 2, Groups.location(GROUP, 4, 0, 5, 6, 7));
 		assertThat(member.joined()).isNull();
-		tell(member, 0, Groups.location(GROUP, 17, 0, 0, 1, 8));
+		deliverLocation(member, 0, Groups.location(GROUP, 17, 0, 0, 1, 8));
 		tick(member, 250);
 		assertThat(member.joined()).isNull();
 		assertThat(this.network.next().message()).isInstanceOf(Join.class);
 	}
 
 	@Test
-	void replicaThatIsBehindIsContradicted() {
+	void locationFromLaggingReplicaIsOverridden() {
 		Joiner member = joiner("host1:9000");
 		tick(member, 1);
-		tell(member, 0, Groups.location(GROUP, 0, 4, 0, 1, 2));
-		tell(member, 2, Groups.location(GROUP, 1, 0, 0, 2, 3));
+		deliverLocation(member, 0, Groups.location(GROUP, 0, 4, 0, 1, 2));
+		deliverLocation(member, 2, Groups.location(GROUP, 1, 0, 0, 2, 3));
 		tick(member, 250);
 		assertThat(member.joined()).isNull();
 		assertThat(this.network.next().message()).isInstanceOf(Join.class);
 	}
 
 	@Test
-	void noGroupAndOtherClientsAnswersAreIgnored() {
+	void responsesWithoutGroupOrForOtherClientsAreIgnored() {
 		advance(1);
 		found(0, Groups.location(Header.NO_GROUP, 0, 0, 0, 1, 2));
 		this.joiner.onMessage(0, new GroupFound(new UUID(9, 9), Groups.location(GROUP, 0, 0, 0, 1, 2)));
@@ -182,7 +182,7 @@ class JoinerTests {
 	}
 
 	@Test
-	void groupIsNotLeftForAnotherWhileItIsHeard() {
+	void otherGroupIsIgnoredWhileCurrentGroupResponds() {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 0, 0, 1, 2));
 		found(1, Groups.location(ClientFixture.OTHER_GROUP, 5, 0, 7, 8, 9));
@@ -205,7 +205,7 @@ class JoinerTests {
 				throw new IllegalStateException("A joiner needs no wall clock");
 			}
 
-		}, new SplittableRandom(1), address, BOOT);
+		}, new SplittableRandom(1), address, PROCESS_ID);
 	}
 
 	private void advance(long millis) {
@@ -220,10 +220,10 @@ class JoinerTests {
 	}
 
 	private void found(int target, GroupLocation location) {
-		tell(this.joiner, target, location);
+		deliverLocation(this.joiner, target, location);
 	}
 
-	private void tell(Joiner joiner, int target, GroupLocation location) {
+	private void deliverLocation(Joiner joiner, int target, GroupLocation location) {
 		joiner.onMessage(target, new GroupFound(identity(), location));
 	}
 

@@ -23,7 +23,7 @@ class PendingOperatorRequestTests {
 	private final ClientFixture client = ClientFixture.registered(3);
 
 	@Test
-	void requestGoesToThePrimaryAndItsAnswerCompletesTheCall() {
+	void requestGoesToPrimaryAndReplyCompletesCall() {
 		this.client.locate(1, identity(), ClientFixture.GROUP, 1, 1);
 		Outcome<OperatorReply> outcome = operate(OperatorCommand.RECONFIGURE);
 		Sent sent = this.client.network.next();
@@ -36,11 +36,11 @@ class PendingOperatorRequestTests {
 		this.client.receive(1, reply);
 		assertThat(outcome.reply()).isEqualTo(reply);
 		this.client.advance(5000);
-		assertThat(isAskedAgain()).isFalse();
+		assertThat(wasResent()).isFalse();
 	}
 
 	@Test
-	void answersFindTheirCalls() {
+	void repliesAreMatchedToTheirCalls() {
 		Outcome<OperatorReply> first = operate(OperatorCommand.REPORT);
 		Outcome<OperatorReply> second = operate(OperatorCommand.REPORT);
 		OperatorRequest one = request(this.client.network.next());
@@ -54,8 +54,8 @@ class PendingOperatorRequestTests {
 	}
 
 	@Test
-	void replicaThatKnowsNoPrimaryIsNotTheLastWord() {
-		Outcome<OperatorReply> outcome = operate(OperatorCommand.HAND_OVER);
+	void noPrimaryReplyIsRetriedOnAnotherReplica() {
+		Outcome<OperatorReply> outcome = operate(OperatorCommand.TRANSFER_LEADERSHIP);
 		Sent sent = this.client.network.next();
 		this.client.receive(sent.target(), Groups.reply(request(sent), OperatorReply.Outcome.NO_PRIMARY));
 		assertThat(outcome.isDone()).isFalse();
@@ -67,7 +67,7 @@ class PendingOperatorRequestTests {
 	}
 
 	@Test
-	void changeIsAskedForAgainWhenNobodyAnswers() {
+	void reconfigurationWithoutReplyIsRetried() {
 		operate(OperatorCommand.RECONFIGURE);
 		Sent sent = this.client.network.next();
 		Sent again = this.client.awaitSent();
@@ -76,7 +76,7 @@ class PendingOperatorRequestTests {
 	}
 
 	@Test
-	void changeIsAskedForOfTheNextPrimaryAtOnce() {
+	void reconfigurationIsResentToNewPrimaryImmediately() {
 		operate(OperatorCommand.RECONFIGURE);
 		this.client.network.next();
 		this.client.locate(2, identity(), ClientFixture.GROUP, 2, 2);
@@ -85,12 +85,12 @@ class PendingOperatorRequestTests {
 	}
 
 	@Test
-	void handOverIsNotAskedForTwice() {
-		Outcome<OperatorReply> outcome = operate(OperatorCommand.HAND_OVER);
+	void leadershipTransferIsNotRetried() {
+		Outcome<OperatorReply> outcome = operate(OperatorCommand.TRANSFER_LEADERSHIP);
 		this.client.network.next();
 		this.client.locate(2, identity(), ClientFixture.GROUP, 2, 2);
 		this.client.advance(4999);
-		assertThat(isAskedAgain()).isFalse();
+		assertThat(wasResent()).isFalse();
 		assertThat(outcome.isDone()).isFalse();
 		this.client.advance(1);
 		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("HAND_OVER")
@@ -108,7 +108,7 @@ class PendingOperatorRequestTests {
 	}
 
 	@Test
-	void callThatReachedNobodySaysSo() {
+	void callThatReachedNoReplicaReportsThatNothingWasDone() {
 		for (int target = 0; target < 3; target++) {
 			this.client.network.connect(target, false);
 		}
@@ -122,7 +122,7 @@ class PendingOperatorRequestTests {
 		for (int target = 0; target < 3; target++) {
 			this.client.network.connect(target, false);
 		}
-		operate(OperatorCommand.HAND_OVER);
+		operate(OperatorCommand.TRANSFER_LEADERSHIP);
 		this.client.advance(1000);
 		this.client.network.connect(2, true);
 		assertThat(this.client.awaitSent().target()).isEqualTo(2);
@@ -138,7 +138,7 @@ class PendingOperatorRequestTests {
 	}
 
 	@Test
-	void closeEndsCalls() {
+	void closeFailsPendingAndSubsequentCalls() {
 		Outcome<OperatorReply> outcome = operate(OperatorCommand.RECONFIGURE);
 		this.client.session.close();
 		outcome.failure(ReplicaUnavailableException.class);
@@ -152,12 +152,12 @@ class PendingOperatorRequestTests {
 		return outcome;
 	}
 
-	private boolean isAskedAgain() {
-		boolean asked = false;
+	private boolean wasResent() {
+		boolean resent = false;
 		while (!this.client.network.isQuiet()) {
-			asked = this.client.network.next().message() instanceof OperatorRequest || asked;
+			resent = this.client.network.next().message() instanceof OperatorRequest || resent;
 		}
-		return asked;
+		return resent;
 	}
 
 	private static OperatorRequest request(Sent sent) {
@@ -165,7 +165,7 @@ class PendingOperatorRequestTests {
 	}
 
 	private UUID identity() {
-		return this.client.network.everyCommand().get(0).client();
+		return this.client.network.allCommands().get(0).client();
 	}
 
 }

@@ -33,14 +33,14 @@ class QueryTableTests {
 		assertThat(query.afterOpNumber()).isEqualTo(33);
 		assertThat(query.payload()).isEqualTo(new byte[] { 9 });
 		assertThat(client.session.pending()).isEqualTo(1);
-		client.answer(sent, ClientFixture.GROUP);
-		client.answer(sent, ClientFixture.GROUP);
+		client.replyToQuery(sent, ClientFixture.GROUP);
+		client.replyToQuery(sent, ClientFixture.GROUP);
 		assertThat(outcome.reply().opNumber()).isEqualTo(5);
 		assertThat(client.session.pending()).isZero();
 	}
 
 	@Test
-	void queryWhenNotAnsweredIsSentElsewhereUntilTheDeadline() {
+	void queryWithoutReplyIsRetriedOnOtherReplicasUntilDeadline() {
 		ClientFixture client = new ClientFixture(3);
 		Outcome<QueryReply> outcome = client.query(Consistency.LINEARIZABLE);
 		Sent sent = client.network.next();
@@ -53,17 +53,17 @@ class QueryTableTests {
 	}
 
 	@Test
-	void queryWhenRefusedForNowIsSentAgain() {
+	void queryWhenRefusedTemporarilyIsRetried() {
 		ClientFixture client = new ClientFixture(3);
 		Outcome<QueryReply> outcome = client.query(Consistency.LINEARIZABLE);
 		client.refuseQuery(client.network.next(), Reason.NO_PRIMARY);
 		client.refuseQuery(client.awaitSent(), Reason.BUSY);
-		client.answer(client.awaitSent(), ClientFixture.GROUP);
+		client.replyToQuery(client.awaitSent(), ClientFixture.GROUP);
 		outcome.reply();
 	}
 
 	@Test
-	void queryThatIsUnderWayIsNotSentAgain() {
+	void queryInProgressIsNotResent() {
 		ClientFixture client = new ClientFixture(3);
 		Outcome<QueryReply> outcome = client.query(Consistency.STALE);
 		Sent sent = client.network.next();
@@ -76,12 +76,12 @@ class QueryTableTests {
 		Sent again = client.awaitSent();
 		assertThat(again.target()).as("after a silence").isNotEqualTo(sent.target());
 		assertThat(again.query().timeoutMillis()).isLessThan(3200);
-		client.answer(again, ClientFixture.GROUP);
+		client.replyToQuery(again, ClientFixture.GROUP);
 		outcome.reply();
 	}
 
 	@Test
-	void queryWhenRefusedAsBusyAgainAndAgainIsRejected() {
+	void queryWhenRepeatedlyRefusedAsBusyIsRejected() {
 		ClientFixture client = new ClientFixture(1);
 		Outcome<QueryReply> outcome = client.query(Consistency.STALE);
 		client.refuseQuery(client.network.next(), Reason.BUSY);
@@ -92,7 +92,7 @@ class QueryTableTests {
 	}
 
 	@Test
-	void queryWhenRefusedForGoodIsRejected() {
+	void queryWhenRefusedPermanentlyIsRejected() {
 		ClientFixture client = new ClientFixture(1);
 		Outcome<QueryReply> outcome = client.query(Consistency.LINEARIZABLE);
 		client.refuseQuery(client.network.next(), Reason.UNKNOWN_COMMAND);
@@ -117,7 +117,7 @@ class QueryTableTests {
 	}
 
 	@Test
-	void staleQueryStaysWithOneReplicaWhileItAnswers() {
+	void staleQueriesStickToOneReplicaWhileItIsConnected() {
 		ClientFixture client = ClientFixture.registered(3);
 		client.query(Consistency.STALE);
 		int preferred = client.network.next().target();
@@ -133,7 +133,7 @@ class QueryTableTests {
 	}
 
 	@Test
-	void queryWhenNothingIsConnectedIsSentOnceSomethingIs() {
+	void queryWhenDisconnectedIsSentAfterReconnect() {
 		ClientFixture client = new ClientFixture(2);
 		client.network.connect(0, false);
 		client.network.connect(1, false);
@@ -141,58 +141,58 @@ class QueryTableTests {
 		client.advance(100);
 		assertThat(client.network.isQuiet()).isTrue();
 		client.network.connect(1, true);
-		client.answer(client.awaitSent(), ClientFixture.GROUP);
+		client.replyToQuery(client.awaitSent(), ClientFixture.GROUP);
 		outcome.reply();
 	}
 
 	@Test
-	void answerOfAnotherGroupToConfirmedReadEndsTheSessionAndAsksAgain() {
+	void replyFromAnotherGroupToLinearizableReadClosesSessionAndRetries() {
 		ClientFixture client = ClientFixture.registered(1);
 		Outcome<Reply> command = client.submit("a");
 		client.network.next();
 		Outcome<QueryReply> outcome = client.query(Consistency.LINEARIZABLE);
 		Sent sent = client.network.next();
-		client.answer(sent, ClientFixture.OTHER_GROUP);
+		client.replyToQuery(sent, ClientFixture.OTHER_GROUP);
 		assertThat(command.isDone()).isTrue();
 		assertThat(outcome.isDone()).isFalse();
 		Sent again = client.awaitSent();
 		assertThat(again.query().client()).isNotEqualTo(sent.query().client());
-		client.answer(sent, ClientFixture.OTHER_GROUP);
+		client.replyToQuery(sent, ClientFixture.OTHER_GROUP);
 		assertThat(outcome.isDone()).as("a response to the old identity").isFalse();
-		client.answer(again, ClientFixture.OTHER_GROUP);
+		client.replyToQuery(again, ClientFixture.OTHER_GROUP);
 		assertThat(outcome.reply().groupId()).isEqualTo(ClientFixture.OTHER_GROUP);
 	}
 
 	@Test
-	void answerOfAnotherGroupToStaleReadIsAskedElsewhere() {
+	void replyFromAnotherGroupToStaleReadRetriesOnAnotherReplica() {
 		ClientFixture client = ClientFixture.registered(3);
 		Outcome<QueryReply> outcome = client.query(Consistency.STALE);
 		Sent sent = client.network.next();
-		client.answer(sent, ClientFixture.OTHER_GROUP);
+		client.replyToQuery(sent, ClientFixture.OTHER_GROUP);
 		assertThat(client.session.groupId()).isEqualTo(ClientFixture.GROUP);
 		Sent again = client.awaitSent();
 		assertThat(again.target()).isNotEqualTo(sent.target());
-		client.answer(again, ClientFixture.GROUP);
+		client.replyToQuery(again, ClientFixture.GROUP);
 		outcome.reply();
 	}
 
 	@Test
-	void answerToAnEarlierQueryIsNotTakenForALaterOne() {
+	void replyToEarlierQueryDoesNotCompleteLaterOne() {
 		ClientFixture client = new ClientFixture(1);
 		Outcome<QueryReply> first = client.query(Consistency.LINEARIZABLE);
 		Sent earlier = client.network.next();
 		Sent repeated = client.awaitSent();
-		client.answer(earlier, ClientFixture.GROUP);
+		client.replyToQuery(earlier, ClientFixture.GROUP);
 		first.reply();
 		Outcome<QueryReply> second = client.query(Consistency.LINEARIZABLE);
-		client.answer(repeated, ClientFixture.GROUP);
+		client.replyToQuery(repeated, ClientFixture.GROUP);
 		assertThat(second.isDone()).isFalse();
-		client.answer(client.network.next(), ClientFixture.GROUP);
+		client.replyToQuery(client.network.next(), ClientFixture.GROUP);
 		second.reply();
 	}
 
 	@Test
-	void queryIsAskedAgainAtOnceWhenTheSessionEnds() {
+	void queryIsResentImmediatelyAfterEviction() {
 		ClientFixture client = ClientFixture.registered(1);
 		client.submit("a");
 		Sent command = client.network.next();
@@ -206,7 +206,7 @@ class QueryTableTests {
 	}
 
 	@Test
-	void manyQueriesWithOneThatIsNeverAnsweredKeepTheirOwnAnswers() {
+	void repliesAreMatchedCorrectlyWhileOneQueryIsStuck() {
 		ClientFixture client = new ClientFixture(1, new ClientOptions(1, 500, 100, 10_000 * ClientFixture.MILLI,
 				300 * ClientFixture.MILLI, 1000 * ClientFixture.MILLI));
 		Outcome<QueryReply> stuck = client.query(Consistency.STALE);
@@ -218,7 +218,7 @@ class QueryTableTests {
 			}
 			for (Outcome<QueryReply> outcome : outcomes) {
 				Sent sent = client.network.next();
-				client.answer(sent, ClientFixture.GROUP);
+				client.replyToQuery(sent, ClientFixture.GROUP);
 				assertThat(outcome.reply().queryNumber()).isEqualTo(sent.query().queryNumber());
 			}
 		}

@@ -19,12 +19,12 @@ class RoutingTests {
 	private final ClientFixture client = ClientFixture.registered(3);
 
 	@Test
-	void whoeverHasAnsweredInALaterViewIsAskedAtOnceWhereThePrimaryIs() {
+	void replicaThatRepliesInLaterViewIsAskedForPrimaryLocation() {
 		this.client.submit("a");
 		Sent sent = this.client.network.next();
 		this.client.advance(500);
 		this.client.network.located().clear();
-		this.client.network.forget();
+		this.client.network.clearSent();
 		this.client.reply(new Sent(2, sent.message()), ClientFixture.GROUP, 4, 20, Reply.Outcome.EXECUTED);
 		assertThat(this.client.session.primary()).isEqualTo(-1);
 		this.client.submit("b");
@@ -38,14 +38,14 @@ class RoutingTests {
 	}
 
 	@Test
-	void olderViewIsNotBelieved() {
+	void locationFromOlderViewIsIgnored() {
 		this.client.locate(0, identity(), ClientFixture.GROUP, 5, 2);
 		this.client.locate(1, identity(), ClientFixture.GROUP, 3, 0);
 		assertThat(this.client.session.primary()).isEqualTo(2);
 	}
 
 	@Test
-	void locationOfNobodyOrOfNoGroupIsIgnored() {
+	void locationWithoutPrimaryOrGroupIsIgnored() {
 		this.client.locate(0, identity(), ClientFixture.GROUP, 5, 2);
 		this.client.locate(1, identity(), ClientFixture.GROUP, 6, -1);
 		this.client.locate(1, identity(), Header.NO_GROUP, 7, 1);
@@ -76,7 +76,7 @@ class RoutingTests {
 	}
 
 	@Test
-	void replicasAreAskedInTurnWhereThePrimaryIs() {
+	void replicasArePolledInTurnForPrimaryLocation() {
 		this.client.network.located().clear();
 		this.client.advance(4000);
 		assertThat(this.client.network.located()).hasSize(4).containsSubsequence(0, 1, 2);
@@ -87,7 +87,7 @@ class RoutingTests {
 	}
 
 	@Test
-	void singleTargetIsNotAskedWhereThePrimaryIs() {
+	void singleTargetIsNotPolledForPrimaryLocation() {
 		ClientFixture local = ClientFixture.registered(1);
 		local.advance(3000);
 		assertThat(local.network.located()).isEmpty();
@@ -95,7 +95,7 @@ class RoutingTests {
 	}
 
 	@Test
-	void silentPrimaryIsAvoidedUntilItIsHeard() {
+	void silentPrimaryIsAvoidedUntilItResponds() {
 		this.client.submit("a");
 		assertThat(this.client.network.next().target()).isZero();
 		Sent retry = this.client.awaitSent();
@@ -103,29 +103,29 @@ class RoutingTests {
 		this.client.submit("b");
 		Sent other = this.client.network.next();
 		assertThat(other.target()).isEqualTo(1);
-		this.client.executed(other);
+		this.client.replyExecuted(other);
 		this.client.submit("c");
 		Sent third = this.client.network.next();
 		assertThat(third.target()).as("a reply that came through another replica").isEqualTo(1);
-		this.client.executed(new Sent(0, third.message()));
+		this.client.replyExecuted(new Sent(0, third.message()));
 		this.client.submit("d");
 		assertThat(this.client.network.next().target()).isZero();
 	}
 
 	@Test
-	void oneLostRequestDoesNotDiscreditAPrimaryThatAnswersOthers() {
+	void oneLostRequestDoesNotMakeResponsivePrimarySuspect() {
 		this.client.submit("lost");
 		this.client.network.next();
 		this.client.advance(50);
 		this.client.submit("a");
-		this.client.executed(this.client.network.next());
+		this.client.replyExecuted(this.client.network.next());
 		assertThat(this.client.awaitSent().request().attempt()).isEqualTo(2);
 		this.client.submit("b");
 		assertThat(this.client.network.next().target()).isZero();
 	}
 
 	@Test
-	void newViewIsFollowedAtOnce() {
+	void newViewIsFollowedImmediately() {
 		this.client.submit("a");
 		this.client.network.next();
 		this.client.locate(1, identity(), ClientFixture.GROUP, 2, 2);
@@ -140,7 +140,7 @@ class RoutingTests {
 	}
 
 	@Test
-	void primaryWhoseLinkIsFullIsReachedThroughAnother() {
+	void primaryWithFullSendQueueIsReachedThroughAnotherReplica() {
 		this.client.network.accept(0, false);
 		this.client.submit("a");
 		Sent sent = this.client.network.next();
@@ -149,7 +149,7 @@ class RoutingTests {
 	}
 
 	@Test
-	void memberThatIsNoTargetIsReachedThroughAnother() {
+	void primaryThatIsNotATargetIsReachedThroughAnotherReplica() {
 		this.client.locate(1, identity(), ClientFixture.GROUP, 9, 5);
 		assertThat(this.client.session.primary()).isEqualTo(5);
 		this.client.submit("a");
@@ -157,7 +157,7 @@ class RoutingTests {
 	}
 
 	private UUID identity() {
-		return this.client.network.everyCommand().get(0).client();
+		return this.client.network.allCommands().get(0).client();
 	}
 
 }

@@ -37,7 +37,7 @@ class ScriptedNetwork implements ClientNetwork {
 
 	private final List<List<Integer>> followed = new ArrayList<>();
 
-	private final List<Request> everything = new ArrayList<>();
+	private final List<Request> commands = new ArrayList<>();
 
 	private BiConsumer<Integer, ClientMessage> responder = (target, message) -> {
 	};
@@ -82,7 +82,7 @@ class ScriptedNetwork implements ClientNetwork {
 			this.requests.addLast(new Sent(target, message));
 		}
 		if (message instanceof Request request && request.operation() == Operation.COMMAND) {
-			this.everything.add(request);
+			this.commands.add(request);
 		}
 		this.responder.accept(target, message);
 		return true;
@@ -93,7 +93,7 @@ class ScriptedNetwork implements ClientNetwork {
 	 * removed members.
 	 */
 	@Override
-	public void follow(List<Member> wanted) {
+	public void updateTargets(List<Member> wanted) {
 		List<Integer> ids = wanted.stream().map(Member::memberId).toList();
 		this.followed.add(ids);
 		for (int target = this.seeds; target < this.members.length; target++) {
@@ -144,7 +144,7 @@ class ScriptedNetwork implements ClientNetwork {
 		return this.requests.isEmpty();
 	}
 
-	void forget() {
+	void clearSent() {
 		this.requests.clear();
 	}
 
@@ -161,15 +161,15 @@ class ScriptedNetwork implements ClientNetwork {
 	}
 
 	/**
-	 * Return the members that were passed to each call of {@code follow}.
+	 * Return the members that were passed to each call of {@code updateTargets}.
 	 * @return the member IDs of each call
 	 */
 	List<List<Integer>> followed() {
 		return this.followed;
 	}
 
-	List<Request> everyCommand() {
-		return this.everything;
+	List<Request> allCommands() {
+		return this.commands;
 	}
 
 	record Sent(int target, ClientMessage message) {

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TargetsTests {
 
 	@Test
-	void primaryIsFoundInAListInAnotherOrder() {
+	void primaryIsFoundInReorderedList() {
 		ClientFixture client = client(2, 0, 1);
 		locate(client, 0, 3, 2);
 		assertThat(submit(client).target()).isZero();
@@ -26,7 +26,7 @@ class TargetsTests {
 	}
 
 	@Test
-	void primaryIsFoundInAListOfSomeMembers() {
+	void primaryIsFoundInPartialList() {
 		ClientFixture client = client(1, 2);
 		locate(client, 1, 4, 1);
 		assertThat(client.session.primary()).isEqualTo(1);
@@ -36,7 +36,7 @@ class TargetsTests {
 	}
 
 	@Test
-	void primaryThatIsAtNoTargetIsReachedThroughAnyMember() {
+	void primaryThatIsNotATargetIsReachedThroughAnyMember() {
 		ClientFixture client = client(1, 2);
 		locate(client, 1, 3, 0);
 		Outcome<Reply> outcome = client.submit("a");
@@ -49,7 +49,7 @@ class TargetsTests {
 	}
 
 	@Test
-	void memberThatCannotForwardIsLeftForAnother() {
+	void clientSwitchesMemberWhenForwardingFails() {
 		ClientFixture client = client(1, 2);
 		locate(client, 1, 3, 0);
 		Sent sent = submit(client);
@@ -72,7 +72,7 @@ class TargetsTests {
 	}
 
 	@Test
-	void silentPrimaryAtTwoTargetsIsLeftForAnotherMember() {
+	void clientSwitchesMemberWhenPrimaryIsSilentAtBothTargets() {
 		ClientFixture client = client(1, 1, 0);
 		locate(client, 0, 4, 1);
 		client.submit("a");
@@ -82,7 +82,7 @@ class TargetsTests {
 	}
 
 	@Test
-	void singleTargetInAnotherProcessIsAskedWhereThePrimaryIs() {
+	void singleRemoteTargetIsPolledForPrimaryLocation() {
 		ClientFixture client = client(2);
 		client.advance(3000);
 		assertThat(client.network.located()).hasSize(3).containsOnly(0);
@@ -92,7 +92,7 @@ class TargetsTests {
 	}
 
 	@Test
-	void targetThatBecomesAnotherMemberIsTakenForThat() {
+	void routingFollowsTargetWhoseMemberIdChanges() {
 		ClientFixture client = client(0, 1);
 		locate(client, 0, 4, 1);
 		assertThat(submit(client).target()).isEqualTo(1);
@@ -110,12 +110,12 @@ class TargetsTests {
 	private static Sent submit(ClientFixture client) {
 		client.submit("a");
 		Sent sent = client.network.next();
-		client.network.forget();
+		client.network.clearSent();
 		return sent;
 	}
 
 	private static void locate(ClientFixture client, int target, long view, int primary) {
-		client.locate(target, client.network.everyCommand().get(0).client(), ClientFixture.GROUP, view, primary);
+		client.locate(target, client.network.allCommands().get(0).client(), ClientFixture.GROUP, view, primary);
 	}
 
 }

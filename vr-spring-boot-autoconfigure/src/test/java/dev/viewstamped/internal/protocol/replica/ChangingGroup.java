@@ -73,7 +73,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	public static ChangingGroup ofThree() {
-		return new ChangingGroup(3, Checkpointing.never()).formed();
+		return new ChangingGroup(3, Checkpointing.never()).bootstrapped();
 	}
 
 	static String address(int id) {
@@ -96,7 +96,7 @@ public final class ChangingGroup extends TickedProcesses {
 		return this;
 	}
 
-	public ChangingGroup formed() {
+	public ChangingGroup bootstrapped() {
 		for (Member member : this.first.members()) {
 			start(member.memberId(), options(member.memberId()));
 		}
@@ -109,7 +109,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	private ReplicaOptions options(int id) {
-		return new ReplicaOptions(id, new UUID(0, nextBoot()), this.first, true,
+		return new ReplicaOptions(id, new UUID(0, nextProcessNumber()), this.first, true,
 				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 				new ReplicaLimits(MAX_IN_FLIGHT, 10, 1 << 16, 32, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
 				this.checkpoints)
@@ -123,23 +123,24 @@ public final class ChangingGroup extends TickedProcesses {
 	 * @return the assigned member ID
 	 */
 	public int join(int address, int via) {
-		UUID boot = new UUID(1, nextBoot());
+		UUID processId = new UUID(1, nextProcessNumber());
 		Standby[] found = new Standby[1];
-		forgetReplies();
-		long[] askedNanos = { nowNanos() - TIMEOUT_NANOS };
+		clearReplies();
+		long[] requestedNanos = { nowNanos() - TIMEOUT_NANOS };
 		runUntil(() -> {
-			if (nowNanos() - askedNanos[0] > 20 * TICK_NANOS) {
-				askedNanos[0] = nowNanos();
+			if (nowNanos() - requestedNanos[0] > 20 * TICK_NANOS) {
+				requestedNanos[0] = nowNanos();
 				Standby before = locate(via).location().membership().standbyAt(address(address));
-				send(via, new Join(boot, address(address), boot, (before != null) ? before.boot() : Join.NOBODY));
+				send(via, new Join(processId, address(address), processId,
+						(before != null) ? before.processId() : Join.NO_PROCESS));
 			}
 			GroupFound location = latest(GroupFound.class);
 			found[0] = (location != null) ? location.location().membership().standbyAt(address(address)) : null;
-			return found[0] != null && found[0].boot().equals(boot);
+			return found[0] != null && found[0].processId().equals(processId);
 		});
 		GroupFound location = Objects.requireNonNull(latest(GroupFound.class));
 		int id = found[0].memberId();
-		start(id, options(0).inGroup(location.location(), id, boot));
+		start(id, options(0).inGroup(location.location(), id, processId));
 		return id;
 	}
 
@@ -165,12 +166,12 @@ public final class ChangingGroup extends TickedProcesses {
 	 * Start a new incarnation of a member without its state.
 	 */
 	public void restart(int id, int via) {
-		UUID boot = new UUID(1, nextBoot());
-		start(id, options(0).inGroup(locate(via).location(), id, boot));
+		UUID processId = new UUID(1, nextProcessNumber());
+		start(id, options(0).inGroup(locate(via).location(), id, processId));
 	}
 
 	public GroupFound locate(int via) {
-		forgetReplies();
+		clearReplies();
 		send(via, new LocateGroup(CLIENT));
 		return Objects.requireNonNull(latest(GroupFound.class));
 	}
@@ -193,7 +194,7 @@ public final class ChangingGroup extends TickedProcesses {
 	 * Start a new incarnation of a member at the given group location.
 	 */
 	public void restartIn(GroupLocation location, int id) {
-		start(id, options(0).inGroup(location, id, new UUID(1, nextBoot())));
+		start(id, options(0).inGroup(location, id, new UUID(1, nextProcessNumber())));
 	}
 
 	/**
@@ -229,7 +230,7 @@ public final class ChangingGroup extends TickedProcesses {
 	 * Send a command that only the newest release supports.
 	 * @return the request number
 	 */
-	public long beginNew(int via) {
+	public long submitNewCommand(int via) {
 		long number = ++this.requestNumber;
 		send(via, new Request(report(via).groupId(), CLIENT, this.session, number, number - 1, 1, Operation.COMMAND,
 				"new=1".getBytes(StandardCharsets.UTF_8)));
@@ -254,7 +255,7 @@ public final class ChangingGroup extends TickedProcesses {
 	 * Send a reconfiguration request to a replica without waiting for the reply.
 	 * @return the request number
 	 */
-	public long beginChange(int via, long expectedEpoch, Collection<String> members) {
+	public long submitChange(int via, long expectedEpoch, Collection<String> members) {
 		long number = ++this.operatorNumber;
 		send(via,
 				new OperatorRequest(CLIENT, number, OperatorCommand.RECONFIGURE, expectedEpoch, List.copyOf(members)));
@@ -262,7 +263,7 @@ public final class ChangingGroup extends TickedProcesses {
 	}
 
 	public OperatorReply change(int via, long expectedEpoch, Collection<String> members) {
-		return await(beginChange(via, expectedEpoch, members));
+		return await(submitChange(via, expectedEpoch, members));
 	}
 
 	/**
@@ -283,13 +284,13 @@ public final class ChangingGroup extends TickedProcesses {
 	public OperatorReply await(long number) {
 		OperatorReply[] reply = new OperatorReply[1];
 		runUntil(() -> {
-			reply[0] = answer(number);
+			reply[0] = operatorReply(number);
 			return reply[0] != null;
 		});
 		return reply[0];
 	}
 
-	@Nullable OperatorReply answer(long number) {
+	@Nullable OperatorReply operatorReply(long number) {
 		for (ClientMessage message : replies()) {
 			if (message instanceof OperatorReply reply && reply.number() == number) {
 				return reply;

@@ -51,7 +51,7 @@ public final class CheckpointedGroup {
 
 	public static final int INTERVAL_OPS = 20;
 
-	private static final int KEPT_ENTRIES = 10;
+	private static final int RETAINED_ENTRIES = 10;
 
 	private static final long TICK_NANOS = 5_000_000;
 
@@ -95,7 +95,7 @@ public final class CheckpointedGroup {
 
 	private long nowNanos;
 
-	private int boots;
+	private int processCount;
 
 	private long session;
 
@@ -109,29 +109,29 @@ public final class CheckpointedGroup {
 		this(size, maxPageBytes, 1 << 20, Long.MAX_VALUE);
 	}
 
-	public CheckpointedGroup(int size, int maxPageBytes, long keptBytes, long maxLogBytes) {
+	public CheckpointedGroup(int size, int maxPageBytes, long retainedBytes, long maxLogBytes) {
 		this.size = size;
-		this.checkpoints = new CheckpointOptions(INTERVAL_OPS, Long.MAX_VALUE, 0, KEPT_ENTRIES, keptBytes, maxLogBytes,
-				maxPageBytes);
+		this.checkpoints = new CheckpointOptions(INTERVAL_OPS, Long.MAX_VALUE, 0, RETAINED_ENTRIES, retainedBytes,
+				maxLogBytes, maxPageBytes);
 		this.processes = new @Nullable Process[size];
 	}
 
 	/**
 	 * Start all members and bootstrap the group.
 	 */
-	public CheckpointedGroup formed() {
+	public CheckpointedGroup bootstrapped() {
 		for (int member = 0; member < this.size; member++) {
 			start(member);
 		}
 		runUntil(() -> isNormal(0) && isNormal(1) && isNormal(this.size - 1));
-		ask(new Request(new UUID(0, 0), CLIENT, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
+		sendAndAwait(new Request(new UUID(0, 0), CLIENT, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
 		Reply registered = this.lastReply;
 		this.session = (registered != null) ? registered.viewstamp().opNumber() : 0;
 		return this;
 	}
 
 	public void start(int member) {
-		Process process = new Process(member, ++this.boots);
+		Process process = new Process(member, ++this.processCount);
 		this.processes[member] = process;
 		process.replica.start();
 	}
@@ -140,7 +140,7 @@ public final class CheckpointedGroup {
 		this.processes[member] = null;
 	}
 
-	public void letPass(Filter newFilter) {
+	public void deliverOnly(Filter newFilter) {
 		this.filter = newFilter;
 	}
 
@@ -158,11 +158,11 @@ public final class CheckpointedGroup {
 	}
 
 	public void isolate(int member) {
-		letPass((from, to, message) -> from != member && to != member);
+		deliverOnly((from, to, message) -> from != member && to != member);
 	}
 
 	public void heal() {
-		letPass((from, to, message) -> true);
+		deliverOnly((from, to, message) -> true);
 	}
 
 	/**
@@ -172,7 +172,7 @@ public final class CheckpointedGroup {
 	 */
 	public void write(int count, int keys) {
 		for (int i = 0; i < count; i++) {
-			begin(i, keys);
+			submitWrite(i, keys);
 			runUntil(() -> this.lastReply != null && this.lastReply.requestNumber() == this.requestNumber);
 		}
 	}
@@ -180,7 +180,7 @@ public final class CheckpointedGroup {
 	/**
 	 * Send a command to the primary without waiting for the reply.
 	 */
-	void begin(int i, int keys) {
+	void submitWrite(int i, int keys) {
 		this.requestNumber++;
 		String command = "k" + (i % keys) + "=" + "x".repeat(100) + this.requestNumber;
 		send(new Request(report(primary()).groupId(), CLIENT, this.session, this.requestNumber, this.requestNumber - 1,
@@ -215,7 +215,7 @@ public final class CheckpointedGroup {
 		return this.lastRefusal;
 	}
 
-	private void ask(Request request) {
+	private void sendAndAwait(Request request) {
 		this.lastReply = null;
 		send(request);
 		runUntil(() -> this.lastReply != null);
@@ -243,7 +243,7 @@ public final class CheckpointedGroup {
 	 * primary has committed.
 	 */
 	public boolean hasCaughtUp(int member) {
-		return isNormal(member) && report(member).executedNumber() == report(primary()).commitNumber();
+		return isNormal(member) && report(member).appliedNumber() == report(primary()).commitNumber();
 	}
 
 	public ReplicaReport report(int member) {
@@ -266,7 +266,7 @@ public final class CheckpointedGroup {
 	 * Return the latest checkpoint of a member. The member must not have changed views.
 	 */
 	public CheckpointId latestCheckpoint(int member) {
-		CheckpointReport report = report(member).figures().checkpoints();
+		CheckpointReport report = report(member).statistics().checkpoints();
 		return new CheckpointId(new Viewstamp(0, report(member).view(), report.opNumber()),
 				Objects.requireNonNull(report.digest(), "no checkpoint"));
 	}
@@ -354,18 +354,18 @@ public final class CheckpointedGroup {
 
 		private final Replica replica;
 
-		private Process(int member, int boot) {
+		private Process(int member, int processNumber) {
 			this.member = member;
 			List<Member> members = new ArrayList<>();
 			for (int i = 0; i < CheckpointedGroup.this.size; i++) {
 				members.add(new Member(i, "address-" + i));
 			}
 			this.replica = new Replica(
-					new ReplicaOptions(member, new UUID(0, boot), new Configuration(0, members), true,
+					new ReplicaOptions(member, new UUID(0, processNumber), new Configuration(0, members), true,
 							new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 							new ReplicaLimits(64, 10, 1 << 16, 16, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
 							CheckpointedGroup.this.checkpoints),
-					this, this, new Random(boot), this.service, this, Storage.NONE);
+					this, this, new Random(processNumber), this.service, this, Storage.NONE);
 		}
 
 		private boolean isUp() {

@@ -54,7 +54,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 
 	public final ReplicaState state;
 
-	public final LogApplier execution;
+	public final LogApplier applier;
 
 	public final Checkpoints checkpoints;
 
@@ -73,20 +73,20 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 				true, new ReplicaTiming(10, 100, false),
 				new ReplicaLimits(100, 100, 1 << 16, 100, 10, 1 << 20, 10, 100, 2_000_000_000), checkpointOptions);
 		this.state = new ReplicaState(options, this, this, new Random(1), Storage.NONE);
-		Consumer<Entry> whenExecuted = this::executed;
-		this.execution = new LogApplier(this.state, this, new ReplyRoutes(this.state), whenExecuted);
-		this.checkpoints = new Checkpoints(this.state, this, this, this.execution, new FetchingMembers(this.state));
-		Transitions transitions = new Transitions(this.state, new NormalListener(this.execution::becameNormal));
+		Consumer<Entry> onApplied = this::applied;
+		this.applier = new LogApplier(this.state, this, new ReplyRoutes(this.state), onApplied);
+		this.checkpoints = new Checkpoints(this.state, this, this, this.applier, new FetchingMembers(this.state));
+		Transitions transitions = new Transitions(this.state, new NormalListener(this.applier::becameNormal));
 		transitions.join(GROUP, 0, this.state.crashVector());
-		transitions.becomeNormal(0, this.state.durability()::promise);
+		transitions.becomeNormal(0, this.state.durability()::persist);
 	}
 
 	/**
 	 * Create options that control when a checkpoint is due and how much of the log is
 	 * retained.
 	 */
-	public static CheckpointOptions options(int intervalOps, long intervalNanos, int keptEntries) {
-		return new CheckpointOptions(intervalOps, Long.MAX_VALUE, intervalNanos, keptEntries, Long.MAX_VALUE,
+	public static CheckpointOptions options(int intervalOps, long intervalNanos, int retainedEntries) {
+		return new CheckpointOptions(intervalOps, Long.MAX_VALUE, intervalNanos, retainedEntries, Long.MAX_VALUE,
 				Long.MAX_VALUE, 1 << 16);
 	}
 
@@ -113,10 +113,10 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 		}
 	}
 
-	public void executeTo(long opNumber) {
+	public void applyTo(long opNumber) {
 		appendTo(opNumber);
 		this.state.commit(opNumber);
-		this.execution.execute(Integer.MAX_VALUE);
+		this.applier.applyCommitted(Integer.MAX_VALUE);
 	}
 
 	/**
@@ -124,9 +124,9 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	 * negligible simulated cost.
 	 */
 	public void runTo(long opNumber) {
-		while (this.execution.executedNumber() < opNumber) {
+		while (this.applier.appliedNumber() < opNumber) {
 			this.nanos += 100;
-			executeTo(this.execution.executedNumber() + 1);
+			applyTo(this.applier.appliedNumber() + 1);
 			work();
 		}
 	}
@@ -158,8 +158,8 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 		return taken;
 	}
 
-	private void executed(Entry entry) {
-		this.checkpoints.executed(entry);
+	private void applied(Entry entry) {
+		this.checkpoints.onApplied(entry);
 	}
 
 	@Override

@@ -27,7 +27,7 @@ public final class Checkpointing {
 	 * Return an executor that runs all work immediately on the calling thread.
 	 * @return the executor
 	 */
-	public static BackgroundExecutor atOnce() {
+	public static BackgroundExecutor directExecutor() {
 		return new BackgroundExecutor() {
 			@Override
 			public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {

@@ -36,7 +36,7 @@ public final class DirectGroup {
 	private final Replica[] addresses = new Replica[3];
 
 	/** The number of the process to which each member's address resolves. */
-	private final int[] bootAt = new int[3];
+	private final int[] processAt = new int[3];
 
 	private final Queue<Runnable> deliveries = new ArrayDeque<>();
 
@@ -48,7 +48,7 @@ public final class DirectGroup {
 
 	private long nowNanos;
 
-	private int boots;
+	private int processCount;
 
 	/**
 	 * Start a process and route the member's address to it.
@@ -71,15 +71,15 @@ public final class DirectGroup {
 
 	private Replica start(int memberId, Storage storage) {
 		List<Member> members = List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"));
-		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, ++this.boots), new Configuration(0, members),
-				true, new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, ++this.processCount),
+				new Configuration(0, members), true, new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 				new ReplicaLimits(CLIENT_WINDOW, 10, 1 << 16, CLIENT_WINDOW, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
 				Checkpointing.never());
-		Replica replica = new Replica(options, new Wire(memberId, this.boots), new VirtualTime(),
-				new Random(this.boots), new EchoService() {
-				}, Checkpointing.atOnce(), storage);
+		Replica replica = new Replica(options, new DirectNetwork(memberId, this.processCount), new VirtualTime(),
+				new Random(this.processCount), new EchoService() {
+				}, Checkpointing.directExecutor(), storage);
 		this.addresses[memberId] = replica;
-		this.bootAt[memberId] = this.boots;
+		this.processAt[memberId] = this.processCount;
 		this.running.add(replica);
 		replica.start();
 		return replica;
@@ -88,10 +88,10 @@ public final class DirectGroup {
 	/**
 	 * Route a member's address to an earlier process.
 	 * @param memberId the member ID
-	 * @param boot the number of the process, counting from 1 in start order
+	 * @param processNumber the number of the process, counting from 1 in start order
 	 */
-	public void leadTo(int memberId, int boot) {
-		this.bootAt[memberId] = boot;
+	public void routeTo(int memberId, int processNumber) {
+		this.processAt[memberId] = processNumber;
 	}
 
 	public void resume(Replica replica) {
@@ -149,21 +149,21 @@ public final class DirectGroup {
 	 * Delivers messages to every running process of the target member. Messages from a
 	 * process that does not own its member's address are dropped.
 	 */
-	private final class Wire implements Network {
+	private final class DirectNetwork implements Network {
 
 		private final int from;
 
-		private final int boot;
+		private final int processNumber;
 
-		private Wire(int from, int boot) {
+		private DirectNetwork(int from, int processNumber) {
 			this.from = from;
-			this.boot = boot;
+			this.processNumber = processNumber;
 		}
 
 		@Override
 		public void send(int memberId, PeerMessage message) {
 			DirectGroup.this.deliveries.add(() -> {
-				if (DirectGroup.this.bootAt[this.from] == this.boot) {
+				if (DirectGroup.this.processAt[this.from] == this.processNumber) {
 					for (Replica replica : DirectGroup.this.running) {
 						if (replica.report().memberId() == memberId) {
 							replica.onMessage(message);

@@ -24,7 +24,7 @@ class DurableGroupTests {
 	private final ScriptedStorage[] disks = new ScriptedStorage[3];
 
 	@BeforeEach
-	void formGroup() {
+	void bootstrapGroup() {
 		for (int memberId = 0; memberId < 3; memberId++) {
 			this.disks[memberId] = new ScriptedStorage();
 			this.group.start(memberId, this.disks[memberId]);
@@ -35,7 +35,7 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void groupThatWasDownServesAgainWithItsState() {
+	void groupRecoversItsStateAfterFullOutage() {
 		UUID groupId = primary().report().groupId();
 		this.group.pauseAll();
 		for (int memberId = 0; memberId < 3; memberId++) {
@@ -46,20 +46,20 @@ class DurableGroupTests {
 		for (int memberId = 0; memberId < 3; memberId++) {
 			ReplicaReport report = this.group.at(memberId).report();
 			assertThat(report.groupId()).isEqualTo(groupId);
-			assertThat(report.executedNumber()).isEqualTo(2);
+			assertThat(report.appliedNumber()).isEqualTo(2);
 			assertThat(report.view()).isOne();
-			assertThat(this.disks[memberId].promises().incarnation()).isZero();
+			assertThat(this.disks[memberId].persistentState().incarnation()).isZero();
 		}
 	}
 
 	@Test
-	void quorumThatIsBackServesWithoutTheThird() {
+	void restartedQuorumServesWithoutThirdMember() {
 		this.group.pauseAll();
 		restart(1);
 		restart(2);
 		settle();
 		register(2);
-		assertThat(primary().report().executedNumber()).isEqualTo(2);
+		assertThat(primary().report().appliedNumber()).isEqualTo(2);
 	}
 
 	@Test
@@ -68,13 +68,13 @@ class DurableGroupTests {
 		register(2);
 		restart(2);
 		settle();
-		assertThat(this.group.at(2).report().executedNumber()).isEqualTo(2);
+		assertThat(this.group.at(2).report().appliedNumber()).isEqualTo(2);
 		assertThat(this.group.at(0).report().role()).isEqualTo(Role.PRIMARY);
 		assertThat(this.group.at(0).report().view()).isZero();
 	}
 
 	@Test
-	void primaryThatRestartsAtOnceIsReplaced() {
+	void primaryThatRestartsImmediatelyIsReplaced() {
 		this.group.pause(this.group.at(0));
 		restart(0);
 		settle();
@@ -84,26 +84,26 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void memberThatLostItsDiskRecoversAsANewLife() {
+	void memberThatLostItsDiskRecoversAsNewIncarnation() {
 		this.group.pause(this.group.at(2));
 		this.disks[2] = new ScriptedStorage();
 		this.group.start(2, this.disks[2]);
 		settle();
-		assertThat(this.group.at(2).report().executedNumber()).isOne();
+		assertThat(this.group.at(2).report().appliedNumber()).isOne();
 		for (ScriptedStorage disk : this.disks) {
-			assertThat(disk.promises().crashVector().get(2)).isOne();
+			assertThat(disk.persistentState().crashVector().get(2)).isOne();
 		}
-		assertThat(this.disks[2].promises().incarnation()).isOne();
+		assertThat(this.disks[2].persistentState().incarnation()).isOne();
 		this.group.pause(this.group.at(2));
 		restart(2);
 		register(2);
 		settle();
-		assertThat(this.group.at(2).report().executedNumber()).isEqualTo(2);
-		assertThat(this.disks[2].crash().promises().incarnation()).isOne();
+		assertThat(this.group.at(2).report().appliedNumber()).isEqualTo(2);
+		assertThat(this.disks[2].crash().persistentState().incarnation()).isOne();
 	}
 
 	@Test
-	void memberWhoseDiskIsDamagedRecoversFromTheOthersAndSaysWhy() {
+	void memberWithCorruptDiskReportsReasonAndRecoversFromPeers() {
 		this.group.pauseAll();
 		startDamaged(2);
 		this.group.run(DirectGroup.TIMEOUT_NANOS);
@@ -114,13 +114,13 @@ class DurableGroupTests {
 		restart(0);
 		restart(1);
 		settle();
-		assertThat(this.group.at(2).report().executedNumber()).isOne();
-		assertThat(this.disks[2].promises().incarnation()).isOne();
+		assertThat(this.group.at(2).report().appliedNumber()).isOne();
+		assertThat(this.disks[2].persistentState().incarnation()).isOne();
 		assertThat(this.disks[2].whyStateLost()).isNull();
 	}
 
 	@Test
-	void membersWhoseDisksAreAllDamagedFormNoNewGroup() {
+	void groupDoesNotBootstrapWhenAllDisksAreCorrupt() {
 		this.group.pauseAll();
 		for (int memberId = 0; memberId < 3; memberId++) {
 			startDamaged(memberId);
@@ -140,7 +140,7 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void damagedDiskAmongEmptyOnesKeepsAllFromFormingANewGroup() {
+	void oneCorruptDiskAmongEmptyOnesPreventsBootstrap() {
 		this.group.pauseAll();
 		startDamaged(1);
 		for (int memberId : new int[] { 0, 2 }) {
@@ -157,9 +157,9 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void groupOfOneIsNotFormedAnewOverADamagedDisk() {
+	void groupOfOneDoesNotBootstrapOverCorruptDisk() {
 		DurableReplica alone = new DurableReplica(0, 1, ScriptedStorage.lost("/data/0: journal-1 is damaged"));
-		alone.pass(20 * DurableReplica.TIMEOUT_NANOS);
+		alone.advance(20 * DurableReplica.TIMEOUT_NANOS);
 		assertThat(alone.report().status()).isEqualTo(Status.RECOVERING);
 		assertThat(alone.storage.calls).isEmpty();
 		assertThat(alone.report().condition()).isNotNull().satisfies((condition) -> {
@@ -170,9 +170,9 @@ class DurableGroupTests {
 	}
 
 	@Test
-	void diskOfALifeThatIsOverIsNotUsed() {
+	void diskOfSupersededIncarnationIsNotUsed() {
 		ScriptedStorage old = this.disks[2].crash();
-		memberThatLostItsDiskRecoversAsANewLife();
+		memberThatLostItsDiskRecoversAsNewIncarnation();
 		this.group.pause(this.group.at(2));
 		Replica superseded = this.group.start(2, old);
 		settle();

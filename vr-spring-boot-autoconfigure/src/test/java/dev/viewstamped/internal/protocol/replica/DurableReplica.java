@@ -60,14 +60,14 @@ public final class DurableReplica implements Network, Time, EchoService {
 		this(memberId, size, storage, 0);
 	}
 
-	public DurableReplica(int memberId, int size, ScriptedStorage storage, long formationDelayNanos) {
+	public DurableReplica(int memberId, int size, ScriptedStorage storage, long bootstrapDelayNanos) {
 		this.size = size;
 		this.storage = storage;
 		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, 1), configuration(size), true,
 				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 				new ReplicaLimits(100, 100, 1 << 16, 10, 10, 1 << 16, 0, 1 << 16, 2_000_000_000), Checkpointing.never())
-			.withFormationDelay(formationDelayNanos);
-		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.atOnce(), storage);
+			.withBootstrapDelay(bootstrapDelayNanos);
+		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.directExecutor(), storage);
 		this.replica.start();
 	}
 
@@ -77,10 +77,10 @@ public final class DurableReplica implements Network, Time, EchoService {
 	public static DurableReplica restarted(int memberId, int size, long view, long lastNormalView, long commitNumber,
 			Entry... entries) {
 		return new DurableReplica(memberId, size, new ScriptedStorage(
-				new StoredState(promises(size, view, lastNormalView, commitNumber), null, List.of(entries))));
+				new StoredState(persistentState(size, view, lastNormalView, commitNumber), null, List.of(entries))));
 	}
 
-	public static PersistentState promises(int size, long view, long lastNormalView, long commitNumber) {
+	public static PersistentState persistentState(int size, long view, long lastNormalView, long commitNumber) {
 		return new PersistentState(GROUP, configuration(size), view, lastNormalView, 0, CrashVector.of(new long[size]),
 				commitNumber, Versions.OLDEST_PROTOCOL);
 	}
@@ -135,12 +135,12 @@ public final class DurableReplica implements Network, Time, EchoService {
 	}
 
 	public void register(UUID client) {
-		takeRegistration(client);
+		registerWithoutFlush(client);
 		this.replica.flush();
 	}
 
 	/** Submit a registration without finishing the event loop iteration. */
-	public void takeRegistration(UUID client) {
+	public void registerWithoutFlush(UUID client) {
 		this.replica.onClientMessage(ORIGIN, new Request(GROUP, client, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
 	}
 
@@ -149,7 +149,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 		this.nowNanos += durationNanos;
 	}
 
-	public void pass(long durationNanos) {
+	public void advance(long durationNanos) {
 		this.nowNanos += durationNanos;
 		this.replica.tick();
 		this.replica.flush();

@@ -45,7 +45,7 @@ class DurableRunsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
-	void nothingThatIsCommittedIsLostOrChanged(int size) {
+	void committedEntriesAreNeverLostOrChanged(int size) {
 		for (int seed = 0; seed < RUNS; seed++) {
 			Run run = new Run(size, seed);
 			for (int step = 0; step < STEPS; step++) {
@@ -80,7 +80,7 @@ class DurableRunsTests {
 
 		private int clients;
 
-		private int boots;
+		private int processCount;
 
 		Run(int size, int seed) {
 			this.name = "run " + seed + " of " + size;
@@ -90,7 +90,7 @@ class DurableRunsTests {
 			this.disks = new ScriptedStorage[size];
 			for (int memberId = 0; memberId < size; memberId++) {
 				this.disks[memberId] = new ScriptedStorage(
-						new StoredState(DurableReplica.promises(size, 0, 0, 0), null, List.of()));
+						new StoredState(DurableReplica.persistentState(size, 0, 0, 0), null, List.of()));
 				start(memberId);
 			}
 		}
@@ -109,7 +109,7 @@ class DurableRunsTests {
 			if (dice < 8) {
 				crash(memberId);
 			}
-			else if (dice < 10 && this.size > 2 && areAllOthersSound(memberId)) {
+			else if (dice < 10 && this.size > 2 && areAllOthersHealthy(memberId)) {
 				this.replicas[memberId] = null;
 				this.disks[memberId] = new ScriptedStorage();
 			}
@@ -156,7 +156,7 @@ class DurableRunsTests {
 			for (int memberId = 0; memberId < this.size; memberId++) {
 				ReplicaReport report = replica(memberId).report();
 				assertThat(report.status()).as(this.name).isEqualTo(Status.NORMAL);
-				assertThat(report.executedNumber()).as(this.name).isEqualTo(this.committed.size());
+				assertThat(report.appliedNumber()).as(this.name).isEqualTo(this.committed.size());
 				assertThat(report.opNumber()).as(this.name).isEqualTo(this.committed.size());
 			}
 		}
@@ -169,7 +169,7 @@ class DurableRunsTests {
 			return replica;
 		}
 
-		private boolean areAllOthersSound(int memberId) {
+		private boolean areAllOthersHealthy(int memberId) {
 			for (int other = 0; other < this.size; other++) {
 				Replica replica = this.replicas[other];
 				if (other != memberId && (replica == null || replica.report().status() != Status.NORMAL
@@ -181,7 +181,7 @@ class DurableRunsTests {
 		}
 
 		private void start(int memberId) {
-			ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, ++this.boots),
+			ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, ++this.processCount),
 					DurableReplica.configuration(this.size), false,
 					new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 					new ReplicaLimits(20, 5, 1 << 16, 10, 1000, 1 << 16, 0, 1 << 16, 2_000_000_000),
@@ -197,7 +197,7 @@ class DurableRunsTests {
 				}
 			};
 			Replica replica = new Replica(options, network, this, new Random(this.random.nextLong()), this,
-					Checkpointing.atOnce(), this.disks[memberId]);
+					Checkpointing.directExecutor(), this.disks[memberId]);
 			this.replicas[memberId] = replica;
 			replica.start();
 			replica.flush();
@@ -256,11 +256,11 @@ class DurableRunsTests {
 				if (report.status() == Status.STOPPED) {
 					throw new AssertionError(this.name + ": " + report.condition());
 				}
-				check(Inside.of(replica), report.commitNumber());
+				check(ReplicaInternals.of(replica), report.commitNumber());
 			}
 		}
 
-		private void check(Inside inside, long commitNumber) {
+		private void check(ReplicaInternals inside, long commitNumber) {
 			for (long op = Math.max(1, Math.min(commitNumber, this.committed.size()) - 3); op <= commitNumber; op++) {
 				Entry entry = inside.entry(op);
 				if (op > this.committed.size()) {

@@ -50,7 +50,7 @@ class EpochRestartTests {
 			Versions.FIRST);
 
 	@Test
-	void backupSaysNothingOfTheEpochBeforeItIsDurable() {
+	void backupDoesNotSendEpochStartedUntilEpochIsDurable() {
 		DurableReplica backup = switching(1);
 		assertThat(backup.report().configuration()).isEqualTo(NEXT);
 		assertThat(backup.sent(EpochStarted.class)).isEmpty();
@@ -59,7 +59,7 @@ class EpochRestartTests {
 	}
 
 	@Test
-	void backupThatCrashesInTheMiddleIsInTheOldEpochAndLearnsAgain() {
+	void backupThatCrashesDuringSwitchRestartsInOldEpochAndSwitchesAgain() {
 		DurableReplica restarted = switching(1).crash();
 		assertThat(restarted.report().configuration()).isEqualTo(OLD);
 		assertThat(restarted.report().opNumber()).isEqualTo(2);
@@ -71,7 +71,7 @@ class EpochRestartTests {
 	}
 
 	@Test
-	void backupThatCrashesAfterwardsIsInTheNewEpochAgain() {
+	void backupThatCrashesAfterSwitchRestartsInNewEpoch() {
 		DurableReplica backup = switching(1);
 		backup.storedAll();
 		DurableReplica restarted = backup.crash();
@@ -85,7 +85,7 @@ class EpochRestartTests {
 	}
 
 	@Test
-	void primaryOfTheNewEpochThatCrashesNeverServesItsFirstViewAgain() {
+	void restartedPrimaryOfNewEpochDoesNotResumeFirstView() {
 		DurableReplica primary = DurableReplica.restarted(0, 3, 3, 0, 0, FIRST, CHANGE);
 		execute(primary, startEpoch(1));
 		assertThat(primary.report().role()).isEqualTo(Role.PRIMARY);
@@ -97,7 +97,7 @@ class EpochRestartTests {
 		assertThat(restarted.report().view()).isEqualTo(1);
 		assertThat(restarted.report().status()).isEqualTo(Status.VIEW_CHANGE);
 		assertThat(restarted.sent(StartViewChange.class)).isEmpty();
-		restarted.pass(1);
+		restarted.advance(1);
 		restarted.storedAll();
 		assertThat(restarted.sent(StartViewChange.class)).isNotEmpty();
 	}
@@ -114,7 +114,7 @@ class EpochRestartTests {
 	}
 
 	@Test
-	void replacedReplicaThatCrashesStaysOut() {
+	void replacedReplicaStillRetiresAfterCrash() {
 		DurableReplica replaced = switching(2);
 		assertThat(replaced.report().status()).isEqualTo(Status.TRANSITIONING);
 		replaced.storedAll();
@@ -128,7 +128,7 @@ class EpochRestartTests {
 	}
 
 	@Test
-	void replicaBehindWritesLogAndEpochTogether() {
+	void laggingReplicaPersistsLogAndEpochAtomically() {
 		DurableReplica behind = DurableReplica.restarted(1, 3, 0, 0, 0, FIRST);
 		behind.receive(startEpoch(0));
 		assertThat(behind.report().status()).isEqualTo(Status.TRANSITIONING);
@@ -154,12 +154,12 @@ class EpochRestartTests {
 	 * A restarted member knows nothing of the log before the start of the epoch.
 	 */
 	@Test
-	void historyThatTellsMoreReplacesOneThatBeginsTooLate() {
+	void longerHistoryReplacesTruncatedHistory() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4);
 		group.isolate(2);
 		group.write(20);
-		group.beginChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3, 4));
+		group.submitChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3, 4));
 		group.runUntil(() -> group.hasPrimaryIn(1));
 		Membership later = group.locate(0).location().membership();
 		group.replica(2)

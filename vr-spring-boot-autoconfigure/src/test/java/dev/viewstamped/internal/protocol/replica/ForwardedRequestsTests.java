@@ -41,11 +41,11 @@ class ForwardedRequestsTests {
 	private final LoneReplica backup = replica(1);
 
 	@Test
-	void backupAnswersWhatItHasHandedOn() {
+	void backupRepliesToRequestsItForwarded() {
 		this.backup.request(A, 1, 2, 0, "x");
 		this.backup.request(A, 1, 1, 0, "w");
-		assertHandedOn(true);
-		this.backup.executeAll(command(3, A, 1, 1, 0, "w"), command(4, A, 1, 2, 0, "x"), command(5, A, 1, 3, 0, "y"),
+		assertForwarded(true);
+		this.backup.applyAll(command(3, A, 1, 1, 0, "w"), command(4, A, 1, 2, 0, "x"), command(5, A, 1, 3, 0, "y"),
 				command(6, B, 2, 1, 0, "z"));
 		assertThat(this.backup.replies).extracting(ClientMessage::client).containsExactly(A, A);
 		assertThat(this.backup.replies).extracting((reply) -> Entries.text(((Reply) reply).result()))
@@ -53,52 +53,52 @@ class ForwardedRequestsTests {
 	}
 
 	@Test
-	void backupAnswersOnce() {
+	void backupRepliesOnlyOnce() {
 		this.backup.request(A, 1, 1, 0, "x");
-		this.backup.executeAll(command(3, A, 1, 1, 0, "x"), command(4, A, 1, 1, 0, "x"));
+		this.backup.applyAll(command(3, A, 1, 1, 0, "x"), command(4, A, 1, 1, 0, "x"));
 		assertThat(this.backup.replies).hasSize(1);
 	}
 
 	@Test
-	void backupThatIsBehindLeavesTheAnswerToThePrimary() {
+	void laggingBackupLeavesReplyToPrimary() {
 		this.backup.normalCase
 			.on(new Commit(new Header(LoneReplica.GROUP, 0, 0, 0, 0), false, CrashVector.of(), 103, 2));
 		this.backup.sent.clear();
 		this.backup.request(A, 1, 1, 0, "x");
-		assertHandedOn(false);
-		this.backup.executeAll(command(3, A, 1, 1, 0, "x"));
+		assertForwarded(false);
+		this.backup.applyAll(command(3, A, 1, 1, 0, "x"));
 		assertThat(this.backup.replies).isEmpty();
 	}
 
 	@Test
-	void backupThatHasMuchToExecuteLeavesTheAnswerToThePrimary() {
+	void backupWithApplyBacklogLeavesReplyToPrimary() {
 		for (int n = 1; n <= MAX_BATCH + 1; n++) {
 			this.backup.append(command(n + 2, B, 2, n, n - 1, "x"));
 		}
 		this.backup.state.commit(3 + MAX_BATCH);
 		this.backup.request(A, 1, 1, 0, "x");
-		assertHandedOn(false);
-		this.backup.executeAll();
+		assertForwarded(false);
+		this.backup.applyAll();
 		this.backup.request(A, 1, 1, 0, "x");
-		assertHandedOn(true);
+		assertForwarded(true);
 	}
 
 	/**
 	 * The backup could not track all the requests that it has to reply to.
 	 */
 	@Test
-	void backupLeavesWhatIsBeyondItsOwnWindowToThePrimary() {
+	void backupLeavesRequestBeyondItsWindowToPrimary() {
 		this.backup.request(A, 1, Entries.WINDOW + 1, 0, "x");
-		assertHandedOn(false);
+		assertForwarded(false);
 	}
 
 	/**
 	 * The entry that opens the session may not be applied on this backup yet.
 	 */
 	@Test
-	void backupLeavesTheAnswerIfItDoesNotKnowTheSession() {
+	void backupLeavesReplyToPrimaryWhenSessionIsUnknown() {
 		this.backup.request(A, 3, 1, 0, "x");
-		assertHandedOn(false);
+		assertForwarded(false);
 	}
 
 	/**
@@ -123,27 +123,27 @@ class ForwardedRequestsTests {
 	}
 
 	@Test
-	void primaryAnswersUnlessTheBackupDoes() {
+	void primaryRepliesUnlessBackupDoes() {
 		forward(1, A, 1, 0, true);
 		forward(1, B, 1, 0, false);
-		this.primary.executeAll();
+		this.primary.applyAll();
 		assertThat(this.primary.sent).singleElement()
 			.isInstanceOfSatisfying(Forward.class, (forward) -> assertThat(forward.message().client()).isEqualTo(B));
 	}
 
 	@Test
-	void primaryAnswersWhatIsAskedAgainBeforeItIsExecuted() {
+	void primaryRepliesToRetryReceivedBeforeApply() {
 		forward(1, A, 1, 0, true);
 		forward(2, A, 1, 0, true);
-		this.primary.executeAll();
+		this.primary.applyAll();
 		assertThat(this.primary.sent).singleElement().isInstanceOf(Forward.class);
 		assertThat(this.primary.lastReceiver).isEqualTo(2);
 	}
 
 	@Test
-	void primaryAnswersWhatIsAskedAgainAfterItWasExecuted() {
+	void primaryRepliesToRetryReceivedAfterApply() {
 		forward(1, A, 1, 0, true);
-		this.primary.executeAll();
+		this.primary.applyAll();
 		assertThat(this.primary.sent).isEmpty();
 		forward(1, A, 1, 0, true);
 		assertThat(this.primary.sent).singleElement().isInstanceOf(Forward.class);
@@ -157,12 +157,12 @@ class ForwardedRequestsTests {
 		this.primary.request(A, 1, 2, 0, "y");
 		forward(1, A, 1, 0, true);
 		this.primary.request(A, 1, 3, 0, "z");
-		this.primary.executeAll();
+		this.primary.applyAll();
 		assertThat(this.primary.replies).extracting((reply) -> ((Reply) reply).requestNumber()).containsExactly(2L, 3L);
 	}
 
 	@Test
-	void backupThatIsToAnswerHearsOfTheCommitAtOnce() {
+	void commitIsAnnouncedImmediatelyWhenBackupMustReply() {
 		forward(1, A, 1, 0, true);
 		this.primary.normalCase.flush();
 		this.primary.sent.clear();
@@ -177,9 +177,9 @@ class ForwardedRequestsTests {
 	}
 
 	@Test
-	void backupOfThreeHearsOfTheCommitWithTheCommand() {
+	void prepareAnnouncesItsOwnCommitInGroupOfThree() {
 		LoneReplica withoutLeases = new LoneReplica(0);
-		withoutLeases.executeAll(register(1, A));
+		withoutLeases.applyAll(register(1, A));
 		withoutLeases.request(A, 1, 1, 0, "x");
 		withoutLeases.normalCase.flush();
 		assertThat(withoutLeases.sent).last()
@@ -188,7 +188,7 @@ class ForwardedRequestsTests {
 	}
 
 	@Test
-	void commitThatNoBackupWaitsForIsToldWithWhatFollows() {
+	void commitIsPiggybackedWhenNoBackupIsWaiting() {
 		forward(1, A, 1, 0, false);
 		this.primary.normalCase.flush();
 		this.primary.sent.clear();
@@ -201,7 +201,7 @@ class ForwardedRequestsTests {
 	 * Otherwise clients on the backups would run ahead of the primary.
 	 */
 	@Test
-	void backupsHearOfLittleMoreThanThePrimaryHasExecuted() {
+	void announcedCommitIsAtMostOneBatchAheadOfAppliedNumber() {
 		for (int n = 1; n <= MAX_BATCH + 10; n++) {
 			this.primary.append(command(n + 2, A, 1, n, n - 1, "x"));
 		}
@@ -210,7 +210,7 @@ class ForwardedRequestsTests {
 		assertThat(this.primary.sent).last()
 			.isInstanceOfSatisfying(Prepare.class,
 					(prepare) -> assertThat(prepare.commitNumber()).isEqualTo(2 + MAX_BATCH));
-		this.primary.executeAll();
+		this.primary.applyAll();
 		assertThat(announcedCommitNumber()).isEqualTo(13 + MAX_BATCH);
 	}
 
@@ -219,7 +219,7 @@ class ForwardedRequestsTests {
 	 * backups need not wait for that.
 	 */
 	@Test
-	void backupsHearOfAllThatTheViewBeganWith() {
+	void announcedCommitCoversAllInheritedEntries() {
 		for (int n = 1; n <= MAX_BATCH + 10; n++) {
 			this.primary.append(command(n + 2, A, 1, n, n - 1, "x"));
 		}
@@ -233,7 +233,7 @@ class ForwardedRequestsTests {
 		this.backup.normalCase.on(new Prepare(new Header(LoneReplica.GROUP, 0, 0, 0, 0), true, CrashVector.of(0),
 				new Viewstamp(0, 0, 2), 3, List.of(command(3, A, 1, 1, 0, "x")), replier));
 		this.backup.normalCase.flush();
-		this.backup.execution.execute(1);
+		this.backup.applier.applyCommitted(1);
 	}
 
 	private long announcedCommitNumber() {
@@ -244,7 +244,7 @@ class ForwardedRequestsTests {
 
 	private static LoneReplica replica(int memberId) {
 		LoneReplica replica = new LoneReplica(Entries.options(memberId, true));
-		replica.executeAll(register(1, A), register(2, B));
+		replica.applyAll(register(1, A), register(2, B));
 		replica.normalCase.flush();
 		replica.replies.clear();
 		replica.sent.clear();
@@ -257,9 +257,10 @@ class ForwardedRequestsTests {
 				requestNumber, acknowledged, 1, Operation.COMMAND, Entries.bytes("x")), answered);
 	}
 
-	private void assertHandedOn(boolean answered) {
+	private void assertForwarded(boolean answered) {
 		assertThat(this.backup.sent).last()
-			.isInstanceOfSatisfying(Forward.class, (forward) -> assertThat(forward.answered()).isEqualTo(answered));
+			.isInstanceOfSatisfying(Forward.class,
+					(forward) -> assertThat(forward.senderReplies()).isEqualTo(answered));
 	}
 
 }

@@ -28,9 +28,10 @@ class InvariantTests {
 
 	private final Replica backup = this.group.start(1);
 
-	private final ReplicaState state = Inside.OfReplica.read(this.backup, "state", ReplicaState.class);
+	private final ReplicaState state = ReplicaInternals.OfReplica.read(this.backup, "state", ReplicaState.class);
 
-	private final SubProtocols protocols = Inside.OfReplica.read(this.backup, "protocols", SubProtocols.class);
+	private final SubProtocols protocols = ReplicaInternals.OfReplica.read(this.backup, "protocols",
+			SubProtocols.class);
 
 	@BeforeEach
 	void formGroup() {

@@ -19,14 +19,14 @@ class LargeCommandsTests {
 	 */
 	private static final int ALLOWED = 10;
 
-	private final CheckpointedGroup group = new CheckpointedGroup(3, 1 << 16, 0, 4L * ALLOWED * LARGE).formed();
+	private final CheckpointedGroup group = new CheckpointedGroup(3, 1 << 16, 0, 4L * ALLOWED * LARGE).bootstrapped();
 
 	LargeCommandsTests() {
 		this.group.write(5 * CheckpointedGroup.INTERVAL_OPS, 50);
 	}
 
 	@Test
-	void areThrottledWhileAMemberFetchesACheckpoint() {
+	void largeCommandsAreThrottledWhileMemberFetchesCheckpoint() {
 		restartWithoutPages();
 		assertThat(writeUntilRefused()).isEqualTo(ALLOWED);
 		assertThat(this.group.tryWrite(LARGE - 1)).isTrue();
@@ -37,7 +37,7 @@ class LargeCommandsTests {
 	}
 
 	@Test
-	void continueAtALowerRateIfTheMemberNeverCatchesUp() {
+	void largeCommandsContinueAtLowerRateWhenMemberNeverCatchesUp() {
 		restartWithoutPages();
 		writeUntilRefused();
 		this.group.run(10 * CheckpointedGroup.TIMEOUT_NANOS);
@@ -45,7 +45,7 @@ class LargeCommandsTests {
 	}
 
 	@Test
-	void areNotThrottledForAMemberThatIsDown() {
+	void largeCommandsAreNotThrottledWhenMemberIsDown() {
 		this.group.crash(2);
 		this.group.run(2 * CheckpointedGroup.TIMEOUT_NANOS);
 		this.group.write(5 * CheckpointedGroup.INTERVAL_OPS, 50);
@@ -53,7 +53,7 @@ class LargeCommandsTests {
 	}
 
 	@Test
-	void leaveRoomForSmallCommandsAmongUncommittedEntries() {
+	void smallCommandIsAdmittedWhenLargeCommandsAreRejected() {
 		this.group.delay((from, to, message) -> message instanceof PrepareOk);
 		long before = this.group.report(0).opNumber();
 		for (int i = 0; i < ALLOWED + 2; i++) {
@@ -68,7 +68,7 @@ class LargeCommandsTests {
 	private void restartWithoutPages() {
 		this.group.crash(2);
 		this.group.write(5 * CheckpointedGroup.INTERVAL_OPS, 50);
-		this.group.letPass((from, to, message) -> !(message instanceof NewPages));
+		this.group.deliverOnly((from, to, message) -> !(message instanceof NewPages));
 		this.group.start(2);
 		this.group.run(CheckpointedGroup.TIMEOUT_NANOS);
 	}

@@ -21,7 +21,7 @@ class LocatePrimaryTests {
 	private final DirectGroup group = new DirectGroup();
 
 	@Test
-	void replicaInContactWithAQuorumTellsThePrimary() {
+	void replicaInContactWithQuorumReportsPrimary() {
 		startAll();
 		assertThat(locate(0)).isZero();
 		assertThat(locate(2)).isZero();
@@ -32,7 +32,7 @@ class LocatePrimaryTests {
 	}
 
 	@Test
-	void replicaWithoutAQuorumKnowsNoPrimary() {
+	void replicaWithoutQuorumReportsNoPrimary() {
 		startAll();
 		this.group.pause(this.group.at(0));
 		this.group.pause(this.group.at(1));
@@ -41,7 +41,7 @@ class LocatePrimaryTests {
 	}
 
 	@Test
-	void primaryWithoutAQuorumKnowsNoPrimary() {
+	void primaryWithoutQuorumReportsNoPrimary() {
 		startAll();
 		this.group.pause(this.group.at(1));
 		this.group.pause(this.group.at(2));

@@ -55,11 +55,11 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	public int lastReceiver = -1;
 
 	/** The number of commands that had been applied at each network flush. */
-	public final List<Integer> executedAtFlush = new ArrayList<>();
+	public final List<Integer> appliedAtFlush = new ArrayList<>();
 
-	public final List<String> executed = new ArrayList<>();
+	public final List<String> applied = new ArrayList<>();
 
-	final List<Entry> whenExecuted = new ArrayList<>();
+	final List<Entry> appliedEntries = new ArrayList<>();
 
 	public final ReplicaState state;
 
@@ -67,7 +67,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	public final ReplyRoutes routes;
 
-	public final LogApplier execution;
+	public final LogApplier applier;
 
 	final Checkpoints checkpoints;
 
@@ -92,31 +92,30 @@ public final class LoneReplica implements Network, Time, StateMachine {
 		this.state = new ReplicaState(options, this, this, new Random(1), Storage.NONE);
 		this.transitions = new Transitions(this.state, new NormalListener(this::becameNormal));
 		this.routes = new ReplyRoutes(this.state);
-		this.execution = new LogApplier(this.state, this, this.routes, this.whenExecuted::add);
-		BackgroundExecutor background = Checkpointing.atOnce();
-		this.checkpoints = new Checkpoints(this.state, this, background, this.execution,
-				new FetchingMembers(this.state));
-		FailureDetector liveness = new FailureDetector(this.state);
-		this.stateTransfer = new StateTransfer(this.state, this.checkpoints, new TransferSources(this.state, liveness),
-				background, this.transitions);
-		this.normalCase = new NormalCase(this.state, this.stateTransfer, this.execution);
+		this.applier = new LogApplier(this.state, this, this.routes, this.appliedEntries::add);
+		BackgroundExecutor background = Checkpointing.directExecutor();
+		this.checkpoints = new Checkpoints(this.state, this, background, this.applier, new FetchingMembers(this.state));
+		FailureDetector failureDetector = new FailureDetector(this.state);
+		this.stateTransfer = new StateTransfer(this.state, this.checkpoints,
+				new TransferSources(this.state, failureDetector), background, this.transitions);
+		this.normalCase = new NormalCase(this.state, this.stateTransfer, this.applier);
 		LeaseGrant grant = new LeaseGrant(this.state);
-		Reads reads = new Reads(this.state, this.execution, this.normalCase, new ReadLease(this.state), grant);
-		ViewChange viewChange = new ViewChange(this.state, this.transitions, liveness, this.normalCase,
+		Reads reads = new Reads(this.state, this.applier, this.normalCase, new ReadLease(this.state), grant);
+		ViewChange viewChange = new ViewChange(this.state, this.transitions, failureDetector, this.normalCase,
 				this.stateTransfer, reads, grant);
-		Releases releases = new Releases(this.state, liveness);
-		CommandSequencer admission = new CommandSequencer(this.state, this, this.execution, this.normalCase, releases,
+		Releases releases = new Releases(this.state, failureDetector);
+		CommandSequencer sequencer = new CommandSequencer(this.state, this, this.applier, this.normalCase, releases,
 				new FailureDetector(this.state), background);
 		this.requests = new ClientRequests(
-				this.state, this.routes, this.execution, this.normalCase, admission, new LeadershipTransfer(this.state,
-						liveness, releases, this.normalCase, admission, viewChange)::isUnderWay,
+				this.state, this.routes, this.applier, this.normalCase, sequencer, new LeadershipTransfer(this.state,
+						failureDetector, releases, this.normalCase, sequencer, viewChange)::isInProgress,
 				this.checkpoints, releases);
 		this.transitions.join(GROUP, 0, this.state.crashVector());
-		this.transitions.becomeNormal(0, this.state.durability()::promise);
+		this.transitions.becomeNormal(0, this.state.durability()::persist);
 	}
 
 	public void becameNormal() {
-		this.execution.becameNormal();
+		this.applier.becameNormal();
 		this.normalCase.enteredView();
 	}
 
@@ -133,14 +132,14 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	/**
 	 * Commit and apply all entries in the log.
 	 */
-	public void executeAll() {
+	public void applyAll() {
 		this.state.commit(this.state.log().opNumber());
-		this.execution.execute(Integer.MAX_VALUE);
+		this.applier.applyCommitted(Integer.MAX_VALUE);
 	}
 
-	public void executeAll(Entry... entries) {
+	public void applyAll(Entry... entries) {
 		append(entries);
-		executeAll();
+		applyAll();
 	}
 
 	public void request(UUID client, long session, long requestNumber, long acknowledged, String payload) {
@@ -177,7 +176,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	@Override
 	public void flush() {
-		this.executedAtFlush.add(this.executed.size());
+		this.appliedAtFlush.add(this.applied.size());
 	}
 
 	@Override
@@ -202,9 +201,9 @@ public final class LoneReplica implements Network, Time, StateMachine {
 
 	@Override
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] command) {
-		this.executed.add(Entries.text(command));
+		this.applied.add(Entries.text(command));
 		this.monotonicNanos += this.nanosPerCommand;
-		return Entries.bytes(this.executed.size() + Entries.text(command));
+		return Entries.bytes(this.applied.size() + Entries.text(command));
 	}
 
 	@Override

@@ -19,7 +19,7 @@ class LongLogTests {
 
 	private static final UUID CLIENT = new UUID(0, 9);
 
-	private static final int MOST_TICKS = 1000;
+	private static final int MAX_TICKS = 1000;
 
 	/** The number of commands that the client has in flight. */
 	private static final int WINDOW = DirectGroup.CLIENT_WINDOW / 2;
@@ -27,17 +27,17 @@ class LongLogTests {
 	private final DirectGroup group = new DirectGroup();
 
 	@Test
-	void viewChangeWithManyEntriesTakesAsLongAsWithFew() {
-		int ticks = ticksWithoutAnswer(WINDOW);
+	void viewChangeDurationIsIndependentOfLogLength() {
+		int ticks = failoverTicks(WINDOW);
 		// The last heartbeat may have been sent one tick later
-		assertThat(new LongLogTests().ticksWithoutAnswer(100_000)).isBetween(ticks - 1, ticks + 1);
+		assertThat(new LongLogTests().failoverTicks(100_000)).isBetween(ticks - 1, ticks + 1);
 	}
 
 	/**
 	 * Execute the given number of commands, then pause the primary.
 	 * @return the number of ticks until the new primary replies to a new command
 	 */
-	private int ticksWithoutAnswer(int commands) {
+	private int failoverTicks(int commands) {
 		for (int member = 0; member < 3; member++) {
 			this.group.start(member);
 		}
@@ -53,11 +53,11 @@ class LongLogTests {
 			}
 		}
 		this.group.run(DirectGroup.TIMEOUT_NANOS);
-		assertThat(this.group.at(1).report().executedNumber()).isGreaterThan(commands);
+		assertThat(this.group.at(1).report().appliedNumber()).isGreaterThan(commands);
 		this.group.pause(this.group.at(0));
 		int ticks = 0;
 		while (this.group.replies().stream().noneMatch(Reply.class::isInstance)) {
-			assertThat(ticks++).isLessThan(MOST_TICKS);
+			assertThat(ticks++).isLessThan(MAX_TICKS);
 			if (this.group.at(1).report().role() == Role.PRIMARY) {
 				request(1, session, commands + 1, Operation.COMMAND);
 			}

@@ -38,7 +38,7 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 
 	private static final long MILLI = 1_000_000;
 
-	private static final int MOST = 4;
+	private static final int MAX_PARKED = 4;
 
 	private final List<ClientMessage> replies = new ArrayList<>();
 
@@ -46,65 +46,66 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 
 	private long nowNanos = MILLI;
 
-	private boolean isNew;
+	private boolean changed;
 
 	private boolean isBroken;
 
-	private final Replica replica = new Replica(new ReplicaOptions(0, new UUID(0, 9),
-			new Configuration(0, List.of(new Member(0, "a"))), true,
-			new ReplicaTiming(100 * MILLI, 1000 * MILLI, false),
-			new ReplicaLimits(MOST, 512, 1 << 19, MOST, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
-			this, this, new Random(1), this, Checkpointing.atOnce(), Storage.NONE);
+	private final Replica replica = new Replica(
+			new ReplicaOptions(0, new UUID(0, 9), new Configuration(0, List.of(new Member(0, "a"))), true,
+					new ReplicaTiming(100 * MILLI, 1000 * MILLI, false),
+					new ReplicaLimits(MAX_PARKED, 512, 1 << 19, MAX_PARKED, 8, 1 << 26, 0, 1 << 16, 2_000_000_000),
+					Checkpointing.never()),
+			this, this, new Random(1), this, Checkpointing.directExecutor(), Storage.NONE);
 
 	ParkedQueriesTests() {
 		this.replica.start();
-		pass(50);
+		advance(50);
 	}
 
 	@Test
-	void queryIsAnsweredOnceThereIsSomethingToTell() {
+	void parkedQueryCompletesOnRelevantChange() {
 		query(5, 1);
-		pass(350);
+		advance(350);
 		assertThat(this.replies).as("so that the client does not retry")
 			.hasSizeBetween(3, 4)
 			.allMatch(QueryInProgress.class::isInstance);
 		this.replies.clear();
-		tell(false);
+		signalChange(false);
 		assertThat(this.replies).as("the change was unrelated").isEmpty();
-		tell(true);
+		signalChange(true);
 		assertThat(this.replies).singleElement().isInstanceOf(QueryReply.class);
 		assertThat(this.listeners).isEmpty();
 	}
 
 	@Test
-	void queryIsAnsweredWhenItHasWaitedForLongEnough() {
+	void parkedQueryCompletesAfterMaximumWait() {
 		query(5, 1);
-		pass(495);
+		advance(495);
 		assertThat(replies(QueryReply.class)).isEmpty();
-		pass(5);
+		advance(5);
 		assertThat(replies(QueryReply.class)).hasSize(1);
 		assertThat(this.listeners).isEmpty();
 	}
 
 	@Test
-	void nothingIsLeftOfAQueryWhoseClientHasGone() {
+	void parkedQueryIsDiscardedWhenClientDisconnects() {
 		query(5, 1);
 		query(6, 2);
 		this.replica.onClientClosed(5);
 		assertThat(this.listeners).hasSize(1);
-		tell(true);
+		signalChange(true);
 		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).containsExactly(2L);
 	}
 
 	@Test
 	void queriesAreRefusedWhenTheReplicaHasTooManyOrStops() {
-		for (int number = 1; number <= MOST + 1; number++) {
+		for (int number = 1; number <= MAX_PARKED + 1; number++) {
 			query(5, number);
 		}
-		assertThat(replies(QueryRefused.class)).extracting(QueryRefused::queryNumber).containsExactly(MOST + 1L);
+		assertThat(replies(QueryRefused.class)).extracting(QueryRefused::queryNumber).containsExactly(MAX_PARKED + 1L);
 		this.isBroken = true;
-		query(5, MOST + 2);
-		assertThat(replies(QueryRefused.class)).as("refusals after the stop").hasSize(MOST + 2);
+		query(5, MAX_PARKED + 2);
+		assertThat(replies(QueryRefused.class)).as("refusals after the stop").hasSize(MAX_PARKED + 2);
 		assertThat(this.listeners).isEmpty();
 	}
 
@@ -123,13 +124,13 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 		this.replica.flush();
 	}
 
-	private void tell(boolean something) {
-		this.isNew = something;
+	private void signalChange(boolean relevant) {
+		this.changed = relevant;
 		List.copyOf(this.listeners).forEach(Runnable::run);
 		this.replica.flush();
 	}
 
-	private void pass(int millis) {
+	private void advance(int millis) {
 		for (int i = 0; i < millis; i += 5) {
 			this.nowNanos += 5 * MILLI;
 			this.replica.tick();
@@ -142,16 +143,16 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 		if (this.isBroken) {
 			throw new IllegalStateException("broken");
 		}
-		return this.isNew ? HandlerResult.of(query) : HandlerResult.unless(query, this, 5000);
+		return this.changed ? HandlerResult.of(query) : HandlerResult.provisional(query, this, 5000);
 	}
 
 	@Override
-	public void listen(Runnable listener) {
+	public void subscribe(Runnable listener) {
 		this.listeners.add(listener);
 	}
 
 	@Override
-	public void leave(Runnable listener) {
+	public void unsubscribe(Runnable listener) {
 		this.listeners.remove(listener);
 	}
 

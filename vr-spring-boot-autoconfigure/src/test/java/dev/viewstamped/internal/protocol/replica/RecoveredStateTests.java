@@ -31,7 +31,7 @@ class RecoveredStateTests {
 	private final DirectGroup group = new DirectGroup();
 
 	@Test
-	void replicaThatHasNotExecutedWhatItRecoveredDoesNotServe() {
+	void replicaIsUnavailableUntilRecoveredLogIsApplied() {
 		for (int id = 0; id < 3; id++) {
 			this.group.start(id);
 		}
@@ -43,7 +43,7 @@ class RecoveredStateTests {
 			this.group.runTick();
 		}
 
-		assertThat(recovering.report().executedNumber()).isLessThan(COMMANDS);
+		assertThat(recovering.report().appliedNumber()).isLessThan(COMMANDS);
 		assertThat(recovering.report().available()).isFalse();
 		assertThat(recovering.report().condition()).satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.RECOVERING);
@@ -51,7 +51,7 @@ class RecoveredStateTests {
 		});
 		assertThat(staleQuery(recovering)).isInstanceOf(QueryRefused.class);
 
-		while (recovering.report().executedNumber() <= COMMANDS) {
+		while (recovering.report().appliedNumber() <= COMMANDS) {
 			this.group.runTick();
 		}
 		assertThat(recovering.report().available()).isTrue();
@@ -72,7 +72,7 @@ class RecoveredStateTests {
 			}
 		}
 		this.group.run(TIMEOUT_NANOS);
-		assertThat(primary.report().executedNumber()).isEqualTo(commands + 1);
+		assertThat(primary.report().appliedNumber()).isEqualTo(commands + 1);
 	}
 
 	private ClientMessage staleQuery(Replica replica) {

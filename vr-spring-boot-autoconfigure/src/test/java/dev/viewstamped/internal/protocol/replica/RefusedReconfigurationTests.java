@@ -30,7 +30,7 @@ class RefusedReconfigurationTests {
 	}
 
 	@Test
-	void groupThatCannotBeIsInvalid() {
+	void malformedMemberListIsInvalid() {
 		assertInvalid(addresses(0, 1), "A group needs at least 3 members to tolerate a failure, but the request "
 				+ "lists 2: h0:1,h1:1. List all members of the new group, including those that remain.");
 		assertInvalid(addresses(0, 1, 2, 2), "The address h2:1 is listed more than once. List each member once.");
@@ -46,7 +46,7 @@ class RefusedReconfigurationTests {
 	}
 
 	@Test
-	void addressOfNobodyIsInvalidWithTheCure() {
+	void unknownAddressIsInvalidAndSuggestsRemedy() {
 		assertInvalid(addresses(0, 1, 9), "No member or standby is known at h9:1; there are no standbys. "
 				+ "Start a replica there that joins h0:1,h1:1,h2:1 and retry once it is a standby.");
 		this.group.warmStandbys(3);
@@ -55,12 +55,12 @@ class RefusedReconfigurationTests {
 	}
 
 	@Test
-	void standbyThatIsNotHeardIsInvalidAfterAWhile() {
+	void changeWithUnreachableStandbyIsInvalidAfterTimeout() {
 		this.group.warmStandbys(3);
 		this.group.crash(3);
 		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
-		long begun = this.group.nowNanos();
-		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
+		long startNanos = this.group.nowNanos();
+		long number = this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
 		assertThat(this.group.report(0).membership().change().phase()).isEqualTo(Phase.WARMING);
 		assertThat(this.group.report(0).membership().change().waitingFor())
 			.isEqualTo("the standby at h3:1, which is not responding");
@@ -68,16 +68,16 @@ class RefusedReconfigurationTests {
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).isEqualTo("There is no contact with the standby at h3:1. "
 				+ "Check that it is running and connected to the members, then retry the request.");
-		assertThat(this.group.nowNanos() - begun).isGreaterThan(2 * ChangingGroup.TIMEOUT_NANOS);
+		assertThat(this.group.nowNanos() - startNanos).isGreaterThan(2 * ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().change().phase()).isEqualTo(Phase.NONE);
 	}
 
 	@Test
-	void pauseOfThePrimaryDoesNotEndTheWait() {
+	void primaryPauseDoesNotAbortWarmUp() {
 		this.group.warmStandbys(3);
-		this.group.letPass((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
+		this.group.deliverOnly((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
 		this.group.write(ChangingGroup.MAX_IN_FLIGHT + 10);
-		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
+		long number = this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		this.group.replica(0).onGap();
 		this.group.replica(0).flush();
@@ -86,7 +86,7 @@ class RefusedReconfigurationTests {
 	}
 
 	@Test
-	void groupWithoutAQuorumInContactIsInvalid() {
+	void newGroupWithoutReachableQuorumIsInvalid() {
 		this.group.warmStandbys(3, 4);
 		this.group.complete(0, FIVE);
 		this.group.crash(3);
@@ -100,38 +100,38 @@ class RefusedReconfigurationTests {
 	}
 
 	@Test
-	void memberToBeThatDoesNotCatchUpIsInvalid() {
+	void changeIsInvalidWhenNewMemberDoesNotCatchUp() {
 		this.group.warmStandbys(3);
-		this.group.letPass((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
+		this.group.deliverOnly((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
 		this.group.write(ChangingGroup.MAX_IN_FLIGHT + 10);
-		long begun = this.group.nowNanos();
+		long startNanos = this.group.nowNanos();
 		OperatorReply reply = this.group.change(0, 0, addresses(0, 1, 2, 3));
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).startsWith("These standbys are behind and are not catching up: h3:1 (")
 			.endsWith(" ops). Wait until they report that they are up to date, or find out what slows them down, then "
 					+ "retry the request.");
-		assertThat(this.group.nowNanos() - begun).isGreaterThan(10 * ChangingGroup.TIMEOUT_NANOS);
+		assertThat(this.group.nowNanos() - startNanos).isGreaterThan(10 * ChangingGroup.TIMEOUT_NANOS);
 		this.group.write(1);
 	}
 
 	@Test
-	void otherChangeIsAConflictWhileOneIsWarmingAndTheSameIsNot() {
+	void onlyDifferentChangeConflictsDuringWarmUp() {
 		this.group.warmStandbys(3, 4);
-		this.group.letPass((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
+		this.group.deliverOnly((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
 		this.group.write(ChangingGroup.MAX_IN_FLIGHT + 10);
-		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
+		long number = this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
 		OperatorReply other = this.group.change(1, 0, FIVE);
 		assertThat(other.outcome()).isEqualTo(Outcome.CONFLICT);
 		assertThat(other.message()).isEqualTo("A reconfiguration to the members h0:1,h1:1,h2:1,h3:1 is in progress: "
 				+ "the new members are fetching the state. Wait until it completes or fails.");
-		long again = this.group.beginChange(0, 0, addresses(3, 2, 1, 0));
+		long again = this.group.submitChange(0, 0, addresses(3, 2, 1, 0));
 		this.group.heal();
 		assertThat(this.group.await(number).outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(this.group.await(again).opNumber()).isEqualTo(this.group.await(number).opNumber());
 	}
 
 	@Test
-	void replicaWithoutAPrimarySaysSo() {
+	void changeWithoutPrimaryReturnsNoPrimary() {
 		this.group.crash(1);
 		this.group.crash(2);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);

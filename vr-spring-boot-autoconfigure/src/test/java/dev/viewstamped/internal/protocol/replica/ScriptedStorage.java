@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScriptedStorage implements Storage {
 
-	private record Write(String text, Runnable effect) {
+	private record Write(String description, Runnable effect) {
 
 	}
 
@@ -33,7 +33,7 @@ public final class ScriptedStorage implements Storage {
 
 	private final @Nullable String lost;
 
-	private @Nullable PersistentState promises;
+	private @Nullable PersistentState persistentState;
 
 	private long commitNumber;
 
@@ -51,16 +51,16 @@ public final class ScriptedStorage implements Storage {
 	}
 
 	/** Create a disk whose contents cannot be trusted. */
-	static ScriptedStorage lost(String what) {
-		return new ScriptedStorage(what);
+	static ScriptedStorage lost(String reason) {
+		return new ScriptedStorage(reason);
 	}
 
 	/** Create a disk with the state left by an earlier process. */
 	public ScriptedStorage(StoredState found) {
 		this.found = found;
 		this.lost = null;
-		this.promises = found.promises();
-		this.commitNumber = found.promises().commitNumber();
+		this.persistentState = found.persistentState();
+		this.commitNumber = found.persistentState().commitNumber();
 		this.entries.addAll(found.entries());
 	}
 
@@ -93,13 +93,13 @@ public final class ScriptedStorage implements Storage {
 	/**
 	 * Simulate a crash that some of the pending writes survive, and return the disk that
 	 * the next process finds.
-	 * @param luck the maximum number of pending writes that survive
+	 * @param survivingWrites the maximum number of pending writes that survive
 	 */
-	ScriptedStorage crash(int luck) {
+	ScriptedStorage crash(int survivingWrites) {
 		List<Write> rest = new ArrayList<>();
 		this.flushes.subList(this.completed, this.flushes.size()).forEach(rest::addAll);
 		rest.addAll(this.unflushed);
-		rest.stream().limit(luck).forEach((write) -> write.effect().run());
+		rest.stream().limit(survivingWrites).forEach((write) -> write.effect().run());
 		return crash();
 	}
 
@@ -108,7 +108,7 @@ public final class ScriptedStorage implements Storage {
 	 * next process finds.
 	 */
 	ScriptedStorage crash() {
-		PersistentState left = this.promises;
+		PersistentState left = this.persistentState;
 		if (left == null) {
 			return (this.lost != null) ? lost(this.lost) : new ScriptedStorage();
 		}
@@ -116,8 +116,8 @@ public final class ScriptedStorage implements Storage {
 		return new ScriptedStorage(new StoredState(hinted, null, this.entries));
 	}
 
-	public PersistentState promises() {
-		PersistentState current = this.promises;
+	public PersistentState persistentState() {
+		PersistentState current = this.persistentState;
 		if (current == null) {
 			throw new AssertionError("No persistent state was stored");
 		}
@@ -136,7 +136,7 @@ public final class ScriptedStorage implements Storage {
 
 	@Override
 	public @Nullable String whyStateLost() {
-		return (this.promises == null) ? this.lost : null;
+		return (this.persistentState == null) ? this.lost : null;
 	}
 
 	@Override
@@ -145,23 +145,22 @@ public final class ScriptedStorage implements Storage {
 	}
 
 	@Override
-	public void promise(PersistentState newPromises) {
-		write("promise " + newPromises.view() + "/" + newPromises.lastNormalView(), () -> this.promises = newPromises);
+	public void persist(PersistentState newState) {
+		write("promise " + newState.view() + "/" + newState.lastNormalView(), () -> this.persistentState = newState);
 	}
 
 	@Override
-	public void replace(long keep, List<Entry> suffix, PersistentState newPromises) {
+	public void replace(long keep, List<Entry> suffix, PersistentState newState) {
 		List<Entry> copy = List.copyOf(suffix);
-		write("replace " + keep + "+" + copy.size() + " " + newPromises.view() + "/" + newPromises.lastNormalView(),
-				() -> {
-					this.entries.subList(Math.toIntExact(keep), this.entries.size()).clear();
-					this.entries.addAll(copy);
-					this.promises = newPromises;
-				});
+		write("replace " + keep + "+" + copy.size() + " " + newState.view() + "/" + newState.lastNormalView(), () -> {
+			this.entries.subList(Math.toIntExact(keep), this.entries.size()).clear();
+			this.entries.addAll(copy);
+			this.persistentState = newState;
+		});
 	}
 
 	@Override
-	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState newPromises) {
+	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState newState) {
 		throw new UnsupportedOperationException();
 	}
 
@@ -177,7 +176,7 @@ public final class ScriptedStorage implements Storage {
 
 	@Override
 	public long flush() {
-		if (this.unflushed.stream().anyMatch((write) -> !write.text().startsWith("commit"))) {
+		if (this.unflushed.stream().anyMatch((write) -> !write.description().startsWith("commit"))) {
 			this.calls.add("flush");
 			this.flushes.add(List.copyOf(this.unflushed));
 			this.unflushed.clear();
@@ -185,9 +184,9 @@ public final class ScriptedStorage implements Storage {
 		return this.flushes.size();
 	}
 
-	private void write(String text, Runnable effect) {
-		this.calls.add(text);
-		this.unflushed.add(new Write(text, effect));
+	private void write(String description, Runnable effect) {
+		this.calls.add(description);
+		this.unflushed.add(new Write(description, effect));
 	}
 
 }

@@ -30,7 +30,7 @@ class StandbyTests {
 	private final ChangingGroup group = ChangingGroup.ofThree();
 
 	@Test
-	void standbyTakesTheStateAndFollowsIt() {
+	void standbyFetchesStateAndStaysUpToDate() {
 		this.group.write(20);
 		assertThat(this.group.join(3, 0)).isEqualTo(3);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
@@ -47,52 +47,52 @@ class StandbyTests {
 	}
 
 	@Test
-	void standbyTakesACheckpointWhereTheLogIsGone() {
+	void standbyFetchesCheckpointWhenLogIsTruncated() {
 		ChangingGroup checkpointed = new ChangingGroup(3,
 				new CheckpointOptions(20, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 1 << 16))
-			.formed();
+			.bootstrapped();
 		checkpointed.write(100);
 		checkpointed.join(3, 1);
 		checkpointed.runUntil(() -> checkpointed.hasCaughtUp(3));
-		assertThat(checkpointed.report(3).figures().firstOpNumber()).isGreaterThan(1);
+		assertThat(checkpointed.report(3).statistics().firstOpNumber()).isGreaterThan(1);
 		assertThat(checkpointed.contents(3)).isEqualTo(checkpointed.contents(0));
 		assertThat(checkpointed.report(3).membership().standbys()).hasSize(1);
 	}
 
 	@Test
-	void joiningAgainIsJoiningOnce() {
-		UUID boot = new UUID(3, 3);
+	void repeatedJoinIsIdempotent() {
+		UUID processId = new UUID(3, 3);
 		for (int i = 0; i < 20; i++) {
-			this.group.send(i % 3, new Join(boot, "h3:1", boot, Join.NOBODY));
+			this.group.send(i % 3, new Join(processId, "h3:1", processId, Join.NO_PROCESS));
 			this.group.runTick();
 		}
 		this.group.runUntil(() -> this.group.latest(GroupFound.class) != null);
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		for (int id = 0; id < 3; id++) {
 			Membership membership = this.group.locate(id).location().membership();
-			assertThat(membership.standbys()).containsExactly(new Standby(3, "h3:1", boot, 0));
+			assertThat(membership.standbys()).containsExactly(new Standby(3, "h3:1", processId, 0));
 			assertThat(membership.nextMemberId()).isEqualTo(4);
 		}
 	}
 
 	@Test
-	void processAtTheAddressOfAMemberIsToldSo() {
-		this.group.send(1, new Join(new UUID(3, 3), "h2:1", new UUID(3, 3), Join.NOBODY));
+	void joinFromMemberAddressReturnsGroupWithoutAddingStandby() {
+		this.group.send(1, new Join(new UUID(3, 3), "h2:1", new UUID(3, 3), Join.NO_PROCESS));
 		GroupFound found = Objects.requireNonNull(this.group.latest(GroupFound.class));
 		assertThat(found.location().membership().standbys()).isEmpty();
 	}
 
 	@Test
-	void addressThatIsNoneIsNotAdmitted() {
+	void joinWithInvalidAddressIsRejected() {
 		for (String address : List.of("", "nothing", "a b:1", "h:99999999", "x".repeat(400) + ":1")) {
-			this.group.send(0, new Join(new UUID(3, 3), address, new UUID(3, 3), Join.NOBODY));
+			this.group.send(0, new Join(new UUID(3, 3), address, new UUID(3, 3), Join.NO_PROCESS));
 		}
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).isEmpty();
 	}
 
 	@Test
-	void furtherProcessAtTheAddressIsAFurtherLife() {
+	void restartedStandbyGetsNextIncarnation() {
 		assertThat(this.group.join(3, 0)).isEqualTo(3);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
 		this.group.crash(3);
@@ -104,19 +104,19 @@ class StandbyTests {
 	}
 
 	@Test
-	void processIsNotTakenForALaterOneWhileTheStandbyIsHeard() {
+	void reachableStandbyIsNotReplacedByAnotherProcess() {
 		this.group.join(3, 0);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
 		UUID stale = new UUID(9, 9);
 		this.group.send(0, new Join(stale, "h3:1", stale, standby()));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
-		assertThat(this.group.report(0).membership().standbys()).extracting(Standby::boot).doesNotContain(stale);
+		assertThat(this.group.report(0).membership().standbys()).extracting(Standby::processId).doesNotContain(stale);
 		assertThat(this.group.replica(3).relocation()).isNull();
 	}
 
 	@Test
-	void standbyThatALaterEpochDoesNotListGivesUp() {
-		beginEpochWith(List.of());
+	void standbyRelocatesWhenLaterEpochOmitsIt() {
+		startEpochWith(List.of());
 		assertThat(this.group.replica(3).relocation()).isNotNull();
 	}
 
@@ -125,13 +125,13 @@ class StandbyTests {
 	 * after the later process was admitted.
 	 */
 	@Test
-	void standbyOfWhichALaterEpochListsAnotherLifeGivesUp() {
-		beginEpochWith(List.of(new Standby(3, "h3:1", new UUID(9, 9), 1)));
+	void standbyRelocatesWhenLaterEpochListsAnotherIncarnation() {
+		startEpochWith(List.of(new Standby(3, "h3:1", new UUID(9, 9), 1)));
 		assertThat(this.group.report(3).status()).isNotEqualTo(Status.STOPPED);
 		assertThat(this.group.replica(3).relocation()).isNotNull();
 	}
 
-	private void beginEpochWith(List<Standby> standbys) {
+	private void startEpochWith(List<Standby> standbys) {
 		this.group.join(3, 0);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
 		Membership known = this.group.locate(0).location().membership();
@@ -144,17 +144,17 @@ class StandbyTests {
 	}
 
 	@Test
-	void standbyWhosePlaceIsTakenGivesUp() {
+	void standbyRelocatesWhenAnotherProcessReplacesIt() {
 		this.group.join(3, 0);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
 		// The standby receives messages, but its own messages are lost
-		this.group.letPass((from, to, message) -> from != 3);
+		this.group.deliverOnly((from, to, message) -> from != 3);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID later = new UUID(9, 9);
 		this.group.send(0, new Join(later, "h3:1", later, standby()));
 		this.group.runUntil(() -> this.group.replica(3).relocation() != null);
 		assertThat(Objects.requireNonNull(this.group.replica(3).relocation()).membership().standbys())
-			.extracting(Standby::boot)
+			.extracting(Standby::processId)
 			.containsExactly(later);
 	}
 
@@ -162,13 +162,13 @@ class StandbyTests {
 	 * An earlier process at the same address sent a join request and then died.
 	 */
 	@Test
-	void requestThatComesLateDoesNotTakeThePlaceOfALaterProcess() {
+	void delayedJoinDoesNotReplaceLaterProcess() {
 		UUID dead = new UUID(9, 9);
 		this.group.join(3, 0);
 		this.group.crash(3);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID current = standby();
-		for (UUID replaced : List.of(Join.NOBODY, new UUID(8, 8))) {
+		for (UUID replaced : List.of(Join.NO_PROCESS, new UUID(8, 8))) {
 			this.group.send(0, new Join(dead, "h3:1", dead, replaced));
 		}
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
@@ -186,11 +186,12 @@ class StandbyTests {
 	 * Return the process ID of the standby at the address with the given number.
 	 */
 	private UUID standbyAt(int id) {
-		return Objects.requireNonNull(this.group.locate(0).location().membership().standbyAt("h" + id + ":1")).boot();
+		return Objects.requireNonNull(this.group.locate(0).location().membership().standbyAt("h" + id + ":1"))
+			.processId();
 	}
 
 	@Test
-	void standbyThatHearsNobodyForLongGivesUp() {
+	void standbyRelocatesAfterLongIsolation() {
 		this.group.warmStandbys(3);
 		this.group.isolate(3);
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
@@ -200,7 +201,7 @@ class StandbyTests {
 	}
 
 	@Test
-	void silentStandbyMakesRoomForANewcomer() {
+	void unreachableStandbyIsEvictedForNewStandby() {
 		this.group.join(3, 0);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
 		for (int id = 4; id < 19; id++) {
@@ -218,18 +219,18 @@ class StandbyTests {
 	/**
 	 * Send a single join request for a process that never starts.
 	 */
-	private void ask(int id) {
-		UUID boot = new UUID(9, id);
-		this.group.send(0, new Join(boot, "h" + id + ":1", boot, Join.NOBODY));
+	private void requestJoin(int id) {
+		UUID processId = new UUID(9, id);
+		this.group.send(0, new Join(processId, "h" + id + ":1", processId, Join.NO_PROCESS));
 	}
 
 	@Test
-	void newcomersThatComeTogetherPushNobodyOut() {
+	void concurrentJoinsDoNotEvictStandbys() {
 		for (int id = 3; id < 18; id++) {
 			this.group.join(id, 0);
 		}
 		for (int id = 18; id < 20; id++) {
-			ask(id);
+			requestJoin(id);
 		}
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).hasSize(16)
@@ -238,12 +239,12 @@ class StandbyTests {
 	}
 
 	@Test
-	void standbyThatCameJustNowKeepsItsPlace() {
+	void recentlyJoinedStandbyIsNotEvicted() {
 		for (int id = 3; id < 18; id++) {
 			this.group.join(id, 0);
 		}
 		for (int id = 18; id < 20; id++) {
-			ask(id);
+			requestJoin(id);
 			this.group.run(ChangingGroup.TIMEOUT_NANOS / 2);
 		}
 		assertThat(this.group.report(0).membership().standbys()).hasSize(16)
@@ -252,26 +253,26 @@ class StandbyTests {
 	}
 
 	@Test
-	void furtherProcessOfAStandbyKeepsItsPlace() {
+	void restartedStandbyIsNotEvicted() {
 		for (int id = 3; id < 19; id++) {
 			this.group.join(id, 0);
 		}
 		this.group.crash(3);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
-		UUID further = new UUID(9, 3);
-		this.group.send(0, new Join(further, "h3:1", further, standby()));
+		UUID restarted = new UUID(9, 3);
+		this.group.send(0, new Join(restarted, "h3:1", restarted, standby()));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS / 2);
-		ask(19);
+		requestJoin(19);
 		this.group.run(ChangingGroup.TIMEOUT_NANOS / 2);
 		assertThat(this.group.report(0).membership().standbys()).hasSize(16)
-			.extracting(Standby::boot)
-			.contains(further);
+			.extracting(Standby::processId)
+			.contains(restarted);
 	}
 
 	@Test
-	void standbyThatIsStillInAnEarlierEpochKeepsItsPlace() {
+	void standbyInEarlierEpochIsNotReplaced() {
 		this.group.warmStandbys(3, 4);
-		this.group.letPass((from, to, message) -> to != 4);
+		this.group.deliverOnly((from, to, message) -> to != 4);
 		this.group.complete(0, ChangingGroup.addresses(0, 1, 2, 3));
 		this.group.run(4 * ChangingGroup.TIMEOUT_NANOS);
 		UUID before = standbyAt(4);
@@ -282,21 +283,21 @@ class StandbyTests {
 	}
 
 	@Test
-	void standbysKeepTheirPlacesWhenThePrimaryHasStoodStill() {
+	void standbysAreNotEvictedAfterPrimaryPause() {
 		for (int id = 3; id < 19; id++) {
 			this.group.join(id, 0);
 		}
 		List<Standby> before = this.group.report(0).membership().standbys();
 		this.group.replica(0).onGap();
-		ask(19);
-		UUID further = new UUID(9, 3);
-		this.group.send(0, new Join(further, "h3:1", further, standby()));
+		requestJoin(19);
+		UUID restarted = new UUID(9, 3);
+		this.group.send(0, new Join(restarted, "h3:1", restarted, standby()));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).hasSize(16).isEqualTo(before);
 	}
 
 	@Test
-	void standbysDoNotCountForACommit() {
+	void standbysDoNotCountTowardsCommitQuorum() {
 		this.group.warmStandbys(3, 4);
 		this.group.crash(1);
 		this.group.crash(2);
@@ -311,10 +312,10 @@ class StandbyTests {
 	@Test
 	void standbysTakeNoPartInAViewChange() {
 		this.group.warmStandbys(3, 4);
-		List<String> said = new java.util.ArrayList<>();
-		this.group.letPass((from, to, message) -> {
+		List<String> sentTypes = new java.util.ArrayList<>();
+		this.group.deliverOnly((from, to, message) -> {
 			if (from > 2) {
-				said.add(nameOf(message));
+				sentTypes.add(nameOf(message));
 			}
 			return true;
 		});
@@ -323,7 +324,7 @@ class StandbyTests {
 		this.group.run(10 * ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(2).view()).isZero();
 		assertThat(this.group.report(3).view()).isZero();
-		assertThat(said).isNotEmpty()
+		assertThat(sentTypes).isNotEmpty()
 			.doesNotContain("StartViewChange", "DoViewChange", "StartView", "ConfirmViewOk", "RecoveryResponse");
 	}
 
@@ -339,9 +340,9 @@ class StandbyTests {
 	}
 
 	@Test
-	void standbyThatFetchesWhileViewsChangeGetsThere() {
+	void standbyCatchesUpDespiteViewChange() {
 		this.group.write(30);
-		this.group.letPass((from, to, message) -> to != 3);
+		this.group.deliverOnly((from, to, message) -> to != 3);
 		this.group.join(3, 1);
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		this.group.crash(0);
@@ -351,7 +352,7 @@ class StandbyTests {
 	}
 
 	@Test
-	void standbyHandsRequestsOn() {
+	void standbyForwardsClientRequests() {
 		this.group.warmStandbys(3);
 		long number = this.group.begin(3);
 		this.group.runUntil(() -> this.group.replied(number));

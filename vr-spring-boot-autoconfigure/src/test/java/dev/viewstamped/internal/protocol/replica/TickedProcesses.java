@@ -52,13 +52,13 @@ public class TickedProcesses {
 
 	private long nowNanos;
 
-	private int boots;
+	private int processCount;
 
 	/**
 	 * Return the number of the next process.
 	 */
-	final int nextBoot() {
-		return ++this.boots;
+	final int nextProcessNumber() {
+		return ++this.processCount;
 	}
 
 	/**
@@ -68,7 +68,7 @@ public class TickedProcesses {
 		return this.replies;
 	}
 
-	final void forgetReplies() {
+	final void clearReplies() {
 		this.replies.clear();
 	}
 
@@ -82,16 +82,16 @@ public class TickedProcesses {
 		this.processes.remove(id);
 	}
 
-	public final void letPass(Filter newFilter) {
+	public final void deliverOnly(Filter newFilter) {
 		this.filter = newFilter;
 	}
 
 	public final void isolate(int id) {
-		letPass((from, to, message) -> from != id && to != id);
+		deliverOnly((from, to, message) -> from != id && to != id);
 	}
 
 	public final void heal() {
-		letPass((from, to, message) -> true);
+		deliverOnly((from, to, message) -> true);
 	}
 
 	final void send(int via, ClientMessage message) {
@@ -136,7 +136,7 @@ public class TickedProcesses {
 	 * Return whether the replica has applied every entry that the primary committed.
 	 */
 	public final boolean hasCaughtUp(int id) {
-		return report(id).executedNumber() == report(primary()).commitNumber()
+		return report(id).appliedNumber() == report(primary()).commitNumber()
 				&& report(id).opNumber() == report(primary()).opNumber();
 	}
 
@@ -201,7 +201,7 @@ public class TickedProcesses {
 			text.append(id)
 				.append(": ")
 				.append(List.of(report.role(), report.status(), epoch(id), report.view(), report.opNumber(),
-						report.commitNumber(), report.executedNumber(), report.membership().change(),
+						report.commitNumber(), report.appliedNumber(), report.membership().change(),
 						"" + report.condition()))
 				.append('\n');
 		}
@@ -219,8 +219,8 @@ public class TickedProcesses {
 		private Process(int id, ReplicaOptions options) {
 			this.id = id;
 			this.service = new TextService(options.upgrades().build().release());
-			this.replica = new Replica(options, this, this, new Random(TickedProcesses.this.boots), this.service,
-					Checkpointing.atOnce(), Storage.NONE);
+			this.replica = new Replica(options, this, this, new Random(TickedProcesses.this.processCount), this.service,
+					Checkpointing.directExecutor(), Storage.NONE);
 		}
 
 		@Override

@@ -28,7 +28,7 @@ class CheckpointAssemblyTests {
 	private final CheckpointAssembly assembly = new CheckpointAssembly(this.source.digest(), List.of(), null);
 
 	@Test
-	void checkpointIsPutTogetherFromItsPages() {
+	void checkpointIsAssembledFromItsPages() {
 		assertThat(this.assembly.missing(10)).containsExactly(new MissingPages(List.of(), 0, 1));
 		double before = 0;
 		while (!this.assembly.isComplete()) {
@@ -46,7 +46,7 @@ class CheckpointAssemblyTests {
 	}
 
 	@Test
-	void smallMapsCountLittleInTheProgress() {
+	void smallMapsContributeLittleToProgress() {
 		List.of("a", "b", "z").forEach((name) -> this.maps.map(name).put(key(1), bytes(name)));
 		Checkpoint other = checkpoint(this.maps);
 		int all = fetch(other, new CheckpointAssembly(other.digest(), List.of(), null), ALL);
@@ -56,7 +56,7 @@ class CheckpointAssemblyTests {
 	}
 
 	@Test
-	void wrongPageIsDroppedWithThoseAfterIt() {
+	void corruptPageAndFollowingPagesAreDiscarded() {
 		fetch(this.source, this.assembly, 10);
 		List<MissingPages> missing = this.assembly.missing(3);
 		List<byte[]> pages = pages(this.source, missing);
@@ -67,7 +67,7 @@ class CheckpointAssemblyTests {
 	}
 
 	@Test
-	void largePageComesInParts() {
+	void largePageIsReceivedInParts() {
 		byte[] page = pages(this.source, this.assembly.missing(1)).get(0);
 		List<byte[]> first = List.of(Arrays.copyOf(page, 10));
 		List<byte[]> second = List.of(Arrays.copyOfRange(page, 10, page.length));
@@ -92,14 +92,14 @@ class CheckpointAssemblyTests {
 	}
 
 	@Test
-	void checkpointAtHandIsNotFetched() {
+	void locallyAvailableCheckpointIsNotFetched() {
 		CheckpointAssembly other = new CheckpointAssembly(this.source.digest(), List.of(this.source), null);
 		assertThat(other.isComplete()).isTrue();
 		assertThat(other.checkpoint().digest()).isEqualTo(this.source.digest());
 	}
 
 	@Test
-	void whatHasComeForAnEarlierCheckpointIsUsed() {
+	void pagesFetchedForEarlierCheckpointAreReused() {
 		int all = fetch(this.source, new CheckpointAssembly(this.source.digest(), List.of(), null), ALL);
 		fetch(this.source, this.assembly, 50);
 		this.maps.map("m").put(key(4999), bytes("other"));
@@ -112,7 +112,7 @@ class CheckpointAssemblyTests {
 	}
 
 	@Test
-	void sourceMayHaveAPageAtTwoPlaces() {
+	void samePageMayOccurAtTwoPaths() {
 		for (int i = 0; i < 5000; i++) {
 			this.maps.map("copy").put(key(i), Objects.requireNonNull(this.maps.map("m").entries().get(key(i))));
 		}

@@ -33,7 +33,7 @@ class CheckpointStreamTests {
 	}
 
 	@Test
-	void checkpointComesBackAndNothingElseIsRead() throws IOException {
+	void readRestoresCheckpointAndLeavesTrailingBytes() throws IOException {
 		ByteArrayInputStream in = new ByteArrayInputStream(Arrays.copyOf(this.written, this.written.length + 7));
 		Checkpoint read = Checkpoint.read(this.checkpoint.digest(), in);
 		assertThat(in.available()).isEqualTo(7);
@@ -43,13 +43,13 @@ class CheckpointStreamTests {
 	}
 
 	@Test
-	void manyPagesAreVerifiedToo() throws IOException {
+	void largeCheckpointPassesVerification() throws IOException {
 		Checkpoint large = checkpoint(Entries.maps(50_000));
 		assertThat(Checkpoints.written(large).snapshot().map("m").size()).isEqualTo(50_000);
 	}
 
 	@Test
-	void damageIsFoundWhereverItIs() {
+	void corruptionIsDetectedAtEveryOffset() {
 		for (int i = 0; i < this.written.length; i++) {
 			byte[] damaged = this.written.clone();
 			damaged[i] ^= (byte) (1 << i % 8);
@@ -64,7 +64,7 @@ class CheckpointStreamTests {
 	}
 
 	@Test
-	void otherFormatIsNoDamage() throws IOException {
+	void unknownFormatIsNotReportedAsCorruption() throws IOException {
 		byte[][] format = { Entries.bytes("vr checkpoint 99") };
 		Leaf header = new Leaf(PageBytes.of(0, format, new byte[1][0]), null, null);
 		Branch root = new Branch(PageBytes.of(0xFF, new byte[1][0], Branch.noDigests(1)), null, new Page[] { header },

@@ -26,7 +26,7 @@ class CheckpointTests {
 	private final StateMaps maps = Entries.maps(5000);
 
 	@Test
-	void digestIsThatOfAllContents() {
+	void digestCoversAllContents() {
 		Snapshot snapshot = this.maps.snapshot();
 		Set<Digest> digests = new HashSet<>();
 		digests.add(Checkpoint.take(new Viewstamp(0, 0, 1), snapshot).digest());
@@ -47,7 +47,7 @@ class CheckpointTests {
 	}
 
 	@Test
-	void onlyPagesOnTheWayToAChangeDiffer() {
+	void onlyPagesOnPathToChangeDiffer() {
 		Set<Digest> before = pages(checkpoint(this.maps)).keySet();
 		this.maps.map("m").put(key(2500), bytes("other"));
 		Map<Digest, byte[]> after = pages(checkpoint(this.maps));
@@ -70,7 +70,7 @@ class CheckpointTests {
 	}
 
 	@Test
-	void keysInTheirOrderFillThePages() {
+	void sequentialKeysFillPages() {
 		long leaves = pages(checkpoint(this.maps)).values()
 			.stream()
 			.filter((page) -> PageBytes.height(page) == 0)
@@ -93,7 +93,7 @@ class CheckpointTests {
 	}
 
 	@Test
-	void sectionsComeBack() {
+	void sectionsSurviveRoundTrip() {
 		for (int length : new int[] { 0, 1, 16 * 1024, 100_000 }) {
 			byte[] section = new byte[length];
 			new Random(length).nextBytes(section);

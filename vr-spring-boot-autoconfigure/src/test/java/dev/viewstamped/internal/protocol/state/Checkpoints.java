@@ -32,8 +32,8 @@ final class Checkpoints {
 	 * Transfer a checkpoint page by page, reusing the pages of the given local
 	 * checkpoints.
 	 */
-	static Checkpoint fetched(Checkpoint checkpoint, List<Checkpoint> atHand) {
-		CheckpointAssembly assembly = new CheckpointAssembly(checkpoint.digest(), atHand, null);
+	static Checkpoint fetched(Checkpoint checkpoint, List<Checkpoint> local) {
+		CheckpointAssembly assembly = new CheckpointAssembly(checkpoint.digest(), local, null);
 		fetch(checkpoint, assembly, Integer.MAX_VALUE);
 		return assembly.checkpoint();
 	}
@@ -42,10 +42,10 @@ final class Checkpoints {
 	 * Fetch pages until the limit is reached or the assembly is complete.
 	 * @return the number of pages fetched
 	 */
-	static int fetch(Checkpoint from, CheckpointAssembly to, int most) {
+	static int fetch(Checkpoint from, CheckpointAssembly to, int maxPages) {
 		int pages = 0;
-		while (!to.isComplete() && pages < most) {
-			List<byte[]> next = pages(from, to.missing(Math.min(100, most - pages)));
+		while (!to.isComplete() && pages < maxPages) {
+			List<byte[]> next = pages(from, to.missing(Math.min(100, maxPages - pages)));
 			assertThat(to.accept(next, 0)).isEqualTo(next.size()).isPositive();
 			pages += next.size();
 		}

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class QueueMapTests {
 
 	@Test
-	void keyBeforeAllOthersComesBack() {
+	void removedKeyCanBeReinsertedBeforeAllOthers() {
 		StateMap map = new StateMaps().map("m");
 		for (int i = 0; i < 20_000; i++) {
 			map.put(Entries.key(i), Entries.bytes("value " + i));
@@ -31,7 +31,7 @@ class QueueMapTests {
 	}
 
 	@Test
-	void rangesOfAMapComeAndGo() {
+	void rangeInsertsAndRemovalsMatchModel() {
 		for (long seed = 1; seed <= 5; seed++) {
 			Random random = new Random(seed);
 			StateMap map = new StateMaps().map("m");

@@ -57,7 +57,7 @@ class RandomHistoryTests {
 				this.other.map("m").remove(key);
 			}
 			if (random.nextInt(10) == 0) {
-				use(random);
+				performNeutralOperation(random);
 			}
 			if (i % CHECK_EVERY == 0) {
 				check(random, keys);
@@ -66,7 +66,7 @@ class RandomHistoryTests {
 	}
 
 	/** Perform a random operation that must not affect the contents. */
-	private void use(Random random) throws IOException {
+	private void performNeutralOperation(Random random) throws IOException {
 		switch (random.nextInt(6)) {
 			case 0 -> this.other.map("m").share();
 			case 1 -> this.other.restore(this.other.snapshot());

@@ -28,11 +28,11 @@ class SealingTests {
 	}
 
 	@Test
-	void leafThatIsHalfSealedHasItsEntriesAndCanBeCopied() {
+	void partlySealedLeafCanBeReadAndCopied() {
 		PageTree shared = this.map.share();
 		Leaf leaf = (Leaf) shared.root();
 		byte[] before = leaf.bytes();
-		leaf.become(sealed());
+		leaf.setBytes(sealed());
 		assertThat(leaf.bytes()).isNotEqualTo(before);
 		assertThat(shared.get(key(5))).isEqualTo(bytes("changed"));
 		assertThat(shared.get(key(30))).isEqualTo(bytes("added"));
@@ -50,7 +50,7 @@ class SealingTests {
 	}
 
 	@Test
-	void cursorGoesOnOverAPageThatIsSealed() {
+	void cursorContinuesWhenPageIsSealed() {
 		PageTree shared = this.map.share();
 		Cursor cursor = shared.cursor(key(4), null);
 		assertThat(cursor.next()).isTrue();

@@ -78,16 +78,16 @@ class StateMapsTests {
 	@Test
 	void changesAfterARestoreDoNotTouchTheSnapshot() {
 		Snapshot snapshot = this.maps.snapshot();
-		StateMaps head = new StateMaps();
-		head.restore(snapshot);
-		head.map("m").put(key(1), bytes("head"));
+		StateMaps speculative = new StateMaps();
+		speculative.restore(snapshot);
+		speculative.map("m").put(key(1), bytes("head"));
 		this.maps.map("m").put(key(1), bytes("applied"));
 		assertThat(snapshot.map("m").get(key(1))).startsWith(bytes("value 1"));
-		assertThat(head.map("m").entries().get(key(1))).isEqualTo(bytes("head"));
+		assertThat(speculative.map("m").entries().get(key(1))).isEqualTo(bytes("head"));
 	}
 
 	@Test
-	void mapThatNobodyAsksForIsKept() {
+	void undeclaredMapIsRetained() {
 		StateMaps other = new StateMaps();
 		other.restore(this.maps.snapshot());
 		other.map("own").put(key(1), bytes("x"));
@@ -97,7 +97,7 @@ class StateMapsTests {
 	}
 
 	@Test
-	void mapWithoutEntriesMakesNoDifference() {
+	void emptyMapDoesNotAffectDigest() {
 		StateMaps other = Entries.maps(100);
 		other.map("a");
 		other.map("b").put(key(1), bytes("x"));

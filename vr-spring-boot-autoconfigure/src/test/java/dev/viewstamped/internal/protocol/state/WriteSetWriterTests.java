@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class WriteSetWriterTests {
 
 	@Test
-	void recordHasTheBytesOfEarlierVersions() {
+	void encodingMatchesEarlierVersions() {
 		WriteSetWriter out = new WriteSetWriter("put", new byte[] { 1 });
 		byte[] before = new byte[300];
 		byte[] value = before.clone();

@@ -22,47 +22,47 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LongPollTests {
 
-	private final ServiceReplica copy = new ServiceReplica(Store::new);
+	private final ServiceReplica replica = new ServiceReplica(Store::new);
 
 	private long opNumber;
 
 	private int woken;
 
 	@Test
-	void changeWakesWhoWaitsForItsKey() {
-		ChangeSignal news = Objects.requireNonNull(answer(new AwaitStock("pen", 100)).news());
+	void changeWakesListenerOfThatKey() {
+		ChangeSignal signal = Objects.requireNonNull(answer(new AwaitStock("pen", 100)).signal());
 		Runnable listener = () -> this.woken++;
-		news.listen(listener);
+		signal.subscribe(listener);
 		deliver("ink");
 		assertThat(this.woken).isZero();
 		deliver("pen");
 		assertThat(this.woken).isEqualTo(1);
-		assertThat(answer(new AwaitStock("pen", 100)).news()).as("there is a change to report").isNull();
-		news.leave(listener);
+		assertThat(answer(new AwaitStock("pen", 100)).signal()).as("there is a change to report").isNull();
+		signal.unsubscribe(listener);
 		deliver("pen");
 		assertThat(this.woken).isEqualTo(1);
 	}
 
 	@Test
-	void anyChangeWakesWhoWaitsForAll() {
-		ChangeSignal news = Objects.requireNonNull(answer(new AwaitStock("", 100)).news());
-		news.listen(() -> this.woken++);
+	void anyChangeWakesListenerOfAllKeys() {
+		ChangeSignal signal = Objects.requireNonNull(answer(new AwaitStock("", 100)).signal());
+		signal.subscribe(() -> this.woken++);
 		deliver("ink");
-		this.copy.service().restore(++this.opNumber, this.copy.service().snapshot());
+		this.replica.service().restore(++this.opNumber, this.replica.service().snapshot());
 		assertThat(this.woken).isEqualTo(2);
 	}
 
 	@Test
-	void whoDoesNotWaitIsAnsweredAsAlways() {
-		assertThat(answer(new AwaitStock("pen", 0)).news()).isNull();
+	void queryWithZeroWaitIsNotParked() {
+		assertThat(answer(new AwaitStock("pen", 0)).signal()).isNull();
 	}
 
 	private HandlerResult answer(AwaitStock query) {
-		return this.copy.service().answer(this.copy.payload(query));
+		return this.replica.service().answer(this.replica.payload(query));
 	}
 
 	private void deliver(String article) {
-		this.copy.run(++this.opNumber, new Deliver(article));
+		this.replica.run(++this.opNumber, new Deliver(article));
 	}
 
 	record Deliver(String article) implements Command<Void> {
@@ -82,7 +82,7 @@ class LongPollTests {
 		}
 
 		@Override
-		public boolean isNews(Boolean answer) {
+		public boolean isReady(Boolean answer) {
 			return answer;
 		}
 

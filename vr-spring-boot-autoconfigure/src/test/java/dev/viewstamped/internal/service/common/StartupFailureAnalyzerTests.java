@@ -26,7 +26,7 @@ class StartupFailureAnalyzerTests {
 
 	@ParameterizedTest
 	@MethodSource("mistakes")
-	void startTellsWhatIsWrongWithAMapAndWhatToDo(Consumer<ReplicatedState> mistake, String description,
+	void invalidMapIsReportedWithDescriptionAndAction(Consumer<ReplicatedState> mistake, String description,
 			String action) {
 		this.maps.map("items", String.class, String.class);
 		StartupException exception = catchThrowableOfType(StartupException.class, () -> mistake.accept(this.maps));

@@ -16,8 +16,8 @@ class CallContextTests {
 	@Test
 	void eventsOfTimersThatWereScheduledTogetherHaveDifferentIds() {
 		Stream<UUID> timers = IntStream.range(0, 20).mapToObj((number) -> CallContext.uuid(7, number));
-		assertThat(
-				timers.flatMap((timer) -> IntStream.range(0, 20).mapToObj((event) -> CallContext.next(timer, event))))
+		assertThat(timers
+			.flatMap((timer) -> IntStream.range(0, 20).mapToObj((event) -> CallContext.deriveId(timer, event))))
 			.doesNotHaveDuplicates();
 	}
 

@@ -31,20 +31,20 @@ class CommandExecutionTests {
 	private final ServiceGroup group = new ServiceGroup(Carts::new);
 
 	@Test
-	void valueThatIsChangedInPlaceIsKept() {
+	void valueMutatedInPlaceIsStored() {
 		this.group.execute(new Add("a", "tea"));
 		this.group.execute(new Add("a", "milk"));
 		assertThat(this.group.query(new Show("a"))).isEqualTo("tea, milk");
 	}
 
 	@Test
-	void valueThatIsChangedAfterItWasPutIsKeptAsItIsAtTheEnd() {
+	void valueMutatedAfterPutIsStoredInFinalState() {
 		this.group.execute(new PutThenChange("a"));
 		assertThat(this.group.query(new Show("a"))).isEqualTo("put, changed later");
 	}
 
 	@Test
-	void valueThatAStreamHasGivenIsKeptToo() {
+	void valueMutatedThroughStreamIsStored() {
 		this.group.execute(new Add("a", "tea"));
 		this.group.execute(new Add("b", "tea"));
 		this.group.execute(new AddToAll("sugar"));
@@ -53,27 +53,27 @@ class CommandExecutionTests {
 	}
 
 	@Test
-	void listInAListInAMapIsKept() {
+	void deeplyNestedMutationIsStored() {
 		this.group.execute(new Nest("a", 1));
 		this.group.execute(new Nest("a", 2));
 		assertThat(this.group.query(new ShowNested("a"))).isEqualTo("[[1], [1, 2]]");
 	}
 
 	@Test
-	void whatAQueryDoesToItsObjectsChangesNothing() {
+	void mutationInQueryDoesNotChangeState() {
 		this.group.execute(new Add("a", "tea"));
 		assertThat(this.group.query(new Meddle("a"))).isEqualTo(2);
 		assertThat(this.group.query(new Show("a"))).isEqualTo("tea");
 	}
 
 	@Test
-	void randomNumbersAndClocksAreTheSameAtAllCopies() {
+	void randomAndClockValuesAreIdenticalOnAllReplicas() {
 		String id = this.group.execute(new Draw("a"));
 		assertThat(this.group.query(new Show("a"))).isEqualTo(id);
 	}
 
 	@Test
-	void fieldOfTheHandlerDoesNotMatter() {
+	void replicatedValueSurvivesChangeOfPrimary() {
 		this.group.execute(new Count());
 		this.group.execute(new Count());
 		this.group.makePrimary(1);
@@ -88,14 +88,14 @@ class CommandExecutionTests {
 	}
 
 	@Test
-	void commandThatRecursWithoutEndFailsAndChangesNothing() {
+	void infiniteRecursionFailsWithoutChangingState() {
 		this.group.execute(new Add("a", "tea"));
 		assertFails(new Fail("a", "recursion"), "stack-overflow", "The command 'Fail' overflowed the stack");
 		assertThat(this.group.query(new Show("a"))).isEqualTo("tea");
 	}
 
 	@Test
-	void errorIsAResultLikeAnException() {
+	void errorIsReportedLikeException() {
 		assertFails(new Fail("a", "error"), "assertion", "broken");
 		assertThat(this.group.execute(new Add("a", "tea"))).isEqualTo(1);
 	}
@@ -107,22 +107,22 @@ class CommandExecutionTests {
 	}
 
 	@Test
-	void commandSeesWhatItHasDone() {
+	void commandReadsItsOwnWrites() {
 		assertThat(this.group.execute(new LookAround()))
 			.isEqualTo("[b=1, c=2] 2 | [a=3, c=4] 2 | before: [b=1, c=2] | true false");
 	}
 
 	@Test
-	void idOfACallIsTheSameInEachExecution() {
-		byte[] first = this.group.copy(0).execute(1, new Identify());
-		this.group.copy(0).service().forgetAppended();
-		assertThat(this.group.copy(0).execute(1, new Identify())).isEqualTo(first);
-		assertThat(this.group.copy(0).execute(2, new Identify())).isNotEqualTo(first);
+	void callIdIsStableAcrossExecutions() {
+		byte[] first = this.group.replica(0).execute(1, new Identify());
+		this.group.replica(0).service().forgetAppended();
+		assertThat(this.group.replica(0).execute(1, new Identify())).isEqualTo(first);
+		assertThat(this.group.replica(0).execute(2, new Identify())).isNotEqualTo(first);
 	}
 
 	@Test
-	void commandsSeeWhatIsNotCommittedAndQueriesDoNot() {
-		ServiceReplica primary = this.group.copy(0);
+	void commandsSeeSpeculativeStateButQueriesDoNot() {
+		ServiceReplica primary = this.group.replica(0);
 		byte[] first = primary.execute(1, new Add("a", "tea"));
 		byte[] second = primary.execute(2, new Add("a", "milk"));
 		assertThat(primary.query(new Show("a"))).isEqualTo("");
@@ -135,8 +135,8 @@ class CommandExecutionTests {
 	}
 
 	@Test
-	void commandOfAnEarlierViewLeavesNothing() {
-		ServiceReplica primary = this.group.copy(0);
+	void uncommittedCommandOfEarlierViewIsDiscarded() {
+		ServiceReplica primary = this.group.replica(0);
 		primary.execute(1, new Add("a", "lost"));
 		primary.service().forgetAppended();
 		primary.apply(1, primary.execute(1, new Add("a", "tea")));

@@ -26,9 +26,10 @@ class ConcurrentQueryTests {
 
 	private long nowNanos;
 
-	private long nanosPerLook;
+	private long nanosPerClockRead;
 
-	private final ServiceReplica copy = new ServiceReplica(Store::new, () -> this.nowNanos += this.nanosPerLook);
+	private final ServiceReplica replica = new ServiceReplica(Store::new,
+			() -> this.nowNanos += this.nanosPerClockRead);
 
 	private long opNumber;
 
@@ -39,24 +40,24 @@ class ConcurrentQueryTests {
 	}
 
 	@Test
-	void queryOfMapsSeesTheMomentInWhichItWasAsked() {
+	void querySeesStateAtSubmissionTime() {
 		HandlerResult answer = answer(new Find());
 		put("2");
-		assertThat(value(elsewhere(answer))).isEqualTo("1 1");
-		assertThat(value(elsewhere(answer(new Find())))).isEqualTo("2 2");
+		assertThat(value(runOnOtherThread(answer))).isEqualTo("1 1");
+		assertThat(value(runOnOtherThread(answer(new Find())))).isEqualTo("2 2");
 	}
 
 	@Test
-	void quickQueriesAreAnsweredInPlaceUntilTheyAreSlow() {
-		this.nanosPerLook = 1000;
-		int asked = 0;
+	void quickQueriesRunInlineUntilTheyBecomeSlow() {
+		this.nanosPerClockRead = 1000;
+		int queries = 0;
 		while (answer(new Find()).work() != null) {
-			elsewhere(answer(new Find()));
-			asked++;
+			runOnOtherThread(answer(new Find()));
+			queries++;
 		}
-		assertThat(asked).isBetween(2, 100);
+		assertThat(queries).isBetween(2, 100);
 		assertThat(answer(new Find()).work()).isNull();
-		this.nanosPerLook = 1_000_000;
+		this.nanosPerClockRead = 1_000_000;
 		assertThat(answer(new Find()).result()).isNotNull();
 		assertThat(answer(new Find()).result()).as("after a single slow call").isNotNull();
 		assertThat(answer(new Find()).work()).isNotNull();
@@ -66,26 +67,26 @@ class ConcurrentQueryTests {
 	void fastQueriesStayOnThePoolWhenInlineHandlersAreDisabled() {
 		ServiceReplica pooled = ServiceReplica.withPooledHandlers(Store::new);
 		for (int i = 0; i < 100; i++) {
-			elsewhere(pooled.service().answer(pooled.payload(new Find())));
+			runOnOtherThread(pooled.service().answer(pooled.payload(new Find())));
 		}
 	}
 
 	@Test
-	void failureOfAQueryIsItsResult() {
+	void queryFailureIsReturnedAsResult() {
 		assertThatExceptionOfType(CommandFailedException.class)
-			.isThrownBy(() -> value(elsewhere(answer(new Fail(false)))))
+			.isThrownBy(() -> value(runOnOtherThread(answer(new Fail(false)))))
 			.withMessageContaining("refused");
 		assertThatExceptionOfType(CommandFailedException.class)
-			.isThrownBy(() -> value(elsewhere(answer(new Fail(true)))))
+			.isThrownBy(() -> value(runOnOtherThread(answer(new Fail(true)))))
 			.withMessage("The query 'Fail' overflowed the stack");
 		put("2");
-		assertThat(value(elsewhere(answer(new Find())))).isEqualTo("2 2");
+		assertThat(value(runOnOtherThread(answer(new Find())))).isEqualTo("2 2");
 	}
 
 	@Test
-	void errorOfAQuickQueryIsItsResultToo() {
+	void errorInInlineQueryIsReturnedAsResult() {
 		while (answer(new Fail(false)).work() != null) {
-			elsewhere(answer(new Fail(false)));
+			runOnOtherThread(answer(new Fail(false)));
 		}
 		byte[] result = Objects.requireNonNull(answer(new Fail(true)).result());
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> value(result))
@@ -94,21 +95,21 @@ class ConcurrentQueryTests {
 
 	private void put(String value) {
 		this.opNumber++;
-		this.copy.apply(this.opNumber, this.copy.execute(this.opNumber, new Put(value)));
+		this.replica.apply(this.opNumber, this.replica.execute(this.opNumber, new Put(value)));
 	}
 
 	private HandlerResult answer(Query<?> query) {
-		return this.copy.service().answer(this.copy.payload(query));
+		return this.replica.service().answer(this.replica.payload(query));
 	}
 
-	private static byte[] elsewhere(HandlerResult answer) {
+	private static byte[] runOnOtherThread(HandlerResult answer) {
 		Supplier<byte[]> work = answer.work();
 		assertThat(work).isNotNull();
 		return CompletableFuture.supplyAsync(work).join();
 	}
 
 	private @Nullable Object value(byte[] result) {
-		return this.copy.decode(new Find(), result);
+		return this.replica.decode(new Find(), result);
 	}
 
 	record Put(String value) implements Command<Void> {

@@ -209,7 +209,7 @@ final class GeneratedValues {
 		byte[] json;
 		try {
 			ValueCodec.of(shape.type(), MAPPER);
-			json = type.writeExactly(new byte[0], original, this.purpose);
+			json = type.writeLossless(new byte[0], original, this.purpose);
 		}
 		catch (IllegalArgumentException ex) {
 			assertThat(this.required).as("refused: %s", ex.getMessage()).isFalse();

@@ -19,15 +19,15 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class HandlerFailureTests {
 
-	private final ServiceReplica copy = new ServiceReplica(Shop::new);
+	private final ServiceReplica replica = new ServiceReplica(Shop::new);
 
 	/**
 	 * An exception from execute would stop the replica, and the client would then retry
 	 * on the next one.
 	 */
 	@Test
-	void exceptionWithoutAReadableMessageIsAResult() {
-		byte[] payload = this.copy.execute(1, new Break());
+	void exceptionWhoseGetMessageThrowsIsReturnedAsResult() {
+		byte[] payload = this.replica.execute(1, new Break());
 		assertThat(payload).isNotEmpty();
 	}
 
@@ -35,11 +35,11 @@ class HandlerFailureTests {
 	 * The primary stepped down, or the command timed out, before a thread picked it up.
 	 */
 	@Test
-	void commandThatWasGivenUpDoesNotBegin() {
+	void abortedCommandDoesNotStart() {
 		Shop.last = null;
-		HandlerResult answer = this.copy.service()
-			.execute(ServiceReplica.invocation(1, true), this.copy.payload(new Fill()));
-		this.copy.service().giveUp();
+		HandlerResult answer = this.replica.service()
+			.execute(ServiceReplica.invocation(1, true), this.replica.payload(new Fill()));
+		this.replica.service().abort();
 		Objects.requireNonNull(answer.work()).get();
 		assertThat(Shop.last).isNull();
 	}
@@ -49,8 +49,8 @@ class HandlerFailureTests {
 	 * interrupt flag set.
 	 */
 	@Test
-	void interruptionThatAHandlerLeavesBehindIsCleared() {
-		this.copy.execute(1, new Interrupt());
+	void interruptFlagSetByHandlerIsCleared() {
+		this.replica.execute(1, new Interrupt());
 		assertThat(Thread.interrupted()).isFalse();
 	}
 

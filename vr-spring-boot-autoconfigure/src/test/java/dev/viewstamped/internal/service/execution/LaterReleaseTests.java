@@ -35,12 +35,12 @@ class LaterReleaseTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "constant", "subtype" })
-	void queryOfTheOldReleaseSaysWhatItCannotRead(String what) {
-		this.group.execute(what.equals("constant") ? new Store("a", NewStatus.SHIPPED, new NewPayment.Cash(1))
+	void queryOnOldReleaseReportsUnreadableValue(String kind) {
+		this.group.execute(kind.equals("constant") ? new Store("a", NewStatus.SHIPPED, new NewPayment.Cash(1))
 				: new Store("a", NewStatus.OPEN, new NewPayment.Card("1234")));
-		String found = what.equals("constant") ? "SHIPPED" : "card";
-		ServiceReplica old = this.group.copy(1);
-		assertThat(this.group.copy(0).query(new Find("a"))).startsWith("NewOrder");
+		String found = kind.equals("constant") ? "SHIPPED" : "card";
+		ServiceReplica old = this.group.replica(1);
+		assertThat(this.group.replica(0).query(new Find("a"))).startsWith("NewOrder");
 		for (Query<?> query : List.of(new Find("a"), new FindAll())) {
 			assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> old.query(query))
 				.withMessageContaining("A stored ")
@@ -52,20 +52,21 @@ class LaterReleaseTests {
 	}
 
 	@Test
-	void queryOfTheOldReleaseSaysWhichKeyItCannotRead() {
+	void queryOnOldReleaseReportsUnreadableKey() {
 		this.group.execute(new Count(NewStatus.SHIPPED));
-		assertThat(this.group.copy(0).query(new Counts())).isEqualTo("[SHIPPED]");
-		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.copy(1).query(new Counts()))
+		assertThat(this.group.replica(0).query(new Counts())).isEqualTo("[SHIPPED]");
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> this.group.replica(1).query(new Counts()))
 			.withMessageContaining("SHIPPED");
 	}
 
 	@Test
-	void commandOfTheOldReleaseChangesNothingThatItCannotRead() {
+	void commandOnOldReleaseLeavesUnreadableValueUnchanged() {
 		this.group.execute(new Store("a", NewStatus.SHIPPED, new NewPayment.Card("1234")));
 		this.group.makePrimary(1);
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Reopen("a")))
 			.withMessageContaining("cannot be read");
-		assertThat(this.group.copy(0).query(new Find("a"))).contains("SHIPPED", "1234");
+		assertThat(this.group.replica(0).query(new Find("a"))).contains("SHIPPED", "1234");
 	}
 
 	enum OldStatus {

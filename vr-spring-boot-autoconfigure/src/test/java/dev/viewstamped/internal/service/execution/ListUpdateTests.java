@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ListUpdateTests {
 
 	@Test
-	void elementsOfListsAreFoundAgain() {
+	void listElementsAreMatchedAfterUpdate() {
 		// Changed in place
 		assertItems("a1 b2 c3", (items) -> items.set(1, new Item("x", 0)), "a1 x2 c3");
 		assertItems("a1 b2 c3", (items) -> items.replaceAll((item) -> new Item(item.name() + "x", 0)), "ax1 bx2 cx3");

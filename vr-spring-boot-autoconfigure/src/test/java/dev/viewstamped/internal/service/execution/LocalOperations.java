@@ -22,46 +22,46 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway")
 public final class LocalOperations implements VrOperations {
 
-	private final List<ServiceReplica> copies;
+	private final List<ServiceReplica> replicas;
 
-	private ServiceReplica asked;
+	private ServiceReplica queryTarget;
 
 	private long opNumber;
 
-	public LocalOperations(ServiceReplica... copies) {
-		this.copies = new ArrayList<>(List.of(copies));
-		this.asked = copies[0];
+	public LocalOperations(ServiceReplica... replicas) {
+		this.replicas = new ArrayList<>(List.of(replicas));
+		this.queryTarget = replicas[0];
 	}
 
 	/**
 	 * Advance replicated time.
 	 */
-	public void pass(Duration time) {
+	public void advance(Duration time) {
 		this.opNumber += time.toNanos() / 1000;
 	}
 
 	/**
 	 * Route subsequent queries to the given replica.
 	 */
-	public void ask(ServiceReplica copy) {
-		this.asked = copy;
+	public void routeQueriesTo(ServiceReplica replica) {
+		this.queryTarget = replica;
 	}
 
 	/**
 	 * Add a replica that restores the state of the first one, as it would after a
 	 * restart.
 	 */
-	public void add(ServiceReplica copy) {
-		this.copies.add(copy);
-		copy.service().restore(this.opNumber, this.copies.get(0).service().snapshot());
+	public void add(ServiceReplica replica) {
+		this.replicas.add(replica);
+		replica.service().restore(this.opNumber, this.replicas.get(0).service().snapshot());
 	}
 
 	@Override
 	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
-		ServiceReplica primary = this.copies.get(0);
+		ServiceReplica primary = this.replicas.get(0);
 		byte[] entry = primary.execute(++this.opNumber, command);
 		byte[] reply = primary.apply(this.opNumber, entry);
-		this.copies.stream().skip(1).forEach((backup) -> backup.apply(this.opNumber, entry));
+		this.replicas.stream().skip(1).forEach((backup) -> backup.apply(this.opNumber, entry));
 		return new CommandResult<>(primary.decode(command, reply), new Viewstamp(0, 0, this.opNumber), "token");
 	}
 
@@ -78,7 +78,7 @@ public final class LocalOperations implements VrOperations {
 
 	@Override
 	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
-		return new QueryResult<>(this.asked.query(query), this.opNumber, "token");
+		return new QueryResult<>(this.queryTarget.query(query), this.opNumber, "token");
 	}
 
 	@Override

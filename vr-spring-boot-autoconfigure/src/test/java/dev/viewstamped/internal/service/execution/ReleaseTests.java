@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReleaseTests {
 
 	@Test
-	void handlerThatComputesSomethingElseChangesNothingThatWasAcknowledged() {
+	void changedHandlerDoesNotAlterAcknowledgedWrites() {
 		ServiceGroup group = new ServiceGroup((state) -> new Names(state, true));
 		group.execute(new Put("a", " old "));
 		group.restart(1, (state) -> new Names(state, false));
@@ -35,51 +35,51 @@ class ReleaseTests {
 	}
 
 	@Test
-	void oldReleaseKeepsMembersThatItDoesNotKnow() {
+	void oldReleasePreservesUnknownProperties() {
 		ServiceGroup group = new ServiceGroup(NewCustomers::new, OldCustomers::new);
 		group.execute(new Register("ann", "ann@example.org"));
 		group.makePrimary(1);
 		assertThat(group.execute(new Greet("ann"))).isEqualTo("Hello Ann");
-		assertThat(group.copy(0).query(new Email("ann"))).isEqualTo("ann@example.org in Paris");
+		assertThat(group.replica(0).query(new Email("ann"))).isEqualTo("ann@example.org in Paris");
 		group.execute(new Rename("ann", "Anna"));
 		group.execute(new Move("ann", "London"));
-		assertThat(group.copy(0).query(new Email("ann"))).isEqualTo("ann@example.org in London");
+		assertThat(group.replica(0).query(new Email("ann"))).isEqualTo("ann@example.org in London");
 		assertThat(group.execute(new Greet("ann"))).isEqualTo("Hello Anna");
 	}
 
 	@Test
-	void oldReleaseKeepsMembersOfWhatItMoves() {
+	void oldReleasePreservesUnknownPropertiesOfMovedValue() {
 		ServiceGroup group = new ServiceGroup(NewCustomers::new, OldCustomers::new);
 		group.execute(new Register("ann", "ann@example.org"));
 		group.makePrimary(1);
 		group.execute(new MoveTo("ann", "bob"));
-		assertThat(group.copy(0).query(new Email("bob"))).isEqualTo("ann@example.org in Paris");
-		assertThat(group.copy(0).query(new Email("ann"))).isEmpty();
+		assertThat(group.replica(0).query(new Email("bob"))).isEqualTo("ann@example.org in Paris");
+		assertThat(group.replica(0).query(new Email("ann"))).isEmpty();
 	}
 
 	@Test
-	void mapOfAnotherReleaseIsKept() {
+	void mapOfAnotherReleaseIsRetained() {
 		ServiceGroup group = new ServiceGroup(NewCustomers::new, OldCustomers::new);
 		group.execute(new Register("ann", "ann@example.org"));
 		group.restart(0, OldCustomers::new);
 		group.makePrimary(1);
 		group.execute(new Rename("ann", "Anna"));
 		group.restart(0, NewCustomers::new);
-		assertThat(group.copy(0).query(new Email("ann"))).isEqualTo("ann@example.org in Paris");
-		assertThat(group.copy(0).query(new Registered())).isEqualTo(1);
+		assertThat(group.replica(0).query(new Email("ann"))).isEqualTo("ann@example.org in Paris");
+		assertThat(group.replica(0).query(new Registered())).isEqualTo(1);
 	}
 
 	@Test
-	void releaseNoticesWhatIsNewInItsCommands() {
+	void releaseDetectsUnknownContentInCommands() {
 		ServiceReplica old = new ServiceReplica((state) -> new Speaker());
 		ServiceReplica later = new ServiceReplica((state) -> new LaterSpeaker());
-		byte[] newMember = later.payload(new LaterSpeaker.Say("hello", LaterSpeaker.Tone.LOUD, "Ann"));
+		byte[] newProperty = later.payload(new LaterSpeaker.Say("hello", LaterSpeaker.Tone.LOUD, "Ann"));
 		byte[] newConstant = later.payload(new LaterSpeaker.Whisper(LaterSpeaker.Tone.SOFT));
 		byte[] nothingNew = later.payload(new LaterSpeaker.Whisper(LaterSpeaker.Tone.LOUD));
-		assertThat(old.service().readsAll(newMember)).isFalse();
+		assertThat(old.service().readsAll(newProperty)).isFalse();
 		assertThat(old.service().readsAll(newConstant)).isFalse();
 		assertThat(old.service().readsAll(nothingNew)).isTrue();
-		assertThat(later.service().readsAll(newMember)).isTrue();
+		assertThat(later.service().readsAll(newProperty)).isTrue();
 		assertThat(later.service().readsAll(old.payload(new Speaker.Say("hello", Speaker.Tone.LOUD)))).isTrue();
 	}
 

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class ServiceGroup {
 
-	private final List<ServiceReplica> copies = new ArrayList<>();
+	private final List<ServiceReplica> replicas = new ArrayList<>();
 
 	private int primary;
 
@@ -40,41 +40,41 @@ public final class ServiceGroup {
 	 * @param second a factory for the handler bean of the second replica
 	 */
 	ServiceGroup(Function<ReplicatedState, Object> first, Function<ReplicatedState, Object> second) {
-		this.copies.add(new ServiceReplica(first));
-		this.copies.add(new ServiceReplica(second));
+		this.replicas.add(new ServiceReplica(first));
+		this.replicas.add(new ServiceReplica(second));
 	}
 
 	/**
 	 * Make the given replica execute subsequent commands.
 	 */
-	void makePrimary(int copy) {
-		copy(copy).service().forgetAppended();
-		this.primary = copy;
+	void makePrimary(int replica) {
+		replica(replica).service().forgetAppended();
+		this.primary = replica;
 	}
 
 	/**
 	 * Restart a replica and restore its state from the other one.
 	 * @param release a factory for the handler bean
 	 */
-	void restart(int copy, Function<ReplicatedState, Object> release) {
-		Snapshot state = copy(1 - copy).checkpoint().snapshot();
-		this.copies.set(copy, new ServiceReplica(release));
-		copy(copy).service().restore(this.opNumber, state);
+	void restart(int replica, Function<ReplicatedState, Object> release) {
+		Snapshot state = replica(1 - replica).checkpoint().snapshot();
+		this.replicas.set(replica, new ServiceReplica(release));
+		replica(replica).service().restore(this.opNumber, state);
 	}
 
 	/**
 	 * Advance time by one microsecond per op-number.
 	 */
-	void pass(long opNumbers) {
+	void advance(long opNumbers) {
 		this.opNumber += opNumbers;
 	}
 
-	ServiceReplica copy(int copy) {
-		return this.copies.get(copy);
+	ServiceReplica replica(int replica) {
+		return this.replicas.get(replica);
 	}
 
 	public <R> @Nullable R execute(Command<R> command) {
-		ServiceReplica executing = copy(this.primary);
+		ServiceReplica executing = replica(this.primary);
 		return executing.decode(command, execute(executing.payload(command)));
 	}
 
@@ -83,10 +83,10 @@ public final class ServiceGroup {
 	 * @return the reply for the client
 	 */
 	byte[] execute(byte[] command) {
-		byte[] payload = copy(this.primary).execute(++this.opNumber, command);
-		List<byte[]> replies = this.copies.stream().map((copy) -> copy.apply(this.opNumber, payload)).toList();
+		byte[] payload = replica(this.primary).execute(++this.opNumber, command);
+		List<byte[]> replies = this.replicas.stream().map((replica) -> replica.apply(this.opNumber, payload)).toList();
 		assertThat(replies).allSatisfy((reply) -> assertThat(reply).isEqualTo(replies.get(0)));
-		assertThat(copy(0).checkpoint().digest()).isEqualTo(copy(1).checkpoint().digest());
+		assertThat(replica(0).checkpoint().digest()).isEqualTo(replica(1).checkpoint().digest());
 		return replies.get(0);
 	}
 
@@ -94,9 +94,9 @@ public final class ServiceGroup {
 	 * Run a query on all replicas and verify that the results are equal.
 	 */
 	<R> @Nullable R query(Query<R> query) {
-		R answer = copy(0).query(query);
-		assertThat(copy(1).query(query)).isEqualTo(answer);
-		return answer;
+		R result = replica(0).query(query);
+		assertThat(replica(1).query(query)).isEqualTo(result);
+		return result;
 	}
 
 }

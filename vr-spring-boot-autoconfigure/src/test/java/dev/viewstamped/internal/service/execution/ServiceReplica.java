@@ -81,7 +81,7 @@ public final class ServiceReplica {
 	 * @param nanoTime the clock that measures handler duration
 	 */
 	ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
-		this(true, nanoTime, (copy) -> List.of(release.apply(copy.maps)));
+		this(true, nanoTime, (replica) -> List.of(release.apply(replica.maps)));
 	}
 
 	private ServiceReplica(boolean inlineHandlers, LongSupplier nanoTime,
@@ -102,7 +102,7 @@ public final class ServiceReplica {
 	 * @param release a factory for the handler beans
 	 */
 	public static ServiceReplica of(Function<ReplicatedState, List<Object>> release) {
-		return withBeans((copy) -> release.apply(copy.maps));
+		return withBeans((replica) -> release.apply(replica.maps));
 	}
 
 	/**

@@ -41,19 +41,20 @@ class ServiceStateMachineTests {
 
 	private long nowNanos;
 
-	private long nanosPerLook = 1;
+	private long nanosPerClockRead = 1;
 
-	private final ServiceReplica copy = new ServiceReplica(this.store::with, () -> this.nowNanos += this.nanosPerLook);
+	private final ServiceReplica replica = new ServiceReplica(this.store::with,
+			() -> this.nowNanos += this.nanosPerClockRead);
 
 	private long opNumber;
 
 	@Test
-	void commandMayComeUnderTheSimpleNameOfItsClass() {
+	void commandIsResolvedBySimpleClassName() {
 		PayloadMapper mapper = new PayloadMapper();
 		byte[] payload = mapper.encode("Put", mapper.typeOf(HandlerKind.COMMAND, Put.class), new Put("a", "1"));
-		assertThat(this.copy.service().knows(payload)).isTrue();
-		this.copy.apply(1, this.copy.execute(1, payload));
-		assertThat(this.copy.query(new All())).isEqualTo(Map.of("a", "1"));
+		assertThat(this.replica.service().knows(payload)).isTrue();
+		this.replica.apply(1, this.replica.execute(1, payload));
+		assertThat(this.replica.query(new All())).isEqualTo(Map.of("a", "1"));
 	}
 
 	@Test
@@ -62,12 +63,12 @@ class ServiceStateMachineTests {
 	}
 
 	@Test
-	void contextIsTheCalls() {
+	void contextDescribesCurrentCall() {
 		assertThat(execute(new Describe())).isEqualTo("1 1970-01-01T00:00:00.000001Z 3");
 	}
 
 	@Test
-	void exceptionIsLoggedWithItsPlace(CapturedOutput output) {
+	void exceptionIsLoggedWithHandlerMethod(CapturedOutput output) {
 		assertFails(new Fail("checked"), "io", "");
 		assertThat(output).containsOnlyOnce("The command 'Fail' failed in " + Store.class.getName() + ".fail(Fail)")
 			.contains("WARN")
@@ -80,14 +81,14 @@ class ServiceStateMachineTests {
 				"The result of the command 'Fail' cannot be "
 						+ "written as JSON: it contains itself or is nested more than 500 levels deep. "
 						+ "Refer to objects by their IDs");
-		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
+		assertThat(this.replica.query(new All())).isEqualTo(Map.of());
 	}
 
 	@Test
-	void commandThatHasRunOutOfMemoryHasTheProcessReplaced() {
+	void outOfMemoryInCommandIsReportedAsFatalError() {
 
 		assertFails(new Fail("memory"), "out-of-memory", "The command 'Fail' ran out of memory");
-		assertThat(this.copy.fatalErrors).hasValue(1);
+		assertThat(this.replica.fatalErrors).hasValue(1);
 	}
 
 	@Test
@@ -95,46 +96,46 @@ class ServiceStateMachineTests {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(new Fill(17)))
 			.withMessageContaining("it changed 17 entries")
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("changes-too-large"));
-		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
+		assertThat(this.replica.query(new All())).isEqualTo(Map.of());
 	}
 
 	@Test
 	void commandThatCannotBeReadFails() {
-		byte[] payload = this.copy.payload(new Put("a", "1"));
+		byte[] payload = this.replica.payload(new Put("a", "1"));
 		payload[payload.length - 1] = 'x';
-		assertThat(this.copy.service().knows(payload)).isTrue();
-		byte[] reply = this.copy.apply(1, this.copy.execute(1, payload));
+		assertThat(this.replica.service().knows(payload)).isTrue();
+		byte[] reply = this.replica.apply(1, this.replica.execute(1, payload));
 		assertThatExceptionOfType(CommandFailedException.class)
-			.isThrownBy(() -> this.copy.decode(new Put("a", "1"), reply))
+			.isThrownBy(() -> this.replica.decode(new Put("a", "1"), reply))
 			.withMessageStartingWith("The command 'store.put' cannot be read: Put cannot be read from JSON")
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("unreadable-command"));
 	}
 
 	@Test
 	void unknownCommandIsNotKnown() {
-		assertThat(this.copy.service().knows(new byte[] { 0, 2, 'n', 'o', '{', '}' })).isFalse();
-		assertThat(this.copy.service().knows(new byte[0])).isFalse();
+		assertThat(this.replica.service().knows(new byte[] { 0, 2, 'n', 'o', '{', '}' })).isFalse();
+		assertThat(this.replica.service().knows(new byte[0])).isFalse();
 	}
 
 	@Test
-	void unknownQueryIsResult() {
-		byte[] result = this.copy.service().query(new byte[] { 0, 2, 'n', 'o', '{', '}' });
-		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.copy.decode(new All(), result))
+	void unknownQueryReturnsFailureResult() {
+		byte[] result = this.replica.service().query(new byte[] { 0, 2, 'n', 'o', '{', '}' });
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.decode(new All(), result))
 			.withMessage("No @ReplicatedQuery method of the replica handles the query 'no'");
 	}
 
 	@Test
-	void queryThatChangesFails(CapturedOutput output) {
-		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.copy.query(new Meddle("a")))
+	void queryThatModifiesStateFails(CapturedOutput output) {
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.query(new Meddle("a")))
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("illegal-state"));
 		assertThat(output).containsOnlyOnce("The query 'Meddle' failed in ");
 	}
 
 	@Test
 	void isHandlingInsideHandlerOfThisThreadOnly() {
-		assertThat(this.copy.service().isHandling()).isFalse();
+		assertThat(this.replica.service().isHandling()).isFalse();
 		assertThat(execute(new AskHandling())).isEqualTo(List.of(true, false));
-		assertThat(this.copy.service().isHandling()).isFalse();
+		assertThat(this.replica.service().isHandling()).isFalse();
 	}
 
 	@Test
@@ -147,17 +148,17 @@ class ServiceStateMachineTests {
 
 	@Test
 	void firstCallSealsTheMaps() {
-		this.copy.query(new All());
-		assertThatIllegalStateException().isThrownBy(() -> this.copy.maps().map("late", String.class, String.class));
+		this.replica.query(new All());
+		assertThatIllegalStateException().isThrownBy(() -> this.replica.maps().map("late", String.class, String.class));
 	}
 
 	@Test
-	void commandsRunBesideTheLoopUntilTheyAreKnownToBeQuick() {
+	void commandsRunOffEventLoopUntilKnownToBeQuick() {
 		assertThat(answer(new Put("a", "1"), false).work()).isNotNull();
 		learnThatPutIsQuick();
 		assertThat(answer(new Put("a", "1"), false).work()).isNull();
 		assertThat(answer(new Put("a", "1"), true).work()).as("sent again").isNotNull();
-		this.nanosPerLook = 10_000_000;
+		this.nanosPerClockRead = 10_000_000;
 		execute(new Put("a", "1"));
 		assertThat(answer(new Put("a", "1"), false).work()).as("after a single slow call").isNull();
 		assertThat(answer(new Put("a", "1"), false).work()).isNotNull();
@@ -171,41 +172,41 @@ class ServiceStateMachineTests {
 
 	@Test
 	void slowCommandIsNamedInTheLog(CapturedOutput output) {
-		this.nanosPerLook = 200_000_000;
+		this.nanosPerClockRead = 200_000_000;
 		execute(new Put("a", "1"));
 		assertThat(output).contains("The command 'store.put' took 200 ms");
 	}
 
 	@Test
-	void commandThatIsGivenUpIsInterruptedAndCutOff(CapturedOutput output) throws Exception {
+	void abortedCommandIsInterruptedAndLosesStateAccess(CapturedOutput output) throws Exception {
 		HandlerResult answer = answer(new Wait("a"), false);
 		Thread thread = new Thread(() -> Objects.requireNonNull(answer.work()).get());
 		thread.start();
 		this.store.waits.await();
-		byte[] payload = this.copy.service().giveUp();
-		this.copy.service().appended(1, payload);
+		byte[] payload = this.replica.service().abort();
+		this.replica.service().appended(1, payload);
 		thread.join();
 		assertThatExceptionOfType(CommandFailedException.class)
-			.isThrownBy(() -> this.copy.decode(new Wait("a"), this.copy.apply(1, payload)))
+			.isThrownBy(() -> this.replica.decode(new Wait("a"), this.replica.apply(1, payload)))
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("timeout"));
 		assertThat(output).contains("Interrupting the command 'Wait' in ").containsPattern("at .*Store\\.await");
 		assertThat(this.store.refused).hasMessageContaining("was aborted");
-		assertThat(this.copy.query(new All())).isEqualTo(Map.of());
+		assertThat(this.replica.query(new All())).isEqualTo(Map.of());
 	}
 
 	/**
 	 * The watchdog thread wakes up only once after a pause, regardless of its length.
 	 */
 	@Test
-	void commandOnTheLoopIsInterruptedOnlyAfterAllChecksOfItsTimeLimit() {
-		AtomicInteger fatalErrors = this.copy.fatalErrors;
+	void commandOnEventLoopIsInterruptedOnlyAfterAllWatchdogChecks() {
+		AtomicInteger fatalErrors = this.replica.fatalErrors;
 		List<Integer> interruptedAt = new ArrayList<>();
 
 		learnThatPutIsQuick();
 		this.store.duringPut = () -> {
 			for (int check = 0; check <= 40; check++) {
 				assertThat(fatalErrors).hasValue(0);
-				this.copy.service().watch();
+				this.replica.service().watch();
 				if (Thread.interrupted()) {
 					interruptedAt.add(check);
 				}
@@ -217,13 +218,14 @@ class ServiceStateMachineTests {
 	}
 
 	private HandlerResult answer(Command<?> command, boolean repeated) {
-		return this.copy.service()
-			.execute(ServiceReplica.invocation(this.opNumber + 1, repeated), this.copy.payload(command));
+		return this.replica.service()
+			.execute(ServiceReplica.invocation(this.opNumber + 1, repeated), this.replica.payload(command));
 	}
 
 	private <R> @Nullable R execute(Command<R> command) {
 		this.opNumber++;
-		return this.copy.decode(command, this.copy.apply(this.opNumber, this.copy.execute(this.opNumber, command)));
+		return this.replica.decode(command,
+				this.replica.apply(this.opNumber, this.replica.execute(this.opNumber, command)));
 	}
 
 	private void assertFails(Command<?> command, String code, String message) {

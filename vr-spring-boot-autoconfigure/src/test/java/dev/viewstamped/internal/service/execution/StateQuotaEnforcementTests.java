@@ -50,7 +50,7 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
-	void commandThatWouldExceedTheQuotaIsRefusedWhole() {
+	void commandThatWouldExceedQuotaIsRejectedAtomically() {
 		int stored = fill();
 		StateSize before = used();
 		assertThat(before.totalBytes()).isBetween(QUOTA_BYTES - 200L, (long) QUOTA_BYTES);
@@ -61,7 +61,7 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
-	void uncommittedCommandsCount() {
+	void uncommittedCommandsCountTowardsQuota() {
 		this.replica.quotaBytes = 100 * KB;
 		byte[] first = this.replica.execute(1, Edit.put("a", 60 * KB));
 		byte[] second = this.replica.execute(2, Edit.put("b", 60 * KB));
@@ -96,7 +96,7 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
-	void stateFarAboveTheQuotaIsKeptAndCanShrink() {
+	void stateFarAboveQuotaIsRetainedAndCanShrink() {
 		run(Edit.put("small", 1));
 		int stored = fill();
 		this.replica.quotaBytes = QUOTA_BYTES / 4;
@@ -107,7 +107,7 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
-	void outboxAndTimersLeaveRoomForTheApplication() {
+	void outboxAndTimersLeaveCapacityForApplication() {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> run(Edit.put("a", 1).announcing(16 * KB))))
 			.withMessageContaining("vr.limits.state-shares.outbox");
@@ -120,7 +120,7 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
-	void refusedTimerWaitsAndLaterTimersPassIt(CapturedOutput output) {
+	void rejectedTimerWaitsWithoutBlockingLaterTimers(CapturedOutput output) {
 		run(Edit.put("a", 1).scheduling(Edit.put("waiting", 32 * KB)));
 		run(Edit.put("a", 1).scheduling(Edit.remove("f0")));
 		fill();
@@ -165,7 +165,7 @@ class StateQuotaEnforcementTests {
 	}
 
 	@Test
-	void roomForOneTimerDoesNotRunAllThatWait() {
+	void capacityForOneTimerDoesNotRetryAllWaitingTimers() {
 		IntStream.range(0, 20).forEach((i) -> run(Edit.put("a", 1).scheduling(Edit.put("waiting" + i, 50 * KB))));
 		fill();
 		IntStream.range(0, 20).forEach((i) -> runTimer());

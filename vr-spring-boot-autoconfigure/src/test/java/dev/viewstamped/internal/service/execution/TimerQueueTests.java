@@ -41,7 +41,7 @@ class TimerQueueTests {
 			(state) -> new OldNotes(state, this.toSchedule::get));
 
 	@Test
-	void timersRunOnceInTheOrderOfTheirTimesAndNeverEarly() {
+	void timersFireOnceInOrderAndNeverEarly() {
 		schedule(9, new Note("last"));
 		schedule(5, new Note("second"));
 		schedule(5, new Note("third"));
@@ -66,20 +66,20 @@ class TimerQueueTests {
 				+ "reason illegal-argument (it must not)");
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Note("fail")));
 		this.group.execute(new Cancel(schedule(99, new Note("cancelled"))));
-		assertThat(this.group.copy(0).service().failedTimers()).isOne();
-		assertThat(this.group.copy(1).service().failedTimers()).isOne();
+		assertThat(this.group.replica(0).service().failedTimers()).isOne();
+		assertThat(this.group.replica(1).service().failedTimers()).isOne();
 		assertThat(this.group.execute(new Cancel(timer))).isFalse();
 	}
 
 	@Test
 	void commandThatTakesTooLongIsNotRepeated(CapturedOutput output) {
 		UUID timer = schedule(0, new Note("too late"));
-		ServiceReplica primary = this.group.copy(0);
+		ServiceReplica primary = this.group.replica(0);
 		assertThat(primary.service().execute(ServiceReplica.invocation(2, true), TimerQueue.runCommand()).work())
 			.isNotNull();
-		byte[] givenUp = primary.service().giveUp();
-		primary.service().appended(2, givenUp);
-		primary.apply(2, givenUp);
+		byte[] timedOut = primary.service().abort();
+		primary.service().appended(2, timedOut);
+		primary.apply(2, timedOut);
 		assertThat(output).contains("Timer " + timer + " failed", "reason timeout");
 		Cancel cancel = new Cancel(timer);
 		assertThat(primary.decode(cancel, primary.apply(3, primary.execute(3, cancel)))).isFalse();
@@ -87,7 +87,7 @@ class TimerQueueTests {
 	}
 
 	@Test
-	void commandWithoutHandlerWaitsForAnotherPrimaryAndBlocksNoOther() {
+	void commandWithoutHandlerWaitsForAnotherPrimaryWithoutBlockingOthers() {
 		schedule(0, new Fresh("new"));
 		schedule(0, new Note("old"));
 		this.group.makePrimary(1);
@@ -99,7 +99,7 @@ class TimerQueueTests {
 	@Test
 	void commandThatCannotBeReadWaitsForAnotherPrimary() {
 		schedule(0, new Fresh("new"));
-		this.group.restart(1, (state) -> new UnlikeNotes(state, this.toSchedule::get));
+		this.group.restart(1, (state) -> new IncompatibleNotes(state, this.toSchedule::get));
 		this.group.makePrimary(1);
 		assertThat(runTimers(1)).isEmpty();
 		this.group.makePrimary(0);
@@ -107,11 +107,11 @@ class TimerQueueTests {
 	}
 
 	@Test
-	void commandOfANewerReleaseLosesNothingAtAnOlderPrimary() {
+	void olderPrimaryDefersCommandOfNewerRelease() {
 		schedule(0, new Fresh("new"));
-		this.group.restart(1, (state) -> new PoorNotes(state, this.toSchedule::get));
+		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
 		this.group.makePrimary(1);
-		this.group.copy(1).newerElsewhere = true;
+		this.group.replica(1).newerElsewhere = true;
 		schedule(0, new Note("old"));
 		assertThat(runTimers(2)).containsExactly("old at 3");
 		this.group.makePrimary(0);
@@ -119,38 +119,38 @@ class TimerQueueTests {
 	}
 
 	@Test
-	void commandOfANewerReleaseRunsWhenThatIsGone() {
+	void deferredCommandRunsOnceNewerReleaseIsGone() {
 		schedule(0, new Fresh("new"));
-		this.group.restart(1, (state) -> new PoorNotes(state, this.toSchedule::get));
+		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
 		this.group.makePrimary(1);
 		List<Long> nextNanos = new ArrayList<>();
-		this.group.copy(1).service().whenTimersChange(nextNanos::add);
-		this.group.copy(1).newerElsewhere = true;
+		this.group.replica(1).service().onTimersChanged(nextNanos::add);
+		this.group.replica(1).newerElsewhere = true;
 		assertThat(runTimers(1)).isEmpty();
 		assertThat(nextNanos).containsExactly(1_000_002_000L);
-		this.group.copy(1).newerElsewhere = false;
-		this.group.pass(1_000_000);
+		this.group.replica(1).newerElsewhere = false;
+		this.group.advance(1_000_000);
 		assertThat(runTimers(1)).containsExactly("something at 3");
 	}
 
 	@Test
-	void manyCommandsOfANewerReleaseBlockNoOther() {
+	void manyDeferredCommandsDoNotBlockOtherTimers() {
 		for (int i = 0; i < 450; i++) {
 			schedule(0, new Fresh("new"));
 		}
-		this.group.restart(1, (state) -> new PoorNotes(state, this.toSchedule::get));
+		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
 		this.group.makePrimary(1);
-		this.group.copy(1).newerElsewhere = true;
+		this.group.replica(1).newerElsewhere = true;
 		schedule(0, new Note("old"));
 		for (int i = 0; i < 6; i++) {
-			this.group.pass(400_000);
+			this.group.advance(400_000);
 			runTimers(1);
 		}
 		assertThat(runTimers(1)).hasSize(1);
 	}
 
 	@Test
-	void commandThatAnEarlierPrimaryMayHaveFailedOfRunsWhereItCanBeGivenUp() {
+	void timerInheritedFromEarlierPrimaryRunsOffEventLoop() {
 		for (int i = 1; i <= 40; i++) {
 			this.group.execute(new Note("quick"));
 		}
@@ -165,15 +165,15 @@ class TimerQueueTests {
 	}
 
 	private HandlerResult timerAt(long opNumber) {
-		return this.group.copy(0)
+		return this.group.replica(0)
 			.service()
 			.execute(ServiceReplica.invocation(opNumber, false), TimerQueue.runCommand());
 	}
 
 	@Test
-	void listenerKnowsWhenTheNextOneIsDue() {
+	void listenerReceivesNextDueTime() {
 		List<Long> nextNanos = new ArrayList<>();
-		this.group.copy(1).service().whenTimersChange(nextNanos::add);
+		this.group.replica(1).service().onTimersChanged(nextNanos::add);
 		schedule(9, new Note("b"));
 		schedule(5, new Note("a"));
 		schedule(7, new Fresh("new"));
@@ -186,7 +186,7 @@ class TimerQueueTests {
 	}
 
 	@Test
-	void whatCannotBeExecutedCannotBeScheduled() {
+	void schedulingUnexecutableCommandFails() {
 		assertRefused(0, new Unhandled(), "Unhandled cannot be scheduled because no @ReplicatedCommand method");
 		assertRefused(0, new Note("x".repeat(1 << 20)), "has 1048");
 		assertRefused(Long.MAX_VALUE, new Note("late"), "'when' is +");
@@ -291,9 +291,9 @@ class TimerQueueTests {
 	/**
 	 * An earlier release that cannot deserialize a command of the later release.
 	 */
-	static final class UnlikeNotes extends OldNotes {
+	static final class IncompatibleNotes extends OldNotes {
 
-		UnlikeNotes(ReplicatedState state, Supplier<Command<?>> toSchedule) {
+		IncompatibleNotes(ReplicatedState state, Supplier<Command<?>> toSchedule) {
 			super(state, toSchedule);
 		}
 
@@ -308,9 +308,9 @@ class TimerQueueTests {
 	 * An earlier release that does not know all properties of a command of the later
 	 * release.
 	 */
-	static final class PoorNotes extends OldNotes {
+	static final class PartialNotes extends OldNotes {
 
-		PoorNotes(ReplicatedState state, Supplier<Command<?>> toSchedule) {
+		PartialNotes(ReplicatedState state, Supplier<Command<?>> toSchedule) {
 			super(state, toSchedule);
 		}
 

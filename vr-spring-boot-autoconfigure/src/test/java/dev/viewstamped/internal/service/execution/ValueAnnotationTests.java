@@ -43,11 +43,11 @@ class ValueAnnotationTests {
 
 	@ParameterizedTest
 	@FieldSource("VALUES")
-	void valueComesBackEqual(Object value) {
-		assertThat(comesBack(value)).isEqualTo(value);
+	void valueIsEqualAfterRoundTrip(Object value) {
+		assertThat(roundTrip(value)).isEqualTo(value);
 	}
 
-	private static <T> T comesBack(T value) {
+	private static <T> T roundTrip(T value) {
 		ValueCodec<T> codec = ValueCodec.of(value.getClass(), MAPPER);
 		byte[] bytes = codec.encode(value);
 		T read = codec.decode(bytes);
@@ -59,29 +59,29 @@ class ValueAnnotationTests {
 	 * Properties that are omitted for web clients would otherwise be lost.
 	 */
 	@Test
-	void emptyMembersAreWritten() {
+	void emptyPropertiesAreWritten() {
 		assertThat(ValueCodec.of(Sparse.class, MAPPER).encode(new Sparse(List.of(), null, 0))).asString()
 			.isEqualTo("{\"texts\":[],\"text\":null,\"number\":0}");
 	}
 
 	@Test
-	void objectsThatReferToEachOtherComeBack() {
+	void cyclicReferencesSurviveRoundTrip() {
 		Parent parent = new Parent();
 		parent.children.add(new Child(parent));
-		Parent read = comesBack(parent);
+		Parent read = roundTrip(parent);
 		assertThat(read.children.get(0).parent).isSameAs(read);
 		Node node = new Node();
 		node.next = new Node();
 		node.next.next = node;
-		Node first = comesBack(node);
+		Node first = roundTrip(node);
 		assertThat(first.next).isNotSameAs(first).satisfies((next) -> assertThat(next.next).isSameAs(first));
 	}
 
 	@Test
-	void membersThatTheClassCollectsComeBack() {
+	void anySetterPropertiesSurviveRoundTrip() {
 		Open open = new Open();
 		open.put("a", 1);
-		assertThat(comesBack(open).others()).isEqualTo(Map.of("a", 1));
+		assertThat(roundTrip(open).others()).isEqualTo(Map.of("a", 1));
 	}
 
 	enum Renamed {

@@ -42,7 +42,7 @@ class ValueLossTests {
 	private static final JsonMapper MAPPER = ExactJson.mapper();
 
 	@Test
-	void otherClassesAreRefused() {
+	void valuesThatWouldChangeClassAreRejected() {
 		assertRefused(new Document(Map.of("list", Arrays.asList(1, 5L))),
 				"attributes.list[1] is a java.lang.Long but would be read back as a java.lang.Integer", "Declare it");
 		for (Object value : List.of(BigDecimal.ONE, 1.5f, Instant.EPOCH, Color.RED, Set.of(1), new byte[] { 1 },
@@ -58,16 +58,16 @@ class ValueLossTests {
 	}
 
 	@Test
-	void curesWork() {
+	void suggestedRemediesWork() {
 		assertRefused(new Document(Map.of("a", 5L)),
 				"Declare it as a Long, for example in a record or in a Map<String, Long>");
-		assertKept(new ValueType<Map<String, Long>>() {
+		assertAccepted(new ValueType<Map<String, Long>>() {
 		}.type(), Map.of("a", 5L));
 		assertRefused(new Document(Map.of("a", Map.of(1, 2))),
 				"attributes.a has the key '1' of type "
 						+ "java.lang.Integer, which would be read back as a java.lang.String",
 				"Declare the type of the keys, as in Map<Integer, ...>");
-		assertKept(new ValueType<Map<Integer, Integer>>() {
+		assertAccepted(new ValueType<Map<Integer, Integer>>() {
 		}.type(), Map.of(1, 2));
 		assertRefused(new Document(Map.of("a", Color.RED)), "Declare it as a Color");
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(FileInfo.class, MAPPER))
@@ -77,7 +77,7 @@ class ValueLossTests {
 	}
 
 	@Test
-	void otherValuesAreRefused() {
+	void valuesThatWouldChangeContentAreRejected() {
 		User user = new User();
 		user.note = "secret";
 		assertRefused(user, "note would be read back as null", "transient");
@@ -86,26 +86,26 @@ class ValueLossTests {
 	}
 
 	@Test
-	void collectionsAndSharedObjectsAreKept() {
-		assertKept(Jobs.class, new Jobs(new PriorityQueue<>(List.of(3, 1, 2)), new ArrayList<>() {
+	void collectionsAndSharedObjectsAreAccepted() {
+		assertAccepted(Jobs.class, new Jobs(new PriorityQueue<>(List.of(3, 1, 2)), new ArrayList<>() {
 			{
 				add(1);
 			}
 		}));
-		assertKept(Sorted.class, new Sorted());
+		assertAccepted(Sorted.class, new Sorted());
 		Entry shared = new Entry(List.of(1));
-		assertKept(new ValueType<Pair<Entry>>() {
+		assertAccepted(new ValueType<Pair<Entry>>() {
 		}.type(), new Pair<>(shared, shared));
 	}
 
-	private static void assertKept(Type type, Object value) {
+	private static void assertAccepted(Type type, Object value) {
 		ValueCodec<Object> codec = ValueCodec.of(type, MAPPER);
 		byte[] bytes = codec.encode(value);
 		assertThat(codec.update(bytes, codec.decode(bytes))).isSameAs(bytes);
 	}
 
 	@Test
-	void whatJacksonCannotReadIsRefusedWithItsPath() {
+	void valueThatJacksonCannotHandleIsRejectedWithPath() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Zoo.class, MAPPER))
 			.withMessageContainingAll("at animals[]: ", "is abstract", "add Jackson annotations");
 		assertRefused(new Broken(), "name: ", "out of order");
@@ -149,7 +149,7 @@ class ValueLossTests {
 	}
 
 	@Test
-	void typesOfWhichNothingCanBeKeptAreRefused() {
+	void typesThatCannotBeInstantiatedAreRejected() {
 		for (Type type : List.of(Runnable.class, Animal.class, new ValueType<List<Animal>>() {
 		}.type(), Unmakeable.class)) {
 			assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(type, MAPPER))

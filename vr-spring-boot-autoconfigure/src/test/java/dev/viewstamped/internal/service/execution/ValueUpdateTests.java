@@ -75,7 +75,7 @@ class ValueUpdateTests {
 	 * This release would reject such a value, but an earlier release may have stored it.
 	 */
 	@Test
-	void valueThatIsNeverReadTheSameCanBeRead() {
+	void valueThatDeserializesDifferentlyEachTimeCanBeRead() {
 		assertUnchanged(Loaded.class, "{\"name\":\"a\"}", (loaded) -> loaded);
 		ValueCodec<Loaded> codec = ValueCodec.of(Loaded.class, MAPPER);
 		byte[] before = "{\"name\":\"a\"}".getBytes(StandardCharsets.UTF_8);
@@ -86,7 +86,7 @@ class ValueUpdateTests {
 	}
 
 	@Test
-	void membersOfALaterReleaseSurviveAChange() {
+	void propertiesOfLaterReleaseSurviveUpdate() {
 		assertUpdate(Item.class, "{\"name\":\"a\",\"price\":1,\"later\":{\"x\":[1.10,1e400,null]}}",
 				(item) -> new Item("b", 1), "{\"later\":{\"x\":[1.10,1E+400,null]},\"name\":\"b\",\"price\":1}");
 		assertUpdate(Order.class, "{\"item\":{\"name\":\"a\",\"later\":1},\"note\":\"n\"}", (order) -> {
@@ -96,7 +96,7 @@ class ValueUpdateTests {
 	}
 
 	@Test
-	void membersThatThisReleaseHasRemovedStayGone() {
+	void removedPropertiesAreNotRestored() {
 		assertUpdate(Order.class, "{\"item\":{\"name\":\"a\",\"later\":1},\"note\":\"n\",\"later\":2}", (order) -> {
 			order.item = null;
 			return order;
@@ -114,7 +114,7 @@ class ValueUpdateTests {
 	}
 
 	@Test
-	void smallChangesAreSeen() {
+	void subtleChangesAreDetected() {
 		assertUpdate(Order.class, "{\"item\":null,\"note\":\"\"}", (order) -> {
 			order.note = null;
 			return order;
@@ -136,7 +136,7 @@ class ValueUpdateTests {
 	 * Otherwise the change would be lost silently.
 	 */
 	@Test
-	void changeOfAMemberThatIsNotWrittenIsRefused() {
+	void changeToIgnoredPropertyIsRejected() {
 		ValueCodec<User> codec = ValueCodec.of(User.class, MAPPER);
 		byte[] before = codec.encode(new User());
 		User user = codec.decode(before);
@@ -150,7 +150,7 @@ class ValueUpdateTests {
 	 * names, and vice versa.
 	 */
 	@Test
-	void lastWriterOfARenamedMemberWins() {
+	void lastWriterOfRenamedPropertyWins() {
 		byte[] old = "{\"title\":\"a\"}".getBytes(StandardCharsets.UTF_8);
 		ValueCodec<Named> newer = ValueCodec.of(Named.class, MAPPER);
 		ValueCodec<Titled> older = ValueCodec.of(Titled.class, MAPPER);
@@ -166,7 +166,7 @@ class ValueUpdateTests {
 	 * Old names count as known properties, so they must not resurrect the old value.
 	 */
 	@Test
-	void oldNamesOfRenamedMembersGoAway() {
+	void oldNamesOfRenamedPropertiesAreDropped() {
 		assertUpdate(Renamed.class, "{\"id\":\"x\",\"title\":\"a\",\"legacy\":1,\"later\":2}", (renamed) -> {
 			renamed.name = "b";
 			renamed.count = 3;
@@ -175,7 +175,7 @@ class ValueUpdateTests {
 	}
 
 	@Test
-	void objectOfAnotherClassDoesNotInheritMembers() {
+	void objectOfAnotherClassDoesNotInheritUnknownProperties() {
 		assertUpdate(State.class, "{\"@type\":\"Open\",\"by\":\"a\",\"later\":1}", (state) -> new Closed("b"),
 				"{\"@type\":\"Closed\",\"by\":\"b\"}");
 		assertUpdate(State.class, "{\"@type\":\"Open\",\"by\":\"a\",\"later\":1}", (state) -> new Open("b"),

@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.service.handler;
 
 import dev.viewstamped.ReplicatedName;
-import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.common.Publication.Event;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +15,7 @@ class EventTypesTests {
 	private final EventTypes types = new EventTypes();
 
 	@Test
-	void namesakeInAnotherEnclosingClassIsAnotherEvent() {
+	void sameSimpleNameInAnotherEnclosingClassIsDifferentEvent() {
 		this.types.register(Order.Created.class);
 		assertThat(this.types.classOf(new Event("Created", "{}", "com.shop.Customer$Created"))).isNull();
 		assertThat(this.types.classOf(new Event("Created", "{}", "com.shop.Order$Created")))

@@ -31,7 +31,7 @@ class FailureCodeTests {
 	}
 
 	@Test
-	void messageOfExceptionThatOnlyWrapsIsThatOfItsCause() {
+	void wrapperExceptionUsesMessageOfCause() {
 		IllegalStateException inner = new IllegalStateException("inner");
 		assertThat(FailureCode.of(new RuntimeException(inner))).isEqualTo(new FailureCode("runtime", "inner"));
 		assertThat(FailureCode.of(new CompletionException(inner))).isEqualTo(new FailureCode("completion", "inner"));
@@ -44,7 +44,7 @@ class FailureCodeTests {
 	}
 
 	@Test
-	void messageHasNoClassNameThatTheJdkPutThere() {
+	void classNamesAddedByJdkAreRemoved() {
 		IllegalArgumentException noConstant = catchThrowableOfType(IllegalArgumentException.class,
 				() -> Thread.State.valueOf("Q"));
 		assertThat(FailureCode.of(noConstant).message()).isEqualTo("No enum constant Q");
@@ -55,7 +55,7 @@ class FailureCodeTests {
 	}
 
 	@Test
-	void messageThatSomebodyWroteIsKept() {
+	void applicationMessageIsPreserved() {
 		for (String message : List.of("shop.prod.Colour: not a colour", "Exception: none", "No enum constant",
 				"in java.lang.IllegalStateException: inner", "a.b.c")) {
 			assertThat(FailureCode.of(new IllegalStateException(message)).message()).isEqualTo(message);
@@ -63,7 +63,7 @@ class FailureCodeTests {
 	}
 
 	@Test
-	void messageMayBeLongAndLikeAName() {
+	void longMessageResemblingClassNameIsTruncated() {
 		assertThat(FailureCode.of(new IllegalStateException("a.".repeat(1_000_000))).message()).hasSize(1000);
 	}
 
@@ -74,7 +74,7 @@ class FailureCodeTests {
 
 	@Test
 	@SuppressWarnings("NullAway")
-	void messageOfTheJvmThatNamesClassesIsLeftOut() {
+	void jvmMessageWithClassNamesIsOmitted() {
 		Object text = "a";
 		Thread[] none = { null };
 		for (ThrowingCallable failing : List.<ThrowingCallable>of(() -> ((Thread) text).start(),
@@ -89,7 +89,7 @@ class FailureCodeTests {
 	}
 
 	@Test
-	void otherMessagesOfSuchExceptionsAreKept() {
+	void otherMessagesOfJvmExceptionsArePreserved() {
 		assertThat(FailureCode.of(catchThrowable(() -> Objects.requireNonNull(null, "customer must be known"))))
 			.isEqualTo(new FailureCode("null-pointer", "customer must be known"));
 		for (RuntimeException failure : List.of(new ClassCastException("Only cards can be refunded"),
@@ -100,7 +100,7 @@ class FailureCodeTests {
 	}
 
 	@Test
-	void messageThatIsLongIsShortened() {
+	void longMessageIsTruncated() {
 		assertThat(FailureCode.of(new IllegalStateException("x".repeat(1000))).message()).hasSize(1000);
 		assertThat(FailureCode.of(new IllegalStateException("x".repeat(1001))).message()).hasSize(1000).endsWith("x…");
 		assertThat(FailureCode.of(new IllegalStateException("x".repeat(998) + "😀xx")).message()).hasSize(999)

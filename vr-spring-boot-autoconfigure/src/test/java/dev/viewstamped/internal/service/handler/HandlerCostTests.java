@@ -19,36 +19,36 @@ class HandlerCostTests {
 	private final HandlerCost cost = new HandlerCost(SMALL);
 
 	@BeforeEach
-	void unknownIsTakenForSlow() {
-		assertThat(this.cost.isSmall()).isFalse();
+	void warmUpFromInitiallySlow() {
+		assertThat(this.cost.isFast()).isFalse();
 		took(QUICK, 50);
-		assertThat(this.cost.isSmall()).isTrue();
+		assertThat(this.cost.isFast()).isTrue();
 	}
 
 	@Test
-	void loneSlowCallIsOverlooked() {
+	void singleSlowCallIsIgnored() {
 		took(SLOW, 1);
-		assertThat(this.cost.isSmall()).isTrue();
+		assertThat(this.cost.isFast()).isTrue();
 		took(QUICK, 32);
 		took(SLOW, 1);
-		assertThat(this.cost.isSmall()).isTrue();
+		assertThat(this.cost.isFast()).isTrue();
 	}
 
 	@Test
-	void slowCallSoonAfterAnotherCountsUntilManyWereQuick() {
+	void repeatedSlowCallsMarkHandlerSlowUntilManyAreQuick() {
 		took(SLOW, 1);
 		took(QUICK, 31);
 		took(SLOW, 1);
-		assertThat(this.cost.isSmall()).isFalse();
+		assertThat(this.cost.isFast()).isFalse();
 		took(QUICK, 10);
-		assertThat(this.cost.isSmall()).isFalse();
+		assertThat(this.cost.isFast()).isFalse();
 		took(QUICK, 40);
-		assertThat(this.cost.isSmall()).isTrue();
+		assertThat(this.cost.isFast()).isTrue();
 	}
 
 	private void took(long nanos, int times) {
 		for (int i = 0; i < times; i++) {
-			this.cost.took(nanos);
+			this.cost.record(nanos);
 		}
 	}
 

@@ -43,7 +43,7 @@ class HandlerInspectorTests {
 	}
 
 	@Test
-	void methodThatDoesNotTakeAQueryOnlyIsRefused() {
+	void queryMethodWithExtraParameterIsRejected() {
 		assertRefused(QueryWithContext.class, "find(Find, CommandContext)",
 				"it is private or static, or its parameters are not a class that implements Query<R>",
 				"Declare it like 'String handle(Message query)', where Message is a record that implements "
@@ -51,7 +51,7 @@ class HandlerInspectorTests {
 	}
 
 	@Test
-	void returnTypeThatIsNotTheResultIsRefused() {
+	void mismatchedReturnTypeIsRejected() {
 		assertRefused(ReturnsInteger.class, "put(Put)",
 				"it returns java.lang.Integer, but the result type of " + PACKAGE + "Put is java.lang.String",
 				"Change its return type to java.lang.String");

@@ -63,7 +63,7 @@ class HandlerRegistryTests {
 	}
 
 	@Test
-	void simpleClassNameThatIsTheNameOfAnotherHandlerIsWarnedOf(CapturedOutput output) {
+	void simpleClassNameThatClashesWithHandlerNameLogsWarning(CapturedOutput output) {
 		register("store", Store.class);
 		register("tick", NamedLikePut.class);
 		discover();
@@ -120,7 +120,7 @@ class HandlerRegistryTests {
 	}
 
 	@Test
-	void twoHandlersOfOneNameAreRefused() {
+	void twoHandlersWithSameNameAreRejected() {
 		register("first", Store.class);
 		register("second", SameName.class);
 		assertThat(failure()).hasMessage("Method " + PACKAGE
@@ -130,7 +130,7 @@ class HandlerRegistryTests {
 	}
 
 	@Test
-	void twoHandlersOfOneCommandAreRefused() {
+	void twoHandlersForSameCommandAreRejected() {
 		register("first", Store.class);
 		register("second", SameCommand.class);
 		assertThat(failure()).hasMessage("Method " + PACKAGE + "SameCommand.put(Put) of bean 'second' cannot be a"
@@ -139,7 +139,7 @@ class HandlerRegistryTests {
 	}
 
 	@Test
-	void beanThatIsNoSingletonIsRefused() {
+	void nonSingletonBeanIsRejected() {
 		register("store", Store.class).setScope(BeanDefinition.SCOPE_PROTOTYPE);
 		assertThat(failure()).hasMessageContaining("bean 'store' cannot be a handler: its bean is not a singleton, "
 				+ "but all calls must reach the same instance. Make the bean a singleton by removing its scope.");

@@ -34,7 +34,7 @@ class HttpErrorTests {
 			status    | response-status | no tea      | 404 | no tea
 			plain     | illegal-state   | no          | 200 |
 			""", delimiter = '|')
-	void failureOfACommandIsAnsweredAsTheExceptionOfItsHandler(String kind, String code, String message, int status,
+	void commandFailureMapsToStatusOfHandlerException(String kind, String code, String message, int status,
 			String reason) {
 		CommandFailedException failure = catchThrowableOfType(CommandFailedException.class,
 				() -> this.group.execute(new Order(kind)));

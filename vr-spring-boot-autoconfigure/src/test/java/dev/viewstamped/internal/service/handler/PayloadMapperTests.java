@@ -47,7 +47,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void commandOfEveryKindOfValueComesBackEqual() {
+	void commandWithAllValueTypesSurvivesRoundTrip() {
 		Everything everything = new Everything(Instant.ofEpochSecond(5, 123_456_789), Duration.ofMillis(1500),
 				LocalDate.of(2024, 2, 29), ZonedDateTime.parse("2024-06-01T12:00:00+02:00[Europe/Berlin]"),
 				UUID.fromString("01234567-89ab-cdef-0123-456789abcdef"), new BigDecimal("1.50"), Optional.of("x"),
@@ -58,13 +58,13 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void commandWithoutPropertiesComesBackEqual() {
+	void commandWithoutPropertiesSurvivesRoundTrip() {
 		MessageType type = commandType(Nothing.class);
 		assertThat(this.mapper.decode(this.mapper.encode("x", type, new Nothing()), type)).isEqualTo(new Nothing());
 	}
 
 	@Test
-	void limitsOfLengthAreThoseOfTheGroupOnly() {
+	void jacksonLengthLimitsDoNotApply() {
 		MessageType type = commandType(Names.class);
 		Names names = new Names(Set.of("x".repeat(100_000)));
 		assertThat(this.mapper.decode(this.mapper.encode("x", type, names), type)).isEqualTo(names);
@@ -72,14 +72,14 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void resultsOfEveryKindOfCollectionComeBackEqual() {
+	void collectionResultsSurviveRoundTrip() {
 		assertRoundTrip(Collections.class, Map.of(Color.RED, Set.of(Color.BLUE, Color.GREEN), Color.BLUE, Set.of()));
 		assertRoundTrip(EnumSets.class, EnumSet.of(Color.BLUE, Color.RED));
 		assertRoundTrip(StringSets.class, Set.of("a", "b", "c"));
 	}
 
 	@Test
-	void setsThatAreReadKeepTheOrderInWhichTheyWereWritten() {
+	void decodedSetsPreserveWrittenOrder() {
 		MessageType type = commandType(Names.class);
 		Names names = (Names) this.mapper.decode(payload("{\"names\":[\"zz\",\"b\",\"a\",\"zy\"]}"), type);
 		assertThat(names.names()).containsExactly("zz", "b", "a", "zy");
@@ -92,7 +92,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void unreadableCommandTellsWhereWithoutClassNames() {
+	void unreadableCommandReportsPathWithoutClassNames() {
 		assertThatExceptionOfType(UnreadableJsonException.class)
 			.isThrownBy(() -> this.mapper.decode(payload("{\"amount\":\"many\"}"), commandType(Put.class)))
 			.withMessage("Put cannot be read from JSON at amount");
@@ -107,7 +107,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void nameInPayloadThatIsCutOffIsNull() {
+	void nameInTruncatedPayloadIsNull() {
 		assertThat(this.mapper.nameIn(new byte[0])).isNull();
 		assertThat(this.mapper.nameIn(new byte[] { 0 })).isNull();
 		assertThat(this.mapper.nameIn(new byte[] { 0, 2, 'a' })).isNull();
@@ -116,7 +116,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void resultsComeBackEqual() {
+	void resultsSurviveRoundTrip() {
 		assertRoundTrip(Maybe.class, Optional.of(new Put("a", 1)));
 		assertRoundTrip(Maybe.class, Optional.empty());
 		assertRoundTrip(Maybe.class, null);
@@ -127,7 +127,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void failureComesBackAsException() {
+	void failureIsDecodedAsException() {
 		byte[] result = this.mapper.encodeFailure("illegal-argument", "Größe fehlt");
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> this.mapper.decodeResult(result, queryType(Maybe.class)))
@@ -145,7 +145,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void commandThatCannotBeWrittenNamesReasonAndCure() {
+	void unwritableCommandReportsReasonAndRemedy() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.mapper.encode("broken", commandType(Broken.class), new Broken()))
 			.withMessageStartingWith("'broken' cannot be sent: " + Broken.class.getName()
@@ -154,7 +154,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void commandArrivesAsItIsOrIsRefused() {
+	void commandIsEncodedLosslesslyOrRejected() {
 		MessageType type = commandType(Register.class);
 		Register register = new Register("secret", "today", "a", Map.of("a", 1.5));
 		assertThat(this.mapper.decode(this.mapper.encode("x", type, register), type)).isEqualTo(register);
@@ -167,7 +167,7 @@ class PayloadMapperTests {
 	}
 
 	@Test
-	void queriesAndResultsHoldWhatComesBackAsItWas() {
+	void queriesAndResultsAreEncodedLosslesslyOrRejected() {
 		Map<String, Object> details = Map.of("a", "text", "b", 1.1, "c", List.of(true, BigInteger.TEN.pow(30)));
 		assertRoundTrip(Details.class, details);
 		MessageType type = queryType(Details.class);
@@ -183,7 +183,7 @@ class PayloadMapperTests {
 
 	@Test
 	@SuppressWarnings("rawtypes")
-	void classWithoutResultTypeNamesTheCure() {
+	void classWithoutResultTypeReportsRemedy() {
 		assertThatIllegalArgumentException().isThrownBy(() -> commandType(Generic.class))
 			.withMessage(Generic.class.getName()
 					+ " does not declare its result type. Implement Command<...> with a concrete type argument");

@@ -54,7 +54,7 @@ class StateInspectorTests {
 	}
 
 	@Test
-	void messageNamesFieldClassAndCures() {
+	void messageNamesFieldClassAndRemedies() {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> new StateInspector("store").inspect(new Inherited()))
 			.withMessageContaining("its field 'state' (long) of " + Counter.class.getName() + " can be reassigned")

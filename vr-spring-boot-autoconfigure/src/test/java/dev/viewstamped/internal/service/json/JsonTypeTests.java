@@ -32,9 +32,9 @@ class JsonTypeTests {
 
 	private static final byte[] NOTHING = {};
 
-	private static final List<String> TEXTS = List.of("", "a", "plain text, with 7 words {and} [signs]: ?", "\"", "\\",
-			"a\nb", "späße", "\u4f60\u597d", "\ud83d\ude00", "a?b", "?", "\u0141", "\u007f", "1234567\u0000", "\ufffd",
-			"a\u2028b");
+	private static final List<String> STRINGS = List.of("", "a", "plain text, with 7 words {and} [signs]: ?", "\"",
+			"\\", "a\nb", "späße", "\u4f60\u597d", "\ud83d\ude00", "a?b", "?", "\u0141", "\u007f", "1234567\u0000",
+			"\ufffd", "a\u2028b");
 
 	private static final List<Instant> INSTANTS = List.of(Instant.EPOCH, Instant.ofEpochSecond(1_700_000_000),
 			Instant.ofEpochSecond(1_700_000_000, 120_000_000), Instant.ofEpochSecond(-1, 1), Instant.MIN, Instant.MAX);
@@ -56,10 +56,10 @@ class JsonTypeTests {
 			Everything value = new Everything(text(), number(), this.random.nextBoolean() ? null : number(),
 					(int) number(), this.random.nextBoolean() ? null : (int) number(), this.random.nextBoolean(),
 					this.random.nextBoolean() ? null : this.random.nextBoolean(),
-					this.random.nextBoolean() ? null : one(INSTANTS), new Position((int) number(), text()),
-					this.random.nextBoolean() ? null : new Empty(), one(DOUBLES), one(DECIMALS),
+					this.random.nextBoolean() ? null : pick(INSTANTS), new Position((int) number(), text()),
+					this.random.nextBoolean() ? null : new Empty(), pick(DOUBLES), pick(DECIMALS),
 					new UUID(this.random.nextLong(), number()), LocalDate.ofEpochDay(this.random.nextInt()),
-					one(List.of(Color.values())));
+					pick(List.of(Color.values())));
 			byte[] written = type.write(NOTHING, value);
 			assertThat(written).isEqualTo(this.mapper.writeValueAsBytes(value));
 			assertThat(type.read(written, 0)).isEqualTo(value);
@@ -67,15 +67,15 @@ class JsonTypeTests {
 	}
 
 	private @Nullable String text() {
-		return this.random.nextInt(8) == 0 ? null : one(TEXTS);
+		return this.random.nextInt(8) == 0 ? null : pick(STRINGS);
 	}
 
 	private long number() {
 		long number = this.random.nextLong() >> this.random.nextInt(Long.SIZE);
-		return this.random.nextInt(8) == 0 ? one(List.of(Long.MIN_VALUE, Long.MAX_VALUE, 0L, 10L, -1L)) : number;
+		return this.random.nextInt(8) == 0 ? pick(List.of(Long.MIN_VALUE, Long.MAX_VALUE, 0L, 10L, -1L)) : number;
 	}
 
-	private <T> T one(List<T> values) {
+	private <T> T pick(List<T> values) {
 		return values.get(this.random.nextInt(values.size()));
 	}
 
@@ -105,7 +105,7 @@ class JsonTypeTests {
 	}
 
 	@Test
-	void whatComesBeforeStaysBefore() {
+	void prefixBytesArePreserved() {
 		assertThat(type(Position.class).write(new byte[] { 0, 9 }, new Position(1, "a")))
 			.isEqualTo("\0\t{\"line\":1,\"text\":\"a\"}".getBytes(StandardCharsets.US_ASCII));
 		assertThat(type(Double.class).write(new byte[] { 9 }, 1.5))
@@ -123,7 +123,7 @@ class JsonTypeTests {
 			"{\"line\":1,\"text\":\"a\"}}", "{\"line\":1,\"text\":\"a\"} 1", "{\"line\":1,\"text\":\"a", "{\"line\":1",
 			"{\"line\":1,\"text\":a}", "null", "", "[]", "{\"line\":1,\"line\":2,\"text\":\"a\"}",
 			"{\"line\":-7,\"text\":\"a\"}", "{\"line\":1,\"text\":\"forbidden\"}" })
-	void whateverIsReadEndsAsWithTheMapper(String json) {
+	void readOutcomeMatchesMapperForAnyInput(String json) {
 		byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
 		assertThat(outcome(() -> type(Position.class).read(bytes, 0)))
 			.isEqualTo(outcome(() -> this.mapper.readValue(bytes, Position.class)));
@@ -132,7 +132,7 @@ class JsonTypeTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "9223372036854775807", "9223372036854775808", "-9223372036854775809",
 			"18446744073709551617", "92233720368547758081", "00", "1e2", "--1" })
-	void numbersAtTheirLimitsEndAsWithTheMapper(String json) {
+	void readOutcomeMatchesMapperForBoundaryNumbers(String json) {
 		byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
 		assertThat(outcome(() -> type(Long.class).read(bytes, 0)))
 			.isEqualTo(outcome(() -> this.mapper.readValue(bytes, Long.class)));
@@ -148,7 +148,7 @@ class JsonTypeTests {
 	}
 
 	@Test
-	void textsThatAreNotWellFormedAreLeftToTheMapper() {
+	void malformedStringsFallBackToMapper() {
 		for (byte[] text : new byte[][] { { (byte) 0xc3 }, { (byte) 0xed, (byte) 0xa0, (byte) 0x80 },
 				{ (byte) 0xc0, (byte) 0x80 }, { (byte) 0xff, 'a' }, { 'a', (byte) 0xe4 } }) {
 			byte[] json = "{\"line\":1,\"text\":\"xxxxx\"}".getBytes(StandardCharsets.US_ASCII);
@@ -159,7 +159,7 @@ class JsonTypeTests {
 	}
 
 	@Test
-	void recordsThatTellJacksonSomethingAreLeftToIt() {
+	void recordsWithJacksonCustomizationsFallBackToMapper() {
 		PlainTypes types = new PlainTypes(this.mapper);
 		assertThat(types.of(Everything.class)).isNotNull();
 		for (Object value : List.of(new Renamed(1), new Without("a", 1), new Short("a"), new AsText("a"),
@@ -185,7 +185,7 @@ class JsonTypeTests {
 	}
 
 	@Test
-	void recordsWhoseConstructorChangesThemAreLeftToTheMapper() {
+	void recordsWhoseConstructorChangesValuesFallBackToMapper() {
 		assertThat(type(Trimmed.class).writePlain(NOTHING, new Trimmed("a"))).isNotNull();
 		assertThat(type(Counted.class).writePlain(NOTHING, new Counted(1))).isNull();
 	}

@@ -16,19 +16,19 @@ class PlainStringTests {
 	private final JsonMapper mapper = ExactJson.mapper();
 
 	@Test
-	void textIsPlainIfTheMapperWritesItsCharactersAsTheyAre() {
+	void stringIsPlainIfMapperDoesNotEscapeIt() {
 		for (int character = 0; character <= Character.MAX_VALUE; character++) {
 			for (String before : new String[] { "", "1234", "12345678?" }) {
 				String text = before + (char) character + "after";
 				byte[] bytes = PlainString.bytesOf(text);
-				assertThat(bytes != null).as("character %x", character).isEqualTo(isWrittenAsItIs(text));
+				assertThat(bytes != null).as("character %x", character).isEqualTo(isWrittenUnescaped(text));
 				assertThat(bytes).isIn(text.getBytes(StandardCharsets.UTF_8), null);
 			}
 		}
 		assertThat(PlainString.bytesOf("")).isEmpty();
 	}
 
-	private boolean isWrittenAsItIs(String text) {
+	private boolean isWrittenUnescaped(String text) {
 		try {
 			byte[] written = this.mapper.writeValueAsBytes(text);
 			return new String(written, StandardCharsets.UTF_8).equals("\"" + text + "\"");
@@ -39,7 +39,7 @@ class PlainStringTests {
 	}
 
 	@Test
-	void plainTextEndsWhereverAnotherCharacterIs() {
+	void plainRunEndsAtFirstSpecialCharacter() {
 		for (byte other : new byte[] { '"', '\\', 0, 31 }) {
 			for (int length = 0; length < 40; length++) {
 				byte[] bytes = "!~ az[]{}#0ä你\u00a0\u00a1\ud83d\ude00 ".repeat(3).getBytes(StandardCharsets.UTF_8);

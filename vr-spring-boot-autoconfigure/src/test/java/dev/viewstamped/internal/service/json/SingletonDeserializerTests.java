@@ -19,12 +19,12 @@ class SingletonDeserializerTests {
 	private final ServiceGroup group = new ServiceGroup(Answers::new);
 
 	@Test
-	void handlerThatReturnsNothingReturnsTheOnlyResult() {
+	void voidHandlerReturnsSingletonInstance() {
 		assertThat(this.group.execute(new Clear())).isSameAs(Unit.INSTANCE);
 	}
 
 	@Test
-	void singletonsAreReadAsTheyWereWritten() {
+	void singletonsKeepIdentityAfterRoundTrip() {
 		assertThat(this.group.execute(new Answer("a"))).isSameAs(Unknown.INSTANCE);
 		assertThat(this.group.execute(new Answer("a"))).isSameAs(Unknown.INSTANCE);
 		assertThat(this.group.execute(new Answer("b"))).isEqualTo(new Found("b"));
@@ -37,7 +37,7 @@ class SingletonDeserializerTests {
 	}
 
 	@Test
-	void classesWithOtherObjectsAreNoSingletons() {
+	void classesWithOtherInstancesAreNotSingletons() {
 		assertThat(SingletonDeserializer.of(Unit.class)).isNotNull();
 		assertThat(SingletonDeserializer.of(Unknown.class)).isNotNull();
 		assertThat(SingletonDeserializer.of(Counter.class)).isNull();

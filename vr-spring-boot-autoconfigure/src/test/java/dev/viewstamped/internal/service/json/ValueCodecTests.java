@@ -13,18 +13,12 @@ import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
-import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,10 +34,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.viewstamped.ValueType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -86,7 +78,7 @@ class ValueCodecTests {
 
 	@ParameterizedTest
 	@FieldSource("VALUES")
-	void valueComesBackEqual(Object value) {
+	void decodedValueEqualsOriginal(Object value) {
 		ValueCodec<Object> codec = codec(
 				(value instanceof Enum<?> constant) ? constant.getDeclaringClass() : value.getClass());
 		byte[] bytes = codec.encode(value);
@@ -95,21 +87,21 @@ class ValueCodecTests {
 	}
 
 	@Test
-	void objectsWithoutEqualsComeBack() {
-		assertComesBack(new Arrays2(new byte[] { 1 }, new int[][] { { 1 }, {} }, new String[] { "a", null }));
-		assertComesBack(new Shared(new AtomicLong(5), Pattern.compile("a+"), new StringBuilder("x")));
+	void objectsWithoutEqualsSurviveRoundTrip() {
+		assertRoundTrip(new Arrays2(new byte[] { 1 }, new int[][] { { 1 }, {} }, new String[] { "a", null }));
+		assertRoundTrip(new Shared(new AtomicLong(5), Pattern.compile("a+"), new StringBuilder("x")));
 		Account account = new Account("a", 7);
 		account.deposit(5);
-		Account other = assertComesBack(account);
+		Account other = assertRoundTrip(account);
 		assertThat(other.balance).isEqualTo(5);
 		assertThat(other.limits).containsExactly(7);
 		Bean bean = new Bean();
 		bean.setName("n");
 		bean.getTags().add("t");
-		assertThat(assertComesBack(bean).getTags()).containsExactly("t");
+		assertThat(assertRoundTrip(bean).getTags()).containsExactly("t");
 	}
 
-	private static <T> T assertComesBack(T value) {
+	private static <T> T assertRoundTrip(T value) {
 		ValueCodec<T> codec = codec(value.getClass());
 		byte[] bytes = codec.encode(value);
 		T read = codec.decode(bytes);
@@ -123,22 +115,22 @@ class ValueCodecTests {
 	}
 
 	@Test
-	void valuesOfTypesWithArgumentsComeBack() {
-		assertComesBackAs(new ValueType<List<Item>>() {
+	void valuesOfParameterizedTypesSurviveRoundTrip() {
+		assertRoundTripAs(new ValueType<List<Item>>() {
 		}, List.of(new Item("a", null, null)));
-		assertComesBackAs(new ValueType<Map<String, Object>>() {
+		assertRoundTripAs(new ValueType<Map<String, Object>>() {
 		}, Map.of("a", List.of(1, "b", Map.of("c", false))));
-		assertComesBackAs(new ValueType<Object>() {
+		assertRoundTripAs(new ValueType<Object>() {
 		}, "a");
-		assertComesBackAs(new ValueType<Shape>() {
+		assertRoundTripAs(new ValueType<Shape>() {
 		}, new Square(2));
-		assertComesBackAs(new ValueType<Pair<Shape, Optional<Shape>>>() {
+		assertRoundTripAs(new ValueType<Pair<Shape, Optional<Shape>>>() {
 		}, new Pair<>(new Square(2), Optional.of(Dot.LARGE)));
-		assertComesBackAs(new ValueType<SortedMap<String, Item[]>>() {
+		assertRoundTripAs(new ValueType<SortedMap<String, Item[]>>() {
 		}, new TreeMap<>());
 	}
 
-	private static <T> void assertComesBackAs(ValueType<T> type, T value) {
+	private static <T> void assertRoundTripAs(ValueType<T> type, T value) {
 		ValueCodec<T> codec = codec(type.type());
 		assertThat(codec.decode(codec.encode(value))).isEqualTo(value);
 	}
@@ -159,7 +151,7 @@ class ValueCodecTests {
 	}
 
 	@Test
-	void collectionsThatComeBackCanBeChanged() {
+	void decodedCollectionsAreMutable() {
 		ValueCodec<Cart> codec = codec(Cart.class);
 		byte[] bytes = codec.encode(new Cart(List.of(), Map.of()));
 		Cart cart = codec.decode(bytes);
@@ -169,14 +161,14 @@ class ValueCodecTests {
 	}
 
 	@Test
-	void membersThatAreUnknownOrMissingAreAccepted() {
+	void unknownOrMissingPropertiesAreAccepted() {
 		ValueCodec<Item> codec = codec(Item.class);
 		assertThat(codec.decode(bytes("{\"price\":1.10,\"later\":{\"name\":[1]},\"name\":\"a\"}")))
 			.isEqualTo(new Item("a", new BigDecimal("1.10"), null));
 	}
 
 	@Test
-	void whatThisReleaseCannotReadSaysWhere() {
+	void unreadableValueIsReportedWithPath() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> codec(Cart.class).decode(bytes("{\"items\":[{},{\"color\":\"PINK\"}]}")))
 			.withMessageContaining("A stored " + Cart.class.getName() + " cannot be read: items[1].color")
@@ -190,7 +182,7 @@ class ValueCodecTests {
 	}
 
 	@Test
-	void onlyWhatCanNeverChangeIsImmutable() {
+	void onlyDeeplyImmutableValuesAreImmutable() {
 		for (Object value : List.of("a", 1, 1.5, BigDecimal.ONE, UUID.randomUUID(), Color.BLUE, Instant.EPOCH,
 				ZonedDateTime.now(), new Item("a", null, null), new Circle(1), new Holder(new Square(1), null))) {
 			assertThat(codec(Object.class).isImmutable(value)).as("%s", value).isTrue();

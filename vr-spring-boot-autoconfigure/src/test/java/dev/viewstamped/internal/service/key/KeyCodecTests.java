@@ -29,7 +29,7 @@ class KeyCodecTests {
 	private final Random random = new Random(7);
 
 	@Test
-	void textIsItsUtf8() {
+	void stringIsEncodedAsUtf8() {
 		assertThat(new KeyCodec<>(String.class).encode("späße")).isEqualTo("späße".getBytes(StandardCharsets.UTF_8));
 		assertThat(new KeyCodec<>(String.class).encode("sixteen letters.")).hasSize(16);
 		assertThat(new KeyCodec<>(UUID.class).encode(new UUID(1, 2))).hasSize(16);
@@ -40,7 +40,7 @@ class KeyCodecTests {
 	 * Later releases must be able to read the keys that this release wrote.
 	 */
 	@Test
-	void formatStaysAsItIs() {
+	void encodedFormatIsStable() {
 		assertBytes(5, "8105");
 		assertBytes(-300L, "7dfed4");
 		assertBytes(BigInteger.ONE.shiftLeft(1015), "ff817f80" + "00".repeat(126));
@@ -60,17 +60,18 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void textsAreOrderedByCodePoint() {
+	void stringsAreOrderedByCodePoint() {
 		Comparator<String> byCodePoint = (left, right) -> Arrays.compare(left.codePoints().toArray(),
 				right.codePoints().toArray());
-		List<String> texts = List.of("", "\0", "\0\0", "\0a", "a", "a\0", "a\0b", "ab", "a b", "ä", "\u007f", "\u0080",
-				"\u07ff", "\u0800", "\uffff", "\ue000", "\ud83d\ude00", "\ud7ff", "?", "z");
-		assertOrder(String.class, byCodePoint, texts);
-		assertOrder(Name.class, Comparator.comparing(Name::text, byCodePoint), texts.stream().map(Name::new).toList());
+		List<String> strings = List.of("", "\0", "\0\0", "\0a", "a", "a\0", "a\0b", "ab", "a b", "ä", "\u007f",
+				"\u0080", "\u07ff", "\u0800", "\uffff", "\ue000", "\ud83d\ude00", "\ud7ff", "?", "z");
+		assertOrder(String.class, byCodePoint, strings);
+		assertOrder(Name.class, Comparator.comparing(Name::text, byCodePoint),
+				strings.stream().map(Name::new).toList());
 	}
 
 	@Test
-	void halfASurrogatePairIsRefused() {
+	void unpairedSurrogateIsRejected() {
 		for (String text : List.of("\ud83d", "a?\ude00", "\ude00\ud83d")) {
 			assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(String.class).encode(text))
 				.withMessageContaining("an unpaired surrogate")
@@ -91,19 +92,19 @@ class KeyCodecTests {
 				.withMessageStartingWith("'a' is a java.lang.String, not a ");
 		}
 		assertThat(new KeyCodec<>(int.class).encode(5)).isEqualTo(new KeyCodec<>(Integer.class).encode(5));
-		KeyCodec texts = new KeyCodec<>(String.class);
-		assertThatIllegalArgumentException().isThrownBy(() -> texts.encode(5));
+		KeyCodec strings = new KeyCodec<>(String.class);
+		assertThatIllegalArgumentException().isThrownBy(() -> strings.encode(5));
 	}
 
 	@Test
-	void numbersAreOrderedBySize() {
-		List<Long> longs = some(() -> this.random.nextLong() >> this.random.nextInt(Long.SIZE), Long.MIN_VALUE,
+	void integersAreOrderedNumerically() {
+		List<Long> longs = samples(() -> this.random.nextLong() >> this.random.nextInt(Long.SIZE), Long.MIN_VALUE,
 				Long.MAX_VALUE, -1L, 0L, 1L, -256L, -257L, 255L, 256L);
 		assertOrder(Long.class, Comparator.naturalOrder(), longs);
 		assertOrder(Integer.class, Comparator.naturalOrder(), longs.stream().map(Long::intValue).toList());
 		assertOrder(Short.class, Comparator.naturalOrder(), longs.stream().map(Long::shortValue).toList());
 		assertOrder(Byte.class, Comparator.naturalOrder(), longs.stream().map(Long::byteValue).toList());
-		assertOrder(BigInteger.class, Comparator.naturalOrder(), some(
+		assertOrder(BigInteger.class, Comparator.naturalOrder(), samples(
 				() -> new BigInteger(this.random.nextInt(3000), this.random)
 					.multiply(BigInteger.valueOf(this.random.nextInt(3) - 1)),
 				BigInteger.ONE.shiftLeft(1007), BigInteger.ONE.shiftLeft(1008), BigInteger.ONE.shiftLeft(1008).negate(),
@@ -111,12 +112,12 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void numbersWithPointAreOrderedBySize() {
-		List<Double> doubles = some(() -> Double.longBitsToDouble(this.random.nextLong()), 0.0, -0.0, Double.NaN,
+	void decimalsAreOrderedNumerically() {
+		List<Double> doubles = samples(() -> Double.longBitsToDouble(this.random.nextLong()), 0.0, -0.0, Double.NaN,
 				Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Double.MIN_VALUE, -Double.MIN_VALUE, 1.0, 1.5);
 		assertOrder(Double.class, Comparator.naturalOrder(), doubles);
 		assertOrder(Float.class, Comparator.naturalOrder(), doubles.stream().map(Double::floatValue).toList());
-		assertOrder(BigDecimal.class, Comparator.<BigDecimal>naturalOrder().thenComparing(BigDecimal::scale), some(
+		assertOrder(BigDecimal.class, Comparator.<BigDecimal>naturalOrder().thenComparing(BigDecimal::scale), samples(
 				() -> new BigDecimal(BigInteger.valueOf(this.random.nextInt(4001) - 2000), this.random.nextInt(9) - 4),
 				new BigDecimal("1.0"), new BigDecimal("1.00"), new BigDecimal("0.00"), new BigDecimal("-1.0"),
 				new BigDecimal("-1.00"), new BigDecimal("1E+2000000000"), new BigDecimal("-1E-2000000000"),
@@ -124,26 +125,27 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void otherScalarsHaveTheirOrder() {
+	void otherScalarsAreOrderedAsExpected() {
 		assertOrder(Boolean.class, Comparator.naturalOrder(), List.of(true, false));
 		assertOrder(UUID.class, Comparator.comparing(UUID::toString),
-				some(() -> new UUID(this.random.nextLong(), this.random.nextLong())));
+				samples(() -> new UUID(this.random.nextLong(), this.random.nextLong())));
 		assertOrder(Color.class, Comparator.comparing(Color::name), List.of(Color.values()));
 		Supplier<Instant> instants = () -> Instant.ofEpochSecond(this.random.nextInt(), this.random.nextInt());
-		assertOrder(Instant.class, Comparator.naturalOrder(), some(instants, Instant.MIN, Instant.MAX, Instant.EPOCH));
-		assertOrder(LocalDate.class, Comparator.naturalOrder(),
-				some(() -> LocalDate.ofEpochDay(this.random.nextInt(100_000) - 50_000), LocalDate.MIN, LocalDate.MAX));
+		assertOrder(Instant.class, Comparator.naturalOrder(),
+				samples(instants, Instant.MIN, Instant.MAX, Instant.EPOCH));
+		assertOrder(LocalDate.class, Comparator.naturalOrder(), samples(
+				() -> LocalDate.ofEpochDay(this.random.nextInt(100_000) - 50_000), LocalDate.MIN, LocalDate.MAX));
 	}
 
 	@Test
-	void recordsAreOrderedByOneComponentAfterTheOther() {
+	void recordsAreOrderedComponentByComponent() {
 		Comparator<@Nullable Name> names = Comparator.nullsFirst(Comparator.comparing(Name::text));
 		Comparator<Place> places = Comparator.comparing(Place::name, names)
 			.thenComparing(Place::floor)
 			.thenComparing(Place::color, Comparator.nullsFirst(Comparator.comparing(Color::name)))
 			.thenComparing(Place::price, Comparator.nullsFirst(Comparator.naturalOrder()));
 		assertOrder(Place.class, places,
-				some(() -> new Place(
+				samples(() -> new Place(
 						oneOrNull(new Name(""), new Name("\0"), new Name("a"), new Name("ab"), new Name("a\0b")),
 						this.random.nextInt(5) - 2, oneOrNull(Color.RED, Color.BLUE), oneOrNull(new BigDecimal("-1.5"),
 								new BigDecimal("-1"), BigDecimal.ONE, BigDecimal.TEN, new BigDecimal("1.5")))));
@@ -159,7 +161,7 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void typesWithoutOrderNameTheComponentAndTheCure() {
+	void unsupportedKeyTypeReportsComponentAndRemedy() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new KeyCodec<>(Order.class))
 			.withMessageContaining("keys of " + Order.class.getName() + ": 'customer.tags' has the type java.util.List")
 			.withMessageContaining("Use strings, numbers");
@@ -173,7 +175,7 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void laterReleaseReadsTheKeysOfWiderNumbers() {
+	void keysCanBeReadAsWiderNumericTypes() {
 		byte[] bytes = new KeyCodec<>(Old.class).encode(new Old(-7, 1.5f, "a"));
 		assertThat(new KeyCodec<>(Wider.class).decode(bytes)).isEqualTo(new Wider(-7L, 1.5, "a"));
 		assertThat(new KeyCodec<>(BigInteger.class).decode(new KeyCodec<>(Long.class).encode(Long.MIN_VALUE)))
@@ -181,7 +183,7 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void keysThatThisReleaseDoesNotKnowSayWhy() {
+	void unreadableKeyIsReportedWithReason() {
 		assertUnreadable(new KeyCodec<>(Color.class).encode(Color.BLUE), Fewer.class, "No enum constant", "BLUE");
 		assertUnreadable(new KeyCodec<>(Old.class).encode(new Old(1, 1, "a")), Name.class,
 				"a different " + Name.class.getName());
@@ -214,7 +216,7 @@ class KeyCodecTests {
 	}
 
 	@SafeVarargs
-	private static <T> List<T> some(Supplier<T> source, T... special) {
+	private static <T> List<T> samples(Supplier<T> source, T... special) {
 		List<T> all = new ArrayList<>();
 		for (T each : special) {
 			all.add(each);

@@ -22,7 +22,7 @@ class ManagedMapTests {
 	private final TypedMap<String, Integer> map = new ReplicatedMaps().createMap("m", String.class, Integer.class);
 
 	@Test
-	void commandSeesItsChangesAsInASortedMap() throws Throwable {
+	void commandSeesItsOwnChangesLikeSortedMap() throws Throwable {
 		Random random = new Random(1);
 		for (int command = 0; command < 300; command++) {
 			TreeMap<String, Integer> model = new TreeMap<>();
@@ -64,11 +64,11 @@ class ManagedMapTests {
 	}
 
 	@Test
-	void rangeBeginsAfterWhatWasRemovedFromItsHead() {
+	void rangeSkipsEntriesRemovedFromItsHead() {
 		ManagedMap<Integer> queue = new ManagedMap<>(this.map, stored(KEYS.stream()).entries());
 		for (String key : KEYS) {
 			queue.remove(this.map.keys().encode(key));
-			assertThat(queue.touched(queue.skipRemoved(ManagedMap.LEAST_KEY, null), null)).isEmpty();
+			assertThat(queue.touched(queue.skipRemoved(ManagedMap.MIN_KEY, null), null)).isEmpty();
 		}
 	}
 

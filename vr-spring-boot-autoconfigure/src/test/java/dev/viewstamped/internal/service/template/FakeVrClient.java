@@ -23,7 +23,7 @@ class FakeVrClient implements VrClient {
 
 	final List<byte[]> commands = new ArrayList<>();
 
-	final List<Asked> queries = new ArrayList<>();
+	final List<RecordedQuery> queries = new ArrayList<>();
 
 	final Deque<CompletableFuture<Reply>> replies = new ArrayDeque<>();
 
@@ -39,7 +39,7 @@ class FakeVrClient implements VrClient {
 	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
 
-		this.queries.add(new Asked(consistency, afterOpNumber));
+		this.queries.add(new RecordedQuery(consistency, afterOpNumber));
 		return this.queryReplies.remove();
 	}
 
@@ -51,7 +51,7 @@ class FakeVrClient implements VrClient {
 		return new QueryReply(groupId, new UUID(3, 4), 5, 0, 1, opNumber, result);
 	}
 
-	record Asked(Consistency consistency, long afterOpNumber) {
+	record RecordedQuery(Consistency consistency, long afterOpNumber) {
 
 	}
 

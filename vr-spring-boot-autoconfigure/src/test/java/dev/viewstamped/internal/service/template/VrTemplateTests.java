@@ -27,7 +27,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
-import dev.viewstamped.internal.service.template.FakeVrClient.Asked;
+import dev.viewstamped.internal.service.template.FakeVrClient.RecordedQuery;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -145,7 +145,7 @@ class VrTemplateTests {
 	}
 
 	@Test
-	void replicaThatAcceptsLessIsExplainedByTheProperty() {
+	void sizeRejectionByReplicaNamesProperty() {
 		this.client.replies.add(CompletableFuture
 			.failedFuture(new CommandRejectedException("Too much", CommandRejectedException.Reason.TOO_LARGE)));
 		assertThatExceptionOfType(CommandRejectedException.class)
@@ -155,7 +155,7 @@ class VrTemplateTests {
 
 	@Test
 	@Tag("slow")
-	void executeWhenNobodyAnswersIsUnknown() {
+	void executeWithoutReplyThrowsOutcomeUnknown() {
 		this.client.replies.add(new CompletableFuture<>());
 		assertThatExceptionOfType(CommandOutcomeUnknownException.class)
 			.isThrownBy(() -> template(Duration.ofMillis(1)).execute(new Put("a", "1")))
@@ -204,32 +204,32 @@ class VrTemplateTests {
 	}
 
 	@Test
-	void queryAsksLinearizablyAndTellsTheStateItSaw() {
+	void linearizableQueryReturnsOpNumberAndToken() {
 		this.client.queryReplies
 			.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(FakeVrClient.GROUP, 9, result("\"v\""))));
 		QueryResult<Optional<String>> result = this.template.queryForResult(new Find("a"), ReadOptions.linearizable());
 		assertThat(result.value()).contains("v");
 		assertThat(result.opNumber()).isEqualTo(9);
 		assertThat(result.token()).isEqualTo(TOKEN);
-		assertThat(this.client.queries).containsExactly(new Asked(Consistency.LINEARIZABLE, 0));
+		assertThat(this.client.queries).containsExactly(new RecordedQuery(Consistency.LINEARIZABLE, 0));
 		assertThat(this.observed).containsExactly("Find success true");
 	}
 
 	@Test
-	void causalReadOfUnknownGroupIsComparedFirstAndThenWaits() {
-		answer(FakeVrClient.GROUP, 5);
-		answer(FakeVrClient.GROUP, 9);
-		answer(FakeVrClient.GROUP, 10);
+	void causalReadVerifiesGroupBeforeWaitingForToken() {
+		queueQueryReply(FakeVrClient.GROUP, 5);
+		queueQueryReply(FakeVrClient.GROUP, 9);
+		queueQueryReply(FakeVrClient.GROUP, 10);
 		assertThat(causalRead(TOKEN)).contains("v");
 		assertThat(causalRead(TOKEN)).contains("v");
-		assertThat(this.client.queries).containsExactly(new Asked(Consistency.CAUSAL, 0),
-				new Asked(Consistency.CAUSAL, 9), new Asked(Consistency.CAUSAL, 9));
+		assertThat(this.client.queries).containsExactly(new RecordedQuery(Consistency.CAUSAL, 0),
+				new RecordedQuery(Consistency.CAUSAL, 9), new RecordedQuery(Consistency.CAUSAL, 9));
 	}
 
 	@Test
 	void causalReadWithTokenOfOtherGroupNamesBothGroups() {
 		String other = new ReadToken(new UUID(7, 7), 0, 1000).encode();
-		answer(FakeVrClient.GROUP, 5);
+		queueQueryReply(FakeVrClient.GROUP, 5);
 		assertThatIllegalArgumentException().isThrownBy(() -> causalRead(other))
 			.withMessage("The read token belongs to group 00000000-0000-0007-0000-000000000007, but group "
 					+ "00000000-0000-0001-0000-000000000002 responded. The group was recreated after the token was "
@@ -237,18 +237,18 @@ class VrTemplateTests {
 	}
 
 	@Test
-	void causalReadOfWhoHasSeenNothingIsAnsweredByAnyGroup() {
-		answer(FakeVrClient.GROUP, 5);
-		answer(new UUID(7, 7), 0);
+	void causalReadWithEmptyTokenIsServedByAnyGroup() {
+		queueQueryReply(FakeVrClient.GROUP, 5);
+		queueQueryReply(new UUID(7, 7), 0);
 		String nothing = ReadToken.NOTHING_SEEN.encode();
 		assertThat(causalRead(nothing)).contains("v");
 		assertThat(causalRead(nothing)).contains("v");
-		assertThat(this.client.queries).containsExactly(new Asked(Consistency.CAUSAL, 0),
-				new Asked(Consistency.CAUSAL, 0));
+		assertThat(this.client.queries).containsExactly(new RecordedQuery(Consistency.CAUSAL, 0),
+				new RecordedQuery(Consistency.CAUSAL, 0));
 	}
 
 	@Test
-	void causalReadWithMalformedTokenIsRefusedAtOnce() {
+	void causalReadWithMalformedTokenIsRejectedImmediately() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.template.submitQuery(new Find("a"), ReadOptions.causalAfter("junk")))
 			.withMessageStartingWith("'junk' is not a valid read token.");
@@ -284,7 +284,7 @@ class VrTemplateTests {
 		return this.template.query(new Find("a"), ReadOptions.causalAfter(token));
 	}
 
-	private void answer(UUID groupId, long opNumber) {
+	private void queueQueryReply(UUID groupId, long opNumber) {
 		this.client.queryReplies
 			.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(groupId, opNumber, result("\"v\""))));
 	}

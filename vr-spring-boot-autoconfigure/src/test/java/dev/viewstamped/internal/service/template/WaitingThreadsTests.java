@@ -21,7 +21,7 @@ class WaitingThreadsTests {
 	private final WaitingThreads threads = new WaitingThreads();
 
 	@Test
-	void valueThatIsThereOrComesLater() throws Exception {
+	void awaitReturnsImmediateOrDelayedValue() throws Exception {
 		assertThat(this.threads.await(CompletableFuture.completedFuture("a"), Duration.ZERO)).isEqualTo("a");
 		CompletableFuture<String> later = new CompletableFuture<>();
 		Thread completer = new Thread(() -> later.complete("b"));
@@ -31,7 +31,7 @@ class WaitingThreadsTests {
 	}
 
 	@Test
-	void failureIsThatOfTheFuture() {
+	void awaitPropagatesFailureOfFuture() {
 		IllegalStateException failure = new IllegalStateException("broken");
 		assertThatExceptionOfType(ExecutionException.class)
 			.isThrownBy(() -> this.threads.await(CompletableFuture.failedFuture(failure), LONG))
@@ -39,12 +39,12 @@ class WaitingThreadsTests {
 	}
 
 	@Test
-	void eachTimeIsUpWhateverOthersWaitFor() throws Exception {
-		CompletableFuture<String> patient = new CompletableFuture<>();
+	void eachWaiterTimesOutIndependently() throws Exception {
+		CompletableFuture<String> pending = new CompletableFuture<>();
 		CountDownLatch ended = new CountDownLatch(1);
 		Thread other = new Thread(() -> {
 			try {
-				this.threads.await(patient, LONG);
+				this.threads.await(pending, LONG);
 			}
 			catch (InterruptedException ex) {
 				ended.countDown();
@@ -60,10 +60,10 @@ class WaitingThreadsTests {
 				.isThrownBy(() -> this.threads.await(new CompletableFuture<>(), Duration.ofMillis(300)));
 			assertThat(System.nanoTime() - sinceNanos).isGreaterThanOrEqualTo(300_000_000);
 		}
-		assertThat(patient).isNotDone();
+		assertThat(pending).isNotDone();
 		other.interrupt();
 		ended.await();
-		assertThat(patient).isNotDone();
+		assertThat(pending).isNotDone();
 	}
 
 }

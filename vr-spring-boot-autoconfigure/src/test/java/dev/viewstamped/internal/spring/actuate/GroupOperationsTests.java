@@ -28,10 +28,9 @@ class GroupOperationsTests {
 
 	private final GroupOperations operations = new GroupOperations(this.node);
 
-	private static void assertSentence(WebEndpointResponse<OperationResponseBody> response, int status,
-			String sentence) {
+	private static void assertMessage(WebEndpointResponse<OperationResponseBody> response, int status, String message) {
 		assertThat(response.getStatus()).isEqualTo(status);
-		assertThat(property(response, "message")).contains(sentence);
+		assertThat(property(response, "message")).contains(message);
 	}
 
 	private static String property(WebEndpointResponse<OperationResponseBody> response, String name) {
@@ -39,68 +38,68 @@ class GroupOperationsTests {
 	}
 
 	@Test
-	void acceptedReconfigurationTellsOpNumberAndMembersById() {
-		this.node.answer(Outcome.ACCEPTED, "done", 77);
+	void acceptedReconfigurationReturnsOpNumberAndMembersById() {
+		this.node.reply(Outcome.ACCEPTED, "done", 77);
 		WebEndpointResponse<OperationResponseBody> response = this.operations.reconfigure("0", MEMBERS);
 		assertThat(response.getStatus()).isEqualTo(202);
 		assertThat(response.getBody()).isEqualTo(Map.of("opNumber", 77L, "members",
 				List.of(Map.of("memberId", 0, "address", "localhost:8080"),
 						Map.of("memberId", 3, "address", "localhost:8083"),
 						Map.of("memberId", 4, "address", "localhost:8084"))));
-		assertThat(this.node.asked())
+		assertThat(this.node.requests())
 			.containsExactly("RECONFIGURE 0 [localhost:8080, localhost:8084, localhost:8083] PT1M");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "CONFLICT,409", "INVALID,422", "NO_PRIMARY,503" })
-	void refusedReconfigurationTellsWhy(Outcome outcome, int status) {
-		this.node.answer(outcome, "the reason", 0);
-		assertSentence(this.operations.reconfigure("0", MEMBERS), status, "the reason");
+	void rejectedReconfigurationReturnsReason(Outcome outcome, int status) {
+		this.node.reply(outcome, "the reason", 0);
+		assertMessage(this.operations.reconfigure("0", MEMBERS), status, "the reason");
 	}
 
 	@Test
-	void reconfigurationWithoutAnAnswerIsUnavailableAndSaysThatItMayHappen() {
-		this.node.answer(CompletableFuture.failedFuture(new ReplicaUnavailableException("No primary in 60 s")));
-		assertSentence(this.operations.reconfigure("0", MEMBERS), 503,
+	void reconfigurationWithoutReplyReportsUnknownOutcome() {
+		this.node.reply(CompletableFuture.failedFuture(new ReplicaUnavailableException("No primary in 60 s")));
+		assertMessage(this.operations.reconfigure("0", MEMBERS), 503,
 				"No primary in 60 s. The reconfiguration may still be");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "x", "-1", "1.5", "true", "99999999999999999999" })
-	void expectedEpochThatIsNoNumberIsRefusedHere(String epoch) {
-		assertSentence(this.operations.reconfigure(epoch, MEMBERS), 422,
+	void nonNumericExpectedEpochIsRejectedLocally(String epoch) {
+		assertMessage(this.operations.reconfigure(epoch, MEMBERS), 422,
 				"must be a non-negative number, but was '" + epoch + "'");
-		assertThat(this.node.asked()).isEmpty();
+		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
-	void missingFieldsAreRefusedHere() {
-		assertSentence(this.operations.reconfigure(null, MEMBERS), 422, "expectedEpoch is missing");
-		assertSentence(this.operations.reconfigure("0", null), 422, "members is missing");
-		assertThat(this.node.asked()).isEmpty();
+	void missingFieldsAreRejectedLocally() {
+		assertMessage(this.operations.reconfigure(null, MEMBERS), 422, "expectedEpoch is missing");
+		assertMessage(this.operations.reconfigure("0", null), 422, "members is missing");
+		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
-	void entriesThatAreNoAddressesAreRefusedHere() {
-		assertSentence(this.operations.reconfigure("0", List.of("a:1", " ")), 422, "which is not an address");
-		assertSentence(this.operations.reconfigure("0", List.of("a".repeat(300))), 422, "which is not an address");
-		assertSentence(this.operations.reconfigure("0", Collections.nCopies(32, "a:1")), 422, "at most 31 members");
-		assertThat(this.node.asked()).isEmpty();
+	void invalidAddressesAreRejectedLocally() {
+		assertMessage(this.operations.reconfigure("0", List.of("a:1", " ")), 422, "which is not an address");
+		assertMessage(this.operations.reconfigure("0", List.of("a".repeat(300))), 422, "which is not an address");
+		assertMessage(this.operations.reconfigure("0", Collections.nCopies(32, "a:1")), 422, "at most 31 members");
+		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
-	void carryOutAnswersWithASentence() {
-		this.node.answer(Outcome.ACCEPTED, "to member 3", 0);
-		assertSentence(this.operations.carryOut(OperatorCommand.HAND_OVER), 202, "to member 3");
-		this.node.answer(Outcome.CONFLICT, "a change is under way", 0);
-		assertSentence(this.operations.carryOut(OperatorCommand.HAND_OVER), 409, "a change is under way");
-		this.node.answer(Outcome.INVALID, "nobody is up to date", 0);
-		assertSentence(this.operations.carryOut(OperatorCommand.HAND_OVER), 409, "nobody is up to date");
-		this.node.answer(Outcome.NO_PRIMARY, "no primary", 0);
-		assertSentence(this.operations.carryOut(OperatorCommand.HAND_OVER), 503, "no primary");
-		this.node.answer(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
-		assertSentence(this.operations.carryOut(OperatorCommand.HAND_OVER), 503, "none answers");
-		assertThat(this.node.asked()).hasSize(5).allMatch("HAND_OVER 0 [] PT10S"::equals);
+	void operatorCommandReturnsStatusAndMessage() {
+		this.node.reply(Outcome.ACCEPTED, "to member 3", 0);
+		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 202, "to member 3");
+		this.node.reply(Outcome.CONFLICT, "a change is under way", 0);
+		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 409, "a change is under way");
+		this.node.reply(Outcome.INVALID, "nobody is up to date", 0);
+		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 409, "nobody is up to date");
+		this.node.reply(Outcome.NO_PRIMARY, "no primary", 0);
+		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 503, "no primary");
+		this.node.reply(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
+		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 503, "none answers");
+		assertThat(this.node.requests()).hasSize(5).allMatch("HAND_OVER 0 [] PT10S"::equals);
 	}
 
 	private String state() {
@@ -108,33 +107,33 @@ class GroupOperationsTests {
 	}
 
 	@Test
-	void changeIsThePrimarysOwnReport() {
+	void changeOnPrimaryUsesLocalReport() {
 		assertThat(state()).isEqualTo("complete");
-		assertThat(this.node.asked()).isEmpty();
+		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
-	void changeIsAskedOfThePrimaryByOthers() {
-		this.node.show(Reports.reconfigured(Role.BACKUP, Status.NORMAL, Phase.TRANSITIONING));
-		this.node.answer(Outcome.ACCEPTED, "", 0, Phase.COMPLETE);
+	void changeOnBackupQueriesPrimary() {
+		this.node.setReport(Reports.reconfigured(Role.BACKUP, Status.NORMAL, Phase.TRANSITIONING));
+		this.node.reply(Outcome.ACCEPTED, "", 0, Phase.COMPLETE);
 		assertThat(state()).isEqualTo("complete");
-		assertThat(this.node.asked()).containsExactly("REPORT 0 [] PT2S");
+		assertThat(this.node.requests()).containsExactly("REPORT 0 [] PT2S");
 	}
 
 	@Test
-	void changeIsWhatIsKnownHereWhenNoPrimaryAnswers() {
-		this.node.show(Reports.reconfigured(Role.NONE, Status.TRANSITIONING, Phase.TRANSITIONING));
-		this.node.answer(Outcome.NO_PRIMARY, "no primary", 0, Phase.COMPLETE);
+	void changeFallsBackToLocalReportWithoutPrimary() {
+		this.node.setReport(Reports.reconfigured(Role.NONE, Status.TRANSITIONING, Phase.TRANSITIONING));
+		this.node.reply(Outcome.NO_PRIMARY, "no primary", 0, Phase.COMPLETE);
 		assertThat(state()).isEqualTo("transitioning");
-		this.node.answer(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
+		this.node.reply(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
 		assertThat(state()).isEqualTo("transitioning");
 	}
 
 	@Test
 	void changeIsUnavailableToAClientWithoutAPrimary() {
-		this.node.show(Reports.client(-1));
-		this.node.answer(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
-		assertSentence(this.operations.change(), 503, "none answers");
+		this.node.setReport(Reports.client(-1));
+		this.node.reply(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
+		assertMessage(this.operations.change(), 503, "none answers");
 	}
 
 }

@@ -34,14 +34,14 @@ class LockOperationsTests {
 		this.web = MockMvcTester.from(context);
 	}
 
-	private MvcTestResult takeAway(HeldLock lock) {
+	private MvcTestResult forceRelease(HeldLock lock) {
 		return this.web.delete()
 			.uri(LOCKS + "?name={name}&fencingToken={number}", lock.name(), lock.fencingToken())
 			.exchange();
 	}
 
 	@Test
-	void lockIsShownAndTakenAway() throws InterruptedException {
+	void lockIsListedAndForceReleased() throws InterruptedException {
 		HeldLock lock = Objects.requireNonNull(this.locks.tryLock("stock/äpfel", Duration.ZERO, Duration.ofSeconds(5)));
 		CountDownLatch loss = new CountDownLatch(1);
 		lock.onLoss(loss::countDown);
@@ -56,9 +56,9 @@ class LockOperationsTests {
 			.containsEntry("inUse", true)
 			.containsEntry("waiting", 0)
 			.containsKeys("process", "ageMillis");
-		assertThat(takeAway(lock)).hasStatusOk();
+		assertThat(forceRelease(lock)).hasStatusOk();
 		assertThat(loss.await(10, TimeUnit.SECONDS)).isTrue();
-		assertThat(takeAway(lock)).hasStatus(GroupOperations.CONFLICT);
+		assertThat(forceRelease(lock)).hasStatus(GroupOperations.CONFLICT);
 	}
 
 	@Test

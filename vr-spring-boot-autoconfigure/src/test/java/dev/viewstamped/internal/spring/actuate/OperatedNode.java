@@ -17,34 +17,34 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
  */
 public final class OperatedNode implements VrNode {
 
-	private final List<String> asked = new ArrayList<>();
+	private final List<String> requests = new ArrayList<>();
 
 	private NodeReport report = Reports.reconfigured();
 
-	private CompletableFuture<OperatorReply> answer = new CompletableFuture<>();
+	private CompletableFuture<OperatorReply> reply = new CompletableFuture<>();
 
-	public void show(NodeReport report) {
+	public void setReport(NodeReport report) {
 		this.report = report;
 	}
 
-	public void answer(CompletableFuture<OperatorReply> answer) {
-		this.answer = answer;
+	public void reply(CompletableFuture<OperatorReply> reply) {
+		this.reply = reply;
 	}
 
-	public void answer(OperatorReply.Outcome outcome, String message, long opNumber) {
-		answer(outcome, message, opNumber, GroupChange.Phase.TRANSITIONING);
+	public void reply(OperatorReply.Outcome outcome, String message, long opNumber) {
+		reply(outcome, message, opNumber, GroupChange.Phase.TRANSITIONING);
 	}
 
-	public void answer(OperatorReply.Outcome outcome, String message, long opNumber, GroupChange.Phase phase) {
-		this.answer = CompletableFuture
+	public void reply(OperatorReply.Outcome outcome, String message, long opNumber, GroupChange.Phase phase) {
+		this.reply = CompletableFuture
 			.completedFuture(new OperatorReply(new UUID(1, 2), 3, outcome, message, opNumber, Reports.change(phase)));
 	}
 
 	/**
 	 * Return the recorded requests as strings.
 	 */
-	public List<String> asked() {
-		return List.copyOf(this.asked);
+	public List<String> requests() {
+		return List.copyOf(this.requests);
 	}
 
 	@Override
@@ -55,8 +55,8 @@ public final class OperatedNode implements VrNode {
 	@Override
 	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			Duration timeout) {
-		this.asked.add(command + " " + expectedEpoch + " " + members + " " + timeout);
-		return this.answer;
+		this.requests.add(command + " " + expectedEpoch + " " + members + " " + timeout);
+		return this.reply;
 	}
 
 }

@@ -42,7 +42,8 @@ public final class Reports {
 	private static final Configuration CONFIGURATION = new Configuration(0,
 			List.of(new Member(0, "localhost:8080"), new Member(1, "localhost:8081"), new Member(2, "localhost:0")));
 
-	private static final List<ConnectionReport> LINKS = List.of(new ConnectionReport(1, "localhost:8081", true, null),
+	private static final List<ConnectionReport> CONNECTIONS = List.of(
+			new ConnectionReport(1, "localhost:8081", true, null),
 			new ConnectionReport(2, "localhost:0", false, "connection refused"));
 
 	private static final TransportCounters COUNTERS = new TransportCounters(11, 12, 13, 14);
@@ -72,7 +73,7 @@ public final class Reports {
 		return new NodeReport("config", new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125,
 				CONFIGURATION, new QuorumReport(2, reachable), condition, peers,
 				new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE), false),
-				primary, (condition != null) ? new Diagnosis(condition) : null, LINKS, COUNTERS, null);
+				primary, (condition != null) ? new Diagnosis(condition) : null, CONNECTIONS, COUNTERS, null);
 	}
 
 	/**
@@ -87,7 +88,7 @@ public final class Reports {
 		return new NodeReport("config", new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125,
 				CONFIGURATION, new QuorumReport(2, 2), null, List.of(),
 				new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, 0, StateQuota.NONE), false),
-				1, null, LINKS, COUNTERS, storage);
+				1, null, CONNECTIONS, COUNTERS, storage);
 	}
 
 	/**
@@ -104,7 +105,7 @@ public final class Reports {
 		List<Standby> standbys = List.of(new Standby(5, "localhost:8085", new UUID(5, 5), 0));
 		List<PeerReport> peers = List.of(new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9")),
 				new PeerReport(5, 70, 500_000, 1, false, 0, Build.OLDEST));
-		List<ConnectionReport> links = List.of(new ConnectionReport(3, "localhost:8083", true, null),
+		List<ConnectionReport> connections = List.of(new ConnectionReport(3, "localhost:8083", true, null),
 				new ConnectionReport(4, "localhost:8084", false, "connection refused"),
 				new ConnectionReport(5, "localhost:8085", true, null));
 		int primary = (status == Status.NORMAL) ? 0 : -1;
@@ -114,7 +115,7 @@ public final class Reports {
 						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
-				primary, null, links, COUNTERS, null);
+				primary, null, connections, COUNTERS, null);
 	}
 
 	/**
@@ -143,7 +144,7 @@ public final class Reports {
 	}
 
 	static NodeReport client(int primary) {
-		return new NodeReport("config", null, primary, null, LINKS, COUNTERS, null);
+		return new NodeReport("config", null, primary, null, CONNECTIONS, COUNTERS, null);
 	}
 
 }

@@ -95,7 +95,7 @@ class VrEndpointTests {
 	}
 
 	@Test
-	void replicaThatHasNoPlaceYet() {
+	void replicaWithoutMemberId() {
 		VrEndpoint endpoint = endpoint(Reports::joining);
 		assertJson(endpoint.node(), """
 				{"group":"config","role":"none","status":"recovering","storage":"memory",
@@ -106,10 +106,11 @@ class VrEndpointTests {
 	}
 
 	@Test
-	void peersOfAClientAreTheEntriesOfItsList() {
-		List<ConnectionReport> links = List.of(new ConnectionReport(2, "host:9402", true, null),
+	void peersOfClientAreItsConfiguredAddresses() {
+		List<ConnectionReport> connections = List.of(new ConnectionReport(2, "host:9402", true, null),
 				new ConnectionReport(-1, "host:9401", false, "connection refused"));
-		NodeReport report = new NodeReport("config", null, 2, null, links, new TransportCounters(0, 0, 0, 0), null);
+		NodeReport report = new NodeReport("config", null, 2, null, connections, new TransportCounters(0, 0, 0, 0),
+				null);
 		VrEndpoint endpoint = new VrEndpoint(() -> report, () -> List.of("host:9401", "host:9402", "x:1"), List::of,
 				null);
 		assertJson(endpoint.node(), """
@@ -120,9 +121,9 @@ class VrEndpointTests {
 	}
 
 	@Test
-	void answersToOperators() {
+	void responsesToOperatorRequests() {
 		OperatedNode node = new OperatedNode();
-		node.answer(Outcome.ACCEPTED, "done", 77);
+		node.reply(Outcome.ACCEPTED, "done", 77);
 		VrEndpoint endpoint = endpoint(node);
 		assertJson(
 				endpoint.actWith("reconfiguration", "0", List.of("localhost:8080", "localhost:8084", "localhost:8083"))

@@ -35,7 +35,7 @@ class VrHealthIndicatorTests {
 	}
 
 	@Test
-	void healthWhenNormalWithoutQuorumIsOutOfServiceAndSaysWhy() {
+	void healthWhenNormalWithoutQuorumIsOutOfServiceWithReason() {
 		Health health = health(Reports.replica(Role.PRIMARY,
 				dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 1, new Condition.NoQuorum(1, 3)));
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
@@ -51,7 +51,7 @@ class VrHealthIndicatorTests {
 	}
 
 	@Test
-	void healthOfReplicaWithoutPlaceIsOutOfServiceAndClaimsNone() {
+	void healthOfJoiningReplicaIsOutOfServiceWithoutMemberId() {
 		Health health = health(Reports.joining());
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("status", "recovering")
@@ -66,15 +66,15 @@ class VrHealthIndicatorTests {
 	void healthOfBackupThatThePrimaryDoesNotReachIsOutOfService() {
 		NodeReport durable = Reports.durable();
 		assertThat(health(durable).getStatus()).isEqualTo(Status.UP);
-		List<ConnectionReport> links = List.of(new ConnectionReport(0, "localhost:8080", true, null),
+		List<ConnectionReport> connections = List.of(new ConnectionReport(0, "localhost:8080", true, null),
 				new ConnectionReport(1, "localhost:8081", false, "has not connected to this member yet"));
-		assertThat(health(new NodeReport(durable.group(), durable.replica(), 1, null, links, durable.counters(),
+		assertThat(health(new NodeReport(durable.group(), durable.replica(), 1, null, connections, durable.counters(),
 				durable.storage()))
 			.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 	}
 
 	@Test
-	void healthOfANewGroupIsOutOfServiceUntilItIsRemembered() {
+	void healthOfNewGroupIsOutOfServiceUntilBootstrapIsRecorded() {
 		BootstrapGuard guard = mock();
 		VrHealthIndicator indicator = new VrHealthIndicator(Reports::primary, List.of(guard));
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);

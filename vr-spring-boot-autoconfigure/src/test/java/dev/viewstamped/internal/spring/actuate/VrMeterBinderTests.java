@@ -65,7 +65,7 @@ class VrMeterBinderTests {
 	}
 
 	@Test
-	void metersOfReplicaWithoutPlaceKnowNothingOfTheGroup() {
+	void groupMetersAreUndefinedForJoiningReplica() {
 		new VrMeterBinder(Reports::joining, List::of).bindTo(this.registry);
 		assertThat(gauge("vr.epoch")).isNaN();
 		assertThat(gauge("vr.members")).isNaN();
@@ -76,10 +76,10 @@ class VrMeterBinderTests {
 	@Test
 	void metersOfPeersFollowTheGroup() {
 		OperatedNode node = new OperatedNode();
-		node.show(Reports.primary());
+		node.setReport(Reports.primary());
 		new VrMeterBinder(node, List::of).bindTo(this.registry);
 		assertThat(gauge("vr.peers")).isEqualTo(2);
-		node.show(Reports.reconfigured());
+		node.setReport(Reports.reconfigured());
 		assertThat(gauge("vr.peers")).isEqualTo(3);
 		assertThat(gauge("vr.peer.lag", "peer", "3")).isEqualTo(3);
 		assertThat(gauge("vr.peer.connected", "peer", "4")).isZero();

@@ -27,7 +27,7 @@ class ConnectionAddressesTests {
 	}
 
 	@Test
-	void describeOfAddressesFoundAtRunTimeIsTheirNumber() {
+	void describeWithDynamicAddressesReturnsMemberCount() {
 		assertThat(new ConnectionAddresses(this.connectionDetails, false, "/vr").describe()).isEqualTo("4 members");
 	}
 

@@ -16,7 +16,7 @@ class JoinAddressTests {
 	private final MockEnvironment environment = new MockEnvironment().withProperty("server.port", "9004");
 
 	@Test
-	void addressThatIsConfiguredWins() {
+	void configuredAddressTakesPrecedence() {
 		assertThat(address("Pod-4.peers:7000", "localhost:9001")).isEqualTo("pod-4.peers:7000");
 	}
 
@@ -29,12 +29,12 @@ class JoinAddressTests {
 	}
 
 	@Test
-	void addressBesideMembersOnOtherMachinesIsHostName() {
+	void addressWhenMembersAreRemoteIsHostName() {
 		assertThat(address(null, "localhost:9001", "host2:9001")).isEqualTo("thishost:9004");
 	}
 
 	@Test
-	void portOnWhichTheServerListensWins() {
+	void actualServerPortTakesPrecedence() {
 		this.environment.setProperty("server.port", "0");
 		assertThat(address(null, "localhost:9001")).isEqualTo("localhost:0");
 		this.environment.setProperty("local.server.port", "45678");
@@ -42,7 +42,7 @@ class JoinAddressTests {
 	}
 
 	@Test
-	void portIsThatOfSpringBootWhenNotSet() {
+	void portWhenNotSetIsSpringBootDefault() {
 		JoinAddress address = new JoinAddress(null, List.of(), new MockEnvironment(), () -> "thishost");
 		assertThat(address.get()).isEqualTo("thishost:8080");
 	}

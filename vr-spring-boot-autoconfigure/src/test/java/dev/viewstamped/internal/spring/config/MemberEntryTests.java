@@ -26,7 +26,7 @@ class MemberEntryTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "localhost", "localhost:", ":8080", "localhost:x", "localhost:0", "localhost:65536",
 			"http://localhost:8080", "localhost:8080/vr", "ws://localhost", "a b:1", "-a:1" })
-	void parseOfAnythingElseNamesPropertyValueAndCure(String text) {
+	void parseWhenInvalidReportsPropertyValueAndRemedy(String text) {
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> MemberEntry.parse("vr.members", text, false))
 			.withMessageStartingWith("Property 'vr.members' has the value '" + text + "'")
 			.satisfies((ex) -> assertThat(ex.getAction()).contains("host:port"));
@@ -41,7 +41,7 @@ class MemberEntryTests {
 	}
 
 	@Test
-	void parseAllTakesUnknownPortsWhereTheyMayBe() {
+	void parseAllAcceptsUnknownPortsWhenAllowed() {
 		assertThat(MemberEntry.parseAll("details", List.of("a:0", "a:0"), true)).hasSize(2);
 	}
 

@@ -17,7 +17,7 @@ class MemberIdResolverTests {
 	private final MockEnvironment environment = new MockEnvironment();
 
 	@Test
-	void resolveTakesTheConfiguredId() {
+	void resolveUsesConfiguredId() {
 		assertThat(resolve("a:1,b:1,c:1", 2, null)).isEqualTo(2);
 	}
 
@@ -29,12 +29,12 @@ class MemberIdResolverTests {
 	}
 
 	@Test
-	void resolveFindsTheEntryThatIsTheAddress() {
+	void resolveFindsEntryMatchingConfiguredAddress() {
 		assertThat(resolve("a:1,b:1,c:1", null, "c:1")).isEqualTo(2);
 	}
 
 	@Test
-	void resolveTakesTheOrdinalOfThePod() {
+	void resolveUsesPodOrdinal() {
 		pod("config-1");
 		assertThat(resolve("config-0.config:8080,config-1.config:8080,config-2.config:8080", null, null)).isEqualTo(1);
 	}
@@ -50,14 +50,14 @@ class MemberIdResolverTests {
 	}
 
 	@Test
-	void resolveWhenPodHasNoPlaceFails() {
+	void resolveWhenPodOrdinalIsOutOfRangeFails() {
 		pod("config-3");
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> resolve("a:1,b:1,c:1", null, null))
 			.withMessageContaining("'HOSTNAME' has the value 'config-3': there is no member 3 among [a:1, b:1, c:1]");
 	}
 
 	@Test
-	void resolveInGroupOfOneNeedsNothing() {
+	void resolveWithSingleMemberNeedsNoConfiguration() {
 		assertThat(resolve("elsewhere:1", null, null)).isZero();
 	}
 
@@ -71,7 +71,7 @@ class MemberIdResolverTests {
 	}
 
 	@Test
-	void resolveWhenServerPortIsThatOfAnotherMemberFails() {
+	void resolveWhenServerPortBelongsToAnotherMemberFails() {
 		this.environment.setProperty("server.port", "9002");
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> resolve("localhost:9001,localhost:9002,localhost:9003", 0, null))
@@ -83,19 +83,19 @@ class MemberIdResolverTests {
 	}
 
 	@Test
-	void resolveWhenServerPortIsMappedTakesTheConfiguredId() {
+	void resolveWhenServerPortIsMappedUsesConfiguredId() {
 		assertThat(resolve("a:9001,b:9001", 1, null)).isEqualTo(1);
 	}
 
 	@Test
-	void resolveWhenPortsAreNotKnownYetTakesTheConfiguredId() {
+	void resolveWhenPortsAreNotYetKnownUsesConfiguredId() {
 		this.environment.setProperty("server.port", "0");
 		List<MemberEntry> members = MemberEntry.parseAll("test", List.of("localhost:0", "localhost:0"), true);
 		assertThat(resolver().resolve(members, 1, null)).isEqualTo(1);
 	}
 
 	@Test
-	void resolveWhenAddressIsNoMemberFails() {
+	void resolveWhenAddressIsNotAMemberFails() {
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> resolve("a:1,b:1", null, "c:1"))
 			.withMessageStartingWith(
 					"Property 'vr.address' has the value 'c:1': the address is not among the members [a:1, b:1]");
@@ -109,7 +109,7 @@ class MemberIdResolverTests {
 	}
 
 	@Test
-	void resolveWhenTwoEntriesAreThisMachineFails() {
+	void resolveWhenTwoEntriesMatchThisMachineFails() {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> resolve("localhost:8080,myhost:8080", null, null))
 			.withMessageContaining("the entries [0, 1] of [localhost:8080, myhost:8080] are all addresses");

@@ -23,13 +23,13 @@ class NodeSettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "7KB, 7168", "0B, 0", "1TB, -1" })
-	void logKeptForOthersFitsIntoTheHeap(String maxSize, long expectedBytes) {
+	void retainedLogSizeIsLimitedByHeap(String maxSize, long expectedBytes) {
 		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001")
 			.withProperty("vr.log.max-size", maxSize);
 		NodeSettings settings = settings(environment);
 		List<MemberEntry> members = settings.members();
-		long keptBytes = settings.replica(members, 0, new UUID(1, 1)).checkpoints().keptBytes();
-		assertThat(keptBytes).isEqualTo((expectedBytes >= 0) ? expectedBytes : (500 << 20) / 32);
+		long retainedBytes = settings.replica(members, 0, new UUID(1, 1)).checkpoints().retainedBytes();
+		assertThat(retainedBytes).isEqualTo((expectedBytes >= 0) ? expectedBytes : (500 << 20) / 32);
 	}
 
 	@ParameterizedTest
@@ -40,7 +40,7 @@ class NodeSettingsTests {
 			server.ssl.bundle=port vr.mode=client           | ws
 			vr.mode=replica                                 | ws
 			""")
-	void linksUseTlsWhereThePortDoes(String properties, String scheme) {
+	void connectionsUseTlsWhenServerPortDoes(String properties, String scheme) {
 		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001");
 		for (String property : properties.split(" ")) {
 			environment.setProperty(property.split("=")[0], property.split("=")[1]);
@@ -56,7 +56,7 @@ class NodeSettingsTests {
 			vr.application.release=1.10    | 1.9          |               | 1.10
 			vr.application.release=        | 1.9-SNAPSHOT | 1782205200000 | 1.9-SNAPSHOT+2026-06-23T09:00:00Z
 			""")
-	void releaseIsSetOrThatOfTheBuildOrOfTheManifest(@Nullable String property, @Nullable String version,
+	void releaseComesFromPropertyThenBuildInfoThenManifest(@Nullable String property, @Nullable String version,
 			@Nullable String time, String release) {
 		Properties build = new Properties();
 		if (version != null) {
@@ -70,7 +70,7 @@ class NodeSettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "10m, 600000000000", "0s, 0", "never, -1" })
-	void groupGoesOnAfterTheSoakTime(String soak, long nanos) {
+	void soakTimeIsReadFromProperty(String soak, long nanos) {
 		UpgradeOptions upgrades = upgrades(null, "vr.upgrade.soak=" + soak);
 		assertThat(upgrades.soakNanos()).isEqualTo(nanos);
 		assertThat(upgrades.build()).isEqualTo(new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""));

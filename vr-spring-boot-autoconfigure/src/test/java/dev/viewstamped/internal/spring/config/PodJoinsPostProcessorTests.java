@@ -18,7 +18,7 @@ class PodJoinsPostProcessorTests {
 			"kubernetes");
 
 	@Test
-	void podBeyondTheFirstConfigurationJoins() {
+	void podOutsideInitialConfigurationJoins() {
 		process("vr-3", MEMBERS);
 		assertThat(this.environment.getProperty("vr.join")).isEqualTo(MEMBERS);
 		assertThat(this.environment.getProperty("vr.members")).isEmpty();
@@ -27,7 +27,7 @@ class PodJoinsPostProcessorTests {
 	}
 
 	@Test
-	void podBeyondTheFirstConfigurationKeepsItsAddress() {
+	void podOutsideInitialConfigurationKeepsItsAddress() {
 		this.environment.setProperty("vr.address", "vr-11.vr-peers.ns.svc:8080");
 		process("vr-11", MEMBERS);
 		assertThat(this.environment.getProperty("vr.join")).isEqualTo(MEMBERS);
@@ -35,14 +35,14 @@ class PodJoinsPostProcessorTests {
 	}
 
 	@Test
-	void podOfTheFirstConfigurationIsThatMember() {
+	void podInInitialConfigurationStartsAsMember() {
 		process("vr-2", MEMBERS);
 		assertThat(this.environment.getProperty("vr.join")).isNull();
 		assertThat(this.environment.getProperty("vr.members")).isEqualTo(MEMBERS);
 	}
 
 	@Test
-	void applicationElsewhereIsLeftAlone() {
+	void applicationOutsideKubernetesIsLeftAlone() {
 		this.environment.setProperty("spring.main.cloud-platform", "none");
 		process("vr-3", MEMBERS);
 		assertThat(this.environment.getProperty("vr.join")).isNull();
@@ -62,7 +62,7 @@ class PodJoinsPostProcessorTests {
 	}
 
 	@Test
-	void podThatJoinsAnywayIsLeftAlone() {
+	void podWithJoinPropertyIsLeftAlone() {
 		this.environment.setProperty("vr.join", "elsewhere:8080");
 		process("vr-3", "");
 		assertThat(this.environment.getProperty("vr.join")).isEqualTo("elsewhere:8080");
@@ -76,13 +76,13 @@ class PodJoinsPostProcessorTests {
 	}
 
 	@Test
-	void membersThatAreNotTheFirstPodsTellNoAddress() {
+	void podIsLeftAloneWhenMembersAreNotPodAddresses() {
 		process("vr-3", "localhost:9001,localhost:9002,localhost:9003");
 		assertThat(this.environment.getProperty("vr.join")).isNull();
 	}
 
 	@Test
-	void applicationFindsThePostProcessor() {
+	void postProcessorIsRegistered() {
 		SpringApplication application = new SpringApplication(Empty.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		application.setBannerMode(Banner.Mode.OFF);

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class SecretCheckTests {
 
 	/** A remote address from the range that is reserved for documentation. */
-	private static final List<MemberEntry> ELSEWHERE = members("192.0.2.7:8080");
+	private static final List<MemberEntry> REMOTE = members("192.0.2.7:8080");
 
 	@ParameterizedTest
 	@ValueSource(
@@ -26,16 +26,16 @@ class SecretCheckTests {
 	}
 
 	@Test
-	void memberThatHasTheNameOfThisMachineNeedsNoSecret() {
+	void memberWithLocalHostNameNeedsNoSecret() {
 		assertThatNoException().isThrownBy(() -> check(null, false, members(LocalHosts.hostName() + ":1")));
 	}
 
 	@Test
-	void memberElsewhereNeedsSecretOrTrustedNetwork() {
-		assertThatNoException().isThrownBy(() -> check("hush", false, ELSEWHERE));
-		assertThatNoException().isThrownBy(() -> check(null, true, ELSEWHERE));
+	void remoteMemberNeedsSecretOrTrustedNetwork() {
+		assertThatNoException().isThrownBy(() -> check("hush", false, REMOTE));
+		assertThatNoException().isThrownBy(() -> check(null, true, REMOTE));
 		assertThatExceptionOfType(StartupException.class)
-			.isThrownBy(() -> check(null, false, List.of(members("localhost:1").get(0), ELSEWHERE.get(0))))
+			.isThrownBy(() -> check(null, false, List.of(members("localhost:1").get(0), REMOTE.get(0))))
 			.withMessageStartingWith(
 					"Property 'vr.transport.secret' is not set: member '192.0.2.7:8080' is on another machine. "
 							+ "Without a secret, anyone who can reach a member's port can read and change all data")

@@ -20,41 +20,45 @@ class VrPropertiesCheckTests {
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, VrAutoConfiguration.class));
 
 	@Test
-	void runWithAddressesOfTheGroupIsNotRefused() {
+	void joinWithValidAddressesIsAccepted() {
 		run().run((context) -> assertThat(context).hasNotFailed());
 		run("vr.address=here:9004").run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
-	void runWithoutTimeForCommandsIsRefused() {
-		fails("Property 'vr.limits.command-time' has the value '0s': the value is not between 1ms and 86400s",
+	void zeroCommandTimeIsRejected() {
+		assertStartupFails(
+				"Property 'vr.limits.command-time' has the value '0s': the value is not between 1ms and 86400s",
 				"Use a positive duration such as '100ms' or '5s'.", "vr.limits.command-time=0");
 	}
 
 	@Test
-	void runOfClientIsRefused() {
-		fails("Property 'vr.join' has the value 'a:1,b:2': with 'vr.mode=client', this application has no replica "
-				+ "that could join a group",
+	void joinInClientModeIsRejected() {
+		assertStartupFails(
+				"Property 'vr.join' has the value 'a:1,b:2': with 'vr.mode=client', this application has no replica "
+						+ "that could join a group",
 				"Use 'vr.members' instead of 'vr.join'. A client can find the group through any of its members.",
 				"vr.mode=client");
 	}
 
 	@Test
-	void runOfMemberOfTheFirstConfigurationIsRefused() {
-		fails("Property 'vr.join' has the value 'a:1,b:2': 'vr.members' is also set (c:1,d:1), but a joining "
-				+ "replica cannot be a member of the initial configuration",
+	void joinWithMembersOrMemberIdIsRejected() {
+		assertStartupFails(
+				"Property 'vr.join' has the value 'a:1,b:2': 'vr.members' is also set (c:1,d:1), but a joining "
+						+ "replica cannot be a member of the initial configuration",
 				"Remove 'vr.members' to join a running group, or remove 'vr.join' if this replica is one of the "
 						+ "initial members.",
 				"vr.members=c:1,d:1");
-		fails("Property 'vr.join' has the value 'a:1,b:2': 'vr.member-id' is also set (3), but the group assigns "
-				+ "the ID of a joining replica",
+		assertStartupFails(
+				"Property 'vr.join' has the value 'a:1,b:2': 'vr.member-id' is also set (3), but the group assigns "
+						+ "the ID of a joining replica",
 				"Remove 'vr.member-id'. For an embedded group, remove 'vr.join' instead, because embedded "
 						+ "replicas have fixed IDs and cannot join another group.",
 				"vr.member-id=3");
 	}
 
 	@Test
-	void runWithMalformedOrRepeatedEntriesIsRefused() {
+	void joinWithMalformedOrDuplicateEntriesIsRejected() {
 		this.contextRunner.withPropertyValues("vr.join=a:1,a:1")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.hasMessageStartingWith("Property 'vr.join' has the value 'a:1,a:1': 'a:1' is listed twice"));
@@ -65,7 +69,7 @@ class VrPropertiesCheckTests {
 	}
 
 	@Test
-	void runWithMalformedAddressIsRefused() {
+	void malformedOwnAddressIsRejected() {
 		run("vr.address=here:0").run((context) -> assertThat(context.getStartupFailure()).rootCause()
 			.hasMessageStartingWith(
 					"Property 'vr.address' has the value 'here:0': the port is not between 1 and 65535"));
@@ -78,7 +82,7 @@ class VrPropertiesCheckTests {
 		return this.contextRunner.withPropertyValues(all.toArray(String[]::new));
 	}
 
-	private void fails(String message, String action, String... properties) {
+	private void assertStartupFails(String message, String action, String... properties) {
 		run(properties).run((context) -> {
 			assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(StartupException.class)

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LivenessReporterTests {
 
 	@Test
-	void livenessIsBrokenFromTheReportOn() {
+	void livenessIsBrokenAfterReport() {
 		try (ConfigurableApplicationContext context = run("never")) {
 			assertThat(liveness(context)).isEqualTo(LivenessState.CORRECT);
 			context.getBean(LivenessReporter.class).report();
@@ -31,15 +31,15 @@ class LivenessReporterTests {
 	}
 
 	@Test
-	void livenessStaysBrokenWhenTheReplicaStoppedDuringTheStart() {
+	void livenessStaysBrokenWhenReplicaStopsDuringStartup() {
 		try (ConfigurableApplicationContext context = run("start")) {
 			assertThat(liveness(context)).isEqualTo(LivenessState.BROKEN);
 		}
 	}
 
-	private static ConfigurableApplicationContext run(String wornOutAt) {
+	private static ConfigurableApplicationContext run(String failurePhase) {
 		SpringApplication application = new SpringApplicationBuilder(Application.class)
-			.properties("worn-out-at=" + wornOutAt, "spring.main.web-application-type=none")
+			.properties("worn-out-at=" + failurePhase, "spring.main.web-application-type=none")
 			.build();
 		return application.run();
 	}

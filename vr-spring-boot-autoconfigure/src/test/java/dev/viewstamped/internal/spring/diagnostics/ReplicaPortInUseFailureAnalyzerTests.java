@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class ReplicaPortInUseFailureAnalyzerTests {
 
 	@Test
-	void failedStartNamesPropertyValueAndCure(CapturedOutput output) throws IOException {
+	void startupFailureReportsPropertyValueAndRemedy(CapturedOutput output) throws IOException {
 		try (ServerSocket taken = new ServerSocket(0)) {
 			int port = taken.getLocalPort();
 			assertThatException()

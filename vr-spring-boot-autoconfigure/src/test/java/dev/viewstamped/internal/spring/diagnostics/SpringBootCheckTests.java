@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class SpringBootCheckTests {
 
 	@Test
-	void earlierGenerationIsRefusedWithBothVersions() {
+	void olderMajorVersionIsRejectedWithBothVersionsInMessage() {
 		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("3.5.7"))
 			.withMessageContainingAll("requires Spring Boot 4", "uses 3.5.7");
 		assertThatCode(() -> SpringBootCheck.check("4.0.0-SNAPSHOT")).doesNotThrowAnyException();

@@ -28,47 +28,47 @@ class ConnectionDrainTests {
 	private final MockHttpServletResponse response = new MockHttpServletResponse();
 
 	@Test
-	void answerEndsItsConnectionOnceTheDrainHasBegun() throws Exception {
+	void responseClosesConnectionDuringDrain() throws Exception {
 		this.drain.doFilter(this.request, this.response, new MockFilterChain());
 		assertThat(this.response.getHeader("Connection")).isNull();
-		this.drain.begin();
+		this.drain.start();
 		this.drain.doFilter(this.request, this.response, new MockFilterChain());
 		assertThat(this.response.getHeader("Connection")).isEqualTo("close");
 	}
 
 	@Test
-	void linkOfAnotherMemberIsStillAccepted() throws Exception {
+	void peerConnectionIsAcceptedDuringDrain() throws Exception {
 		this.request.addHeader("Upgrade", "websocket");
-		this.drain.begin();
+		this.drain.start();
 		this.drain.doFilter(this.request, this.response, new MockFilterChain());
 		assertThat(this.response.getHeader("Connection")).isNull();
 	}
 
 	@Test
-	void portIsOpenAsLongAsARequestIsToKeepItsConnection() throws Exception {
+	void portStaysOpenWhileKeepAliveRequestIsInFlight() throws Exception {
 		CountDownLatch arrived = new CountDownLatch(1);
-		CountDownLatch answer = new CountDownLatch(1);
+		CountDownLatch respond = new CountDownLatch(1);
 		FilterChain slow = (request, response) -> {
 			arrived.countDown();
-			awaitQuietly(answer);
+			awaitQuietly(respond);
 		};
 		CompletableFuture<Void> call = CompletableFuture.runAsync(() -> filter(slow));
 		awaitQuietly(arrived);
-		this.drain.begin();
-		CompletableFuture<Void> end = CompletableFuture.runAsync(this.drain::end);
+		this.drain.start();
+		CompletableFuture<Void> end = CompletableFuture.runAsync(this.drain::finish);
 		assertThat(this.closes).hasValue(0);
-		answer.countDown();
+		respond.countDown();
 		call.get(30, TimeUnit.SECONDS);
 		end.get(30, TimeUnit.SECONDS);
 		assertThat(this.closes).hasValue(1);
 	}
 
 	@Test
-	void portIsOpenAsLongAsARequestIsAnsweredByAnotherThread() throws Exception {
+	void portStaysOpenWhileAsyncRequestIsInFlight() throws Exception {
 		this.request.setAsyncSupported(true);
 		filter((request, response) -> request.startAsync());
-		this.drain.begin();
-		CompletableFuture<Void> end = CompletableFuture.runAsync(this.drain::end);
+		this.drain.start();
+		CompletableFuture<Void> end = CompletableFuture.runAsync(this.drain::finish);
 		assertThat(this.closes).hasValue(0);
 		Objects.requireNonNull(this.request.getAsyncContext()).complete();
 		end.get(30, TimeUnit.SECONDS);

@@ -28,7 +28,7 @@ class LocalConnectionsTests {
 	private final MockHttpServletResponse response = new MockHttpServletResponse();
 
 	@Test
-	void linkFromThisMachineIsAccepted() throws Exception {
+	void localConnectionIsAccepted() throws Exception {
 		for (String address : new String[] { "127.0.0.1", "0:0:0:0:0:0:0:1" }) {
 			this.request.setRemoteAddr(address);
 			assertThat(isAccepted()).isTrue();
@@ -38,7 +38,7 @@ class LocalConnectionsTests {
 	}
 
 	@Test
-	void linkFromAnotherMachineIsRefusedAndTheLogSaysOnceWhatToDo(CapturedOutput output) throws Exception {
+	void remoteConnectionIsRejectedAndRemedyIsLoggedOnce(CapturedOutput output) throws Exception {
 		this.request.setRemoteAddr("192.0.2.7");
 		assertThat(isAccepted()).isFalse();
 		assertThat(isAccepted()).isFalse();
@@ -49,14 +49,14 @@ class LocalConnectionsTests {
 
 	@Test
 	@Tag("slow")
-	void linkThatOnlyClaimsToBeFromThisMachineIsRefused() throws Exception {
+	void connectionWithSpoofedLocalAddressIsRejected() throws Exception {
 		this.request.setLocalAddr("192.0.2.1");
 		this.request.setAttribute("org.apache.tomcat.request.forwarded", true);
 		assertThat(isAccepted()).isFalse();
 	}
 
 	@Test
-	void linkThatProxyPassesOnIsRefused() throws Exception {
+	void proxiedConnectionIsRejected() throws Exception {
 		this.request.addHeader("X-Forwarded-For", "127.0.0.1");
 		assertThat(isAccepted()).isFalse();
 	}

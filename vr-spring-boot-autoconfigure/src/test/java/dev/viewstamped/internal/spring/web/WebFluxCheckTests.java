@@ -29,7 +29,7 @@ class WebFluxCheckTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Routes.class, Filters.class })
-	void webFluxApplicationThatWouldRunAsOneOfSpringMvcIsRefused(Class<?> configuration) {
+	void webFluxApplicationThatWouldRunOnSpringMvcIsRejected(Class<?> configuration) {
 		this.servletRunner.withUserConfiguration(configuration)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOfSatisfying(StartupException.class, (failure) -> {
@@ -41,7 +41,7 @@ class WebFluxCheckTests {
 	}
 
 	@Test
-	void applicationThatSaysWhatItIsStarts(CapturedOutput output) {
+	void applicationWithExplicitWebTypeStarts(CapturedOutput output) {
 		this.servletRunner.withUserConfiguration(Routes.class)
 			.withPropertyValues("spring.main.web-application-type=servlet")
 			.run((context) -> assertThat(context).hasNotFailed());
@@ -49,7 +49,7 @@ class WebFluxCheckTests {
 	}
 
 	@Test
-	void applicationThatMayBeEitherSaysWhatItRunsWith(CapturedOutput output) {
+	void ambiguousApplicationLogsItsWebStack(CapturedOutput output) {
 		this.servletRunner.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("runs with Spring MVC",
 				"set 'spring.main.web-application-type' to 'servlet' or 'reactive'");

@@ -74,7 +74,7 @@ public class CodecBenchmark {
 	@Benchmark
 	public byte[] write() {
 		this.out.clear();
-		this.codec.begin(this.out);
+		this.codec.writeHeader(this.out);
 		this.codec.write(this.out, this.prepare);
 		this.codec.seal(this.out, 0, this.out.position());
 		return this.out.toByteArray();

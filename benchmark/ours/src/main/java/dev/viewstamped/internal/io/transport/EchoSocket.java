@@ -56,12 +56,12 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 		SocketChannel channel = SocketChannel.open(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()));
 		channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
 		channel.configureBlocking(false);
-		ByteSocket socket = new ChannelSocket(channel, ChannelSocket.NOTHING, () -> {
+		ByteSocket socket = new ChannelSocket(channel, ChannelSocket.EMPTY, () -> {
 		});
 		WebSocketInput input = new WebSocketInput(socket::read, false);
-		WebSocketUpgrade upgrade = new WebSocketUpgrade(endpoint, ProtocolRange.SPOKEN, random);
+		WebSocketUpgrade upgrade = new WebSocketUpgrade(endpoint, ProtocolRange.SUPPORTED, random);
 		socket.write(upgrade.request());
-		upgrade.readAnswer(input);
+		upgrade.readResponse(input);
 		EchoSocket dialled = new EchoSocket(socket, input, new WebSocketOutput(socket, random), maxMessageBytes,
 				receiver);
 		dialled.start();
@@ -126,7 +126,7 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	}
 
 	@Override
-	public void received(ByteBuffer part, boolean last) {
+	public void onData(ByteBuffer part, boolean last) {
 		this.message.put(part);
 		if (last) {
 			try {
@@ -141,12 +141,12 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	}
 
 	@Override
-	public synchronized void pinged(ByteBuffer content) throws IOException {
+	public synchronized void onPing(ByteBuffer content) throws IOException {
 		this.output.writePong(content);
 	}
 
 	@Override
-	public void closed(int code) {
+	public void onClose(int code) {
 		throw new IllegalStateException("The connection was closed with code " + code);
 	}
 

@@ -57,7 +57,7 @@ final class CheckpointSchedule {
 	 * rank {@code n} or higher occur once every 2^n time slots, so a replica that takes
 	 * only a few still takes ones that the others take too
 	 */
-	int executed(Entry entry) {
+	int onApplied(Entry entry) {
 		this.payloadBytes += entry.payload().length;
 		long ops = slot(entry.opNumber(), this.options.intervalOps())
 				- slot(this.lastOpNumber, this.options.intervalOps());

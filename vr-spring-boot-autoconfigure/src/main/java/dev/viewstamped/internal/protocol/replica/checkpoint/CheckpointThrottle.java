@@ -8,7 +8,7 @@ package dev.viewstamped.internal.protocol.replica.checkpoint;
  */
 final class CheckpointThrottle {
 
-	private static final int SHARE = 10;
+	private static final int TIME_BUDGET_DIVISOR = 10;
 
 	/**
 	 * Hysteresis, so that halving the interval does not immediately exceed the time
@@ -32,7 +32,6 @@ final class CheckpointThrottle {
 
 	/**
 	 * Create a throttle.
-	 *
 	 * @param maxNewBytes the maximum size of the pages that a checkpoint does not share
 	 * with the previous one
 	 */
@@ -66,10 +65,10 @@ final class CheckpointThrottle {
 		if (this.intervalNanos == UNKNOWN) {
 			return;
 		}
-		if (costNanos > this.intervalNanos / SHARE && newBytes <= this.maxNewBytes / 2) {
+		if (costNanos > this.intervalNanos / TIME_BUDGET_DIVISOR && newBytes <= this.maxNewBytes / 2) {
 			this.rank = Math.min(MAX_RANK, this.rank + 1);
 		}
-		else if (costNanos <= this.intervalNanos / SHARE / MARGIN || newBytes > this.maxNewBytes) {
+		else if (costNanos <= this.intervalNanos / TIME_BUDGET_DIVISOR / MARGIN || newBytes > this.maxNewBytes) {
 			this.rank = Math.max(0, this.rank - 1);
 		}
 	}

@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -13,6 +12,7 @@ import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -36,13 +36,13 @@ public final class Checkpoints {
 	 * The maximum factor by which the number of retained entries grows for members that
 	 * are fetching state.
 	 */
-	private static final int MOST_FOR_FETCHERS = 10;
+	private static final int MAX_FETCHER_RETENTION_FACTOR = 10;
 
 	/**
 	 * Entries retained for fetching members may use the log's memory limit divided by
 	 * this number.
 	 */
-	private static final int FETCHERS_SHARE = 3;
+	private static final int FETCHER_MEMORY_DIVISOR = 3;
 
 	/**
 	 * The ratio of the log's memory limit to the limit for pages that two consecutive
@@ -59,24 +59,24 @@ public final class Checkpoints {
 
 	private final BackgroundExecutor background;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final FetchingMembers fetching;
 
-	private final CheckpointSchedule clock;
+	private final CheckpointSchedule schedule;
 
-	private final CheckpointThrottle stride;
+	private final CheckpointThrottle throttle;
 
 	private final DivergenceDetector divergence;
 
 	private @Nullable Checkpoint latest;
 
 	/** The op-number of the checkpoint before the latest one, or 0 if there was none. */
-	private long earlierOpNumber;
+	private long previousOpNumber;
 
 	private long latestSinceNanos;
 
-	private boolean underWay;
+	private boolean inProgress;
 
 	/**
 	 * Incremented whenever a checkpoint is installed, which invalidates any checkpoint in
@@ -88,15 +88,15 @@ public final class Checkpoints {
 
 	private long longestPauseNanos;
 
-	public Checkpoints(ReplicaState state, StateMachine stateMachine, BackgroundExecutor background,
-			LogApplier execution, FetchingMembers fetching) {
+	public Checkpoints(ReplicaState state, StateMachine stateMachine, BackgroundExecutor background, LogApplier applier,
+			FetchingMembers fetching) {
 		this.state = state;
 		this.stateMachine = stateMachine;
 		this.background = background;
-		this.execution = execution;
+		this.applier = applier;
 		this.fetching = fetching;
-		this.clock = new CheckpointSchedule(state.options().checkpoints());
-		this.stride = new CheckpointThrottle(state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES);
+		this.schedule = new CheckpointSchedule(state.options().checkpoints());
+		this.throttle = new CheckpointThrottle(state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES);
 		this.divergence = new DivergenceDetector(state);
 	}
 
@@ -105,10 +105,10 @@ public final class Checkpoints {
 	 * replica is catching up, because each would force copies of the pages that change
 	 * next.
 	 */
-	public void executed(Entry entry) {
-		int rank = this.clock.executed(entry);
-		boolean isWanted = rank >= this.stride.rank() || rank != CheckpointSchedule.NOT_DUE && hasLog(2.0 / 3);
-		if (isWanted && !this.underWay && this.execution.hasCaughtUp()) {
+	public void onApplied(Entry entry) {
+		int rank = this.schedule.onApplied(entry);
+		boolean due = rank >= this.throttle.rank() || rank != CheckpointSchedule.NOT_DUE && logExceeds(2.0 / 3);
+		if (due && !this.inProgress && this.applier.hasCaughtUp()) {
 			take(entry);
 		}
 	}
@@ -126,13 +126,13 @@ public final class Checkpoints {
 	 * Return whether the log would be full with only the given fraction of its memory
 	 * limit.
 	 */
-	public boolean isLogFull(double part) {
-		boolean isExecuted = this.execution.executedNumber() == this.state.log().opNumber();
-		return this.underWay && hasLog(part) || !isExecuted && hasLog(part * 4 / 3);
+	public boolean isLogFull(double fraction) {
+		boolean fullyApplied = this.applier.appliedNumber() == this.state.log().opNumber();
+		return this.inProgress && logExceeds(fraction) || !fullyApplied && logExceeds(fraction * 4 / 3);
 	}
 
-	private boolean hasLog(double part) {
-		return this.state.log().bytes() > part * this.state.options().checkpoints().maxLogBytes();
+	private boolean logExceeds(double fraction) {
+		return this.state.log().bytes() > fraction * this.state.options().checkpoints().maxLogBytes();
 	}
 
 	/**
@@ -158,7 +158,7 @@ public final class Checkpoints {
 	 * checkpoint cannot be read, the replica stops.
 	 */
 	public void install(Checkpoint checkpoint) {
-		if (checkpoint.opNumber() <= this.execution.executedNumber()) {
+		if (checkpoint.opNumber() <= this.applier.appliedNumber()) {
 			return;
 		}
 		try {
@@ -166,24 +166,24 @@ public final class Checkpoints {
 			this.stateMachine.restore(checkpoint.opNumber(), checkpoint.snapshot());
 			rebase(section.base());
 			this.state.commit(checkpoint.opNumber());
-			this.execution.install(checkpoint.opNumber(), section.clientTable(), section.membership());
-			this.clock.restart(checkpoint.opNumber(), section.timestampNanos(), section.payloadBytes());
+			this.applier.install(checkpoint.opNumber(), section.clientTable(), section.membership());
+			this.schedule.restart(checkpoint.opNumber(), section.timestampNanos(), section.payloadBytes());
 		}
 		catch (Throwable ex) {
 			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, checkpoint.opNumber(), ex));
 			return;
 		}
 		this.generation++;
-		this.underWay = false;
-		keep(checkpoint);
-		this.divergence.reached(idOf(checkpoint));
+		this.inProgress = false;
+		retain(checkpoint);
+		this.divergence.onCheckpoint(idOf(checkpoint));
 	}
 
 	/**
 	 * Compare another member's checkpoint with the local one.
 	 */
 	public void on(CheckpointTaken message) {
-		this.divergence.reached(message.header().from(), message.checkpoint());
+		this.divergence.onCheckpoint(message.header().from(), message.checkpoint());
 	}
 
 	public CheckpointReport report() {
@@ -206,39 +206,39 @@ public final class Checkpoints {
 			failed(entry, ex);
 			return;
 		}
-		ProtocolSection section = new ProtocolSection(entry.timestampNanos(), this.clock.payloadBytes(),
-				history(entry.opNumber()), this.state.participants().executedMembership(),
-				this.execution.clientTable().snapshot());
-		pausedSince(startedNanos);
-		this.stride.started(startedNanos);
-		this.underWay = true;
-		long begun = this.generation;
+		ProtocolSection section = new ProtocolSection(entry.timestampNanos(), this.schedule.payloadBytes(),
+				history(entry.opNumber()), this.state.participants().appliedMembership(),
+				this.applier.clientTable().snapshot());
+		recordPause(startedNanos);
+		this.throttle.started(startedNanos);
+		this.inProgress = true;
+		long startGeneration = this.generation;
 		this.background.run(
 				() -> Checkpoint.take(entry.viewstamp(), snapshot.with(ProtocolSection.NAME, section.encode())),
 				(checkpoint) -> {
-					if (begun == this.generation && this.state.status() != Status.STOPPED) {
+					if (startGeneration == this.generation && this.state.status() != Status.STOPPED) {
 						completed(checkpoint);
 					}
 				}, (ex) -> {
-					if (begun == this.generation) {
+					if (startGeneration == this.generation) {
 						failed(entry, ex);
 					}
 				});
 	}
 
 	private void completed(Checkpoint checkpoint) {
-		this.underWay = false;
+		this.inProgress = false;
 		long nowNanos = this.state.time().monotonicNanos();
-		this.stride.completed(nowNanos, checkpoint.newBytes());
+		this.throttle.completed(nowNanos, checkpoint.newBytes());
 		this.taken++;
-		keep(checkpoint);
+		retain(checkpoint);
 		this.state.durability().checkpoint(checkpoint);
 		truncateLog();
-		pausedSince(nowNanos);
+		recordPause(nowNanos);
 		if (this.state.status() != Status.RECOVERING) {
 			this.state.participants().broadcastToFollowers(new CheckpointTaken(this.state.header(), idOf(checkpoint)));
 		}
-		this.divergence.reached(idOf(checkpoint));
+		this.divergence.onCheckpoint(idOf(checkpoint));
 	}
 
 	/**
@@ -247,20 +247,20 @@ public final class Checkpoints {
 	 * pinning the log forever.
 	 */
 	private void truncateLog() {
-		if (this.earlierOpNumber > 0) {
+		if (this.previousOpNumber > 0) {
 			CheckpointOptions options = this.state.options().checkpoints();
-			long entries = options.keptEntries();
-			long bytes = options.keptBytes();
-			long through = this.earlierOpNumber;
-			if (this.latest != null && hasLog(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
+			long entries = options.retainedEntries();
+			long bytes = options.retainedBytes();
+			long through = this.previousOpNumber;
+			if (this.latest != null && logExceeds(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
 				// Retaining two checkpoint intervals would leave no capacity for the next
 				// one
 				through = this.latest.opNumber();
 			}
 			long needed = through + 1 - this.fetching.neededOpNumber();
 			if (needed > 0) {
-				entries = Math.max(entries, Math.min(needed, MOST_FOR_FETCHERS * entries));
-				bytes = Math.max(bytes, options.maxLogBytes() / FETCHERS_SHARE);
+				entries = Math.max(entries, Math.min(needed, MAX_FETCHER_RETENTION_FACTOR * entries));
+				bytes = Math.max(bytes, options.maxLogBytes() / FETCHER_MEMORY_DIVISOR);
 			}
 			this.state.log().truncate(through, entries, bytes);
 		}
@@ -270,12 +270,12 @@ public final class Checkpoints {
 		this.state.stop(new Condition.Failed(Activity.TAKE_CHECKPOINT, entry.opNumber(), ex));
 	}
 
-	private void pausedSince(long nanos) {
+	private void recordPause(long nanos) {
 		this.longestPauseNanos = Math.max(this.longestPauseNanos, this.state.time().monotonicNanos() - nanos);
 	}
 
-	private void keep(Checkpoint checkpoint) {
-		this.earlierOpNumber = (this.latest != null) ? this.latest.opNumber() : 0;
+	private void retain(Checkpoint checkpoint) {
+		this.previousOpNumber = (this.latest != null) ? this.latest.opNumber() : 0;
 		this.latest = checkpoint;
 		this.latestSinceNanos = this.state.time().monotonicNanos();
 	}
@@ -284,7 +284,7 @@ public final class Checkpoints {
 		Log log = this.state.log();
 		if (log.history().contains(base.viewstamp())) {
 			CheckpointOptions options = this.state.options().checkpoints();
-			log.truncate(base.opNumber(), options.keptEntries(), options.keptBytes());
+			log.truncate(base.opNumber(), options.retainedEntries(), options.retainedBytes());
 		}
 		else {
 			log.reset(base);

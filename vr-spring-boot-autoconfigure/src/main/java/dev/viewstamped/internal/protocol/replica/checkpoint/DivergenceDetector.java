@@ -27,7 +27,7 @@ final class DivergenceDetector {
 	/**
 	 * More checkpoints than one member can take while another member takes a single one.
 	 */
-	private static final int REMEMBERED = 64;
+	private static final int HISTORY_SIZE = 64;
 
 	private final ReplicaState state;
 
@@ -50,7 +50,7 @@ final class DivergenceDetector {
 	/**
 	 * Record a checkpoint that this replica has taken or installed.
 	 */
-	void reached(CheckpointId own) {
+	void onCheckpoint(CheckpointId own) {
 		remember(this.state.self(), own);
 		for (Member member : this.state.configuration().members()) {
 			countIfDifferent(own, find(member.memberId(), own.viewstamp()));
@@ -61,7 +61,7 @@ final class DivergenceDetector {
 	/**
 	 * Record a checkpoint that another member has taken.
 	 */
-	void reached(int memberId, CheckpointId theirs) {
+	void onCheckpoint(int memberId, CheckpointId theirs) {
 		if (theirs.equals(find(memberId, theirs.viewstamp()))) {
 			return;
 		}
@@ -102,7 +102,7 @@ final class DivergenceDetector {
 		Deque<CheckpointId> latest = this.checkpoints.computeIfAbsent(memberId, (member) -> new ArrayDeque<>());
 		latest.removeIf((known) -> known.viewstamp().equals(id.viewstamp()));
 		latest.addLast(id);
-		if (latest.size() > REMEMBERED) {
+		if (latest.size() > HISTORY_SIZE) {
 			latest.removeFirst();
 		}
 	}

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FetchingMembers {
 
-	private static final int MAX_HELD = 3;
+	private static final int MAX_PINNED = 3;
 
 	private static final int LEASE_TIMEOUTS = 4;
 
 	private final ReplicaState state;
 
 	/** The members that are fetching a checkpoint. */
-	private final Map<Integer, Need> pages = new HashMap<>();
+	private final Map<Integer, Pin> pages = new HashMap<>();
 
 	/** The members that are fetching entries. */
-	private final Map<Integer, Need> entries = new HashMap<>();
+	private final Map<Integer, Pin> entries = new HashMap<>();
 
 	public FetchingMembers(ReplicaState state) {
 		this.state = state;
@@ -38,24 +38,24 @@ public final class FetchingMembers {
 	/**
 	 * Record a member's request for pages of a checkpoint.
 	 */
-	void asksFor(int memberId, Checkpoint checkpoint) {
-		long held = this.pages.values().stream().map(Need::held).distinct().count();
-		if (held < MAX_HELD || this.pages.containsKey(memberId) || find(Checkpoints.idOf(checkpoint)) != null) {
-			this.pages.put(memberId, new Need(checkpoint, checkpoint.opNumber() + 1, this.state.nowNanos()));
+	void onRequest(int memberId, Checkpoint checkpoint) {
+		long pinned = this.pages.values().stream().map(Pin::pinned).distinct().count();
+		if (pinned < MAX_PINNED || this.pages.containsKey(memberId) || find(Checkpoints.idOf(checkpoint)) != null) {
+			this.pages.put(memberId, new Pin(checkpoint, checkpoint.opNumber() + 1, this.state.nowNanos()));
 		}
 	}
 
 	/**
 	 * Record a member's request for entries.
 	 */
-	void asksFor(int memberId, long fromOpNumber) {
-		this.entries.put(memberId, new Need(null, fromOpNumber, this.state.nowNanos()));
+	void onRequest(int memberId, long fromOpNumber) {
+		this.entries.put(memberId, new Pin(null, fromOpNumber, this.state.nowNanos()));
 	}
 
 	/**
 	 * Release the pins of a member that requested data that is no longer available.
 	 */
-	void forget(int memberId) {
+	void release(int memberId) {
 		this.pages.remove(memberId);
 		this.entries.remove(memberId);
 	}
@@ -64,9 +64,9 @@ public final class FetchingMembers {
 	 * Return the pinned checkpoint with the given ID, if any.
 	 */
 	@Nullable Checkpoint find(CheckpointId id) {
-		for (Need need : this.pages.values()) {
-			if (need.held() != null && Checkpoints.idOf(need.held()).equals(id)) {
-				return need.held();
+		for (Pin pin : this.pages.values()) {
+			if (pin.pinned() != null && Checkpoints.idOf(pin.pinned()).equals(id)) {
+				return pin.pinned();
 			}
 		}
 		return null;
@@ -78,30 +78,30 @@ public final class FetchingMembers {
 	 */
 	long neededOpNumber() {
 		return Stream.concat(this.pages.values().stream(), this.entries.values().stream())
-			.mapToLong(Need::fromOpNumber)
+			.mapToLong(Pin::fromOpNumber)
 			.min()
 			.orElse(Long.MAX_VALUE);
 	}
 
 	void tick() {
-		this.pages.values().removeIf(this::isOver);
-		this.entries.values().removeIf(this::isOver);
+		this.pages.values().removeIf(this::isExpired);
+		this.entries.values().removeIf(this::isExpired);
 	}
 
-	private boolean isOver(Need need) {
-		return this.state.nowNanos() - need.askedNanos() > LEASE_TIMEOUTS
+	private boolean isExpired(Pin pin) {
+		return this.state.nowNanos() - pin.requestedNanos() > LEASE_TIMEOUTS
 				* this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**
 	 * The data that a member needs next.
 	 *
-	 * @param held the checkpoint that it is fetching, or {@code null} if it is fetching
+	 * @param pinned the checkpoint that it is fetching, or {@code null} if it is fetching
 	 * entries
 	 * @param fromOpNumber the first op-number that it needs
-	 * @param askedNanos the time of its latest request
+	 * @param requestedNanos the time of its latest request
 	 */
-	private record Need(@Nullable Checkpoint held, long fromOpNumber, long askedNanos) {
+	private record Pin(@Nullable Checkpoint pinned, long fromOpNumber, long requestedNanos) {
 
 	}
 

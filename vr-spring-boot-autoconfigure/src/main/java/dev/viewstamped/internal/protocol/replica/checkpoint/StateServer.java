@@ -56,7 +56,7 @@ public final class StateServer {
 		}
 		List<Entry> entries = log.slice(from, MAX_ENTRIES, this.state.limits().maxBatchBytes());
 		if (this.checkpoints.latest() != null) {
-			this.fetching.asksFor(message.header().from(), from);
+			this.fetching.onRequest(message.header().from(), from);
 		}
 		long parent = Math.min(from - 1, log.opNumber());
 		this.state.send(message.header().from(),
@@ -70,17 +70,17 @@ public final class StateServer {
 		int from = message.header().from();
 		Checkpoint checkpoint = find(message.checkpoint());
 		if (checkpoint == null) {
-			this.fetching.forget(from);
+			this.fetching.release(from);
 			offerLatest(from);
 			return;
 		}
-		this.fetching.asksFor(from, checkpoint);
-		NewPages answer = answer(checkpoint, message);
-		if (answer.pages().isEmpty()) {
+		this.fetching.onRequest(from, checkpoint);
+		NewPages response = response(checkpoint, message);
+		if (response.pages().isEmpty()) {
 			this.state.network().ignored(message, "the checkpoint does not contain the requested pages");
 		}
 		else {
-			this.state.send(from, answer);
+			this.state.send(from, response);
 		}
 	}
 
@@ -97,27 +97,27 @@ public final class StateServer {
 	 * Build a response with as many of the requested pages as fit into one message, in
 	 * order. A page that is larger than a message is sent in parts.
 	 */
-	private NewPages answer(Checkpoint checkpoint, GetPages question) {
+	private NewPages response(Checkpoint checkpoint, GetPages request) {
 		List<byte[]> pages = new ArrayList<>();
-		int most = this.state.options().checkpoints().maxPageBytes();
-		int room = most;
-		int rest = 0;
-		for (PageRange range : question.pages()) {
-			for (int child = range.from(); child < range.to() && room > 0; child++) {
+		int maxBytes = this.state.options().checkpoints().maxPageBytes();
+		int capacity = maxBytes;
+		int remainingBytes = 0;
+		for (PageRange range : request.pages()) {
+			for (int child = range.from(); child < range.to() && capacity > 0; child++) {
 				byte[] page = checkpoint.page(range.path(), child);
-				int offset = pages.isEmpty() ? question.offset() : 0;
-				if (page == null || offset >= page.length || (page.length - offset > room && !pages.isEmpty())) {
-					room = 0;
+				int offset = pages.isEmpty() ? request.offset() : 0;
+				if (page == null || offset >= page.length || (page.length - offset > capacity && !pages.isEmpty())) {
+					capacity = 0;
 				}
 				else {
-					int length = Math.min(room, page.length - offset);
+					int length = Math.min(capacity, page.length - offset);
 					pages.add((length == page.length) ? page : Arrays.copyOfRange(page, offset, offset + length));
-					rest = page.length - offset - length;
-					room -= length;
+					remainingBytes = page.length - offset - length;
+					capacity -= length;
 				}
 			}
 		}
-		return new NewPages(this.state.header(), question.checkpoint(), question.question(), pages, rest);
+		return new NewPages(this.state.header(), request.checkpoint(), request.requestNumber(), pages, remainingBytes);
 	}
 
 	private void offerLatest(int memberId) {
@@ -132,8 +132,8 @@ public final class StateServer {
 	}
 
 	private @Nullable Checkpoint find(CheckpointId id) {
-		Checkpoint asked = this.fetching.find(id);
-		return (asked != null) ? asked : this.checkpoints.find(id);
+		Checkpoint pinned = this.fetching.find(id);
+		return (pinned != null) ? pinned : this.checkpoints.find(id);
 	}
 
 }

@@ -13,24 +13,24 @@ import dev.viewstamped.internal.protocol.message.GetEpoch;
 public final class BootstrapConsent {
 
 	/** A few are enough, because any one of them can report the group's location. */
-	private static final int MAX_STRANGERS = 8;
+	private static final int MAX_UNKNOWN_PEERS = 8;
 
 	private final ReplicaState state;
 
 	/** IDs of replicas that connected to this one but are not known to be members. */
-	private final Set<Integer> strangers = new LinkedHashSet<>();
+	private final Set<Integer> unknownPeers = new LinkedHashSet<>();
 
 	private long askedNanos;
 
 	private boolean knowsOfGroup;
 
-	private long leftNanos;
+	private long remainingNanos;
 
 	private long tickedNanos;
 
 	BootstrapConsent(ReplicaState state) {
 		this.state = state;
-		this.leftNanos = state.options().formationDelayNanos();
+		this.remainingNanos = state.options().bootstrapDelayNanos();
 		this.tickedNanos = state.nowNanos();
 	}
 
@@ -39,7 +39,8 @@ public final class BootstrapConsent {
 	 * if this member lost its previous state, or if an existing group was discovered.
 	 */
 	public boolean isAllowed() {
-		return this.state.options().mayForm() && !this.knowsOfGroup && this.state.durability().whyStateLost() == null;
+		return this.state.options().mayBootstrap() && !this.knowsOfGroup
+				&& this.state.durability().whyStateLost() == null;
 	}
 
 	/**
@@ -54,11 +55,11 @@ public final class BootstrapConsent {
 	}
 
 	public void tick() {
-		long passedNanos = this.state.nowNanos() - this.tickedNanos;
+		long elapsedNanos = this.state.nowNanos() - this.tickedNanos;
 		this.tickedNanos = this.state.nowNanos();
-		this.leftNanos -= Math.min(passedNanos, this.state.timing().heartbeatIntervalNanos());
+		this.remainingNanos -= Math.min(elapsedNanos, this.state.timing().heartbeatIntervalNanos());
 		if (this.state.nowNanos() - this.askedNanos >= 2 * this.state.timing().heartbeatIntervalNanos()) {
-			ask();
+			askUnknownPeers();
 		}
 	}
 
@@ -66,10 +67,10 @@ public final class BootstrapConsent {
 	 * Ask the unknown peers for their epoch. Members that replaced this one still connect
 	 * to it, but send nothing unless they are asked.
 	 */
-	private void ask() {
+	private void askUnknownPeers() {
 		this.askedNanos = this.state.nowNanos();
 		if (!this.knowsOfGroup) {
-			for (int memberId : this.strangers) {
+			for (int memberId : this.unknownPeers) {
 				this.state.send(memberId, new GetEpoch(this.state.header()));
 			}
 		}
@@ -79,17 +80,17 @@ public final class BootstrapConsent {
 	 * Handle a connection from a replica that is not a known member. This restarts the
 	 * listening phase so that the peer has time to report the group's location.
 	 */
-	public void onStranger(int memberId) {
-		if (this.strangers.size() < MAX_STRANGERS) {
-			this.strangers.add(memberId);
+	public void onUnknownPeer(int memberId) {
+		if (this.unknownPeers.size() < MAX_UNKNOWN_PEERS) {
+			this.unknownPeers.add(memberId);
 		}
-		ask();
-		this.leftNanos = Math.max(this.state.timing().viewChangeTimeoutNanos(),
-				this.state.options().formationDelayNanos());
+		askUnknownPeers();
+		this.remainingNanos = Math.max(this.state.timing().viewChangeTimeoutNanos(),
+				this.state.options().bootstrapDelayNanos());
 	}
 
 	public boolean hasListened() {
-		return this.leftNanos <= 0;
+		return this.remainingNanos <= 0;
 	}
 
 }

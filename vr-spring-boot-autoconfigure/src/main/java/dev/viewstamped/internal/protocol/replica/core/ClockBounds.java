@@ -49,7 +49,7 @@ public final class ClockBounds {
 	public void on(Pong pong) {
 		long now = this.state.time().monotonicNanos();
 		if (pong.sentAtNanos() <= now) {
-			read(pong.header().from(), pong.wallClockNanos() - now, pong.wallClockNanos() - pong.sentAtNanos());
+			addReading(pong.header().from(), pong.wallClockNanos() - now, pong.wallClockNanos() - pong.sentAtNanos());
 		}
 	}
 
@@ -58,11 +58,11 @@ public final class ClockBounds {
 	 * so that the timestamp of the first command is bounded too.
 	 */
 	public void on(Consent consent, long proposedNanos) {
-		read(consent.header().from(), consent.wallClockNanos() - this.state.time().monotonicNanos(),
+		addReading(consent.header().from(), consent.wallClockNanos() - this.state.time().monotonicNanos(),
 				consent.wallClockNanos() - proposedNanos);
 	}
 
-	private void read(int memberId, long earliest, long latest) {
+	private void addReading(int memberId, long earliest, long latest) {
 		Peer peer = this.state.peer(memberId);
 		peer.earliestClockNanos = earliest;
 		peer.latestClockNanos = latest;
@@ -74,7 +74,7 @@ public final class ClockBounds {
 	 * @return nanoseconds since the Unix epoch, or 0 if too few clocks are known
 	 */
 	public long wallClockNanos() {
-		return bounded(this.state.time().wallClockNanos());
+		return clamp(this.state.time().wallClockNanos());
 	}
 
 	/**
@@ -83,12 +83,12 @@ public final class ClockBounds {
 	 */
 	public long correctionNanos() {
 		long own = this.state.time().wallClockNanos();
-		long agreed = bounded(own);
+		long agreed = clamp(own);
 		return (agreed != 0) ? agreed - own : 0;
 	}
 
-	private long bounded(long own) {
-		find();
+	private long clamp(long own) {
+		computeBounds();
 		long time = own;
 		long now = this.state.time().inputNanos();
 		if (this.earliestNanos != UNKNOWN) {
@@ -128,7 +128,7 @@ public final class ClockBounds {
 		return this.state.timing().viewChangeTimeoutNanos();
 	}
 
-	private void find() {
+	private void computeBounds() {
 		if (this.configuration == this.state.configuration()) {
 			return;
 		}

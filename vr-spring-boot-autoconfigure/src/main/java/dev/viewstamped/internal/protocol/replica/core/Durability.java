@@ -68,7 +68,7 @@ public final class Durability {
 
 	private long durableOpNumber;
 
-	private long toldCommitNumber;
+	private long writtenCommitNumber;
 
 	/**
 	 * The highest protocol version that the log has reached. It does not decrease when
@@ -94,7 +94,7 @@ public final class Durability {
 	/**
 	 * Reset the stall timer after the replica was paused.
 	 */
-	public void onGap() {
+	public void onPause() {
 		this.pending.restart();
 	}
 
@@ -134,8 +134,8 @@ public final class Durability {
 			if (entry.operation() == Operation.UPGRADE) {
 				// Persist the version first, or an older release could mistake the entry
 				// for corruption
-				reach(List.of(entry));
-				promise();
+				raiseProtocol(List.of(entry));
+				persist();
 			}
 			this.storage.append(entry);
 			this.pending.appended(entry);
@@ -150,7 +150,7 @@ public final class Durability {
 	 */
 	public void replace(long keep, List<Entry> suffix) {
 		if (this.durable) {
-			reach(suffix);
+			raiseProtocol(suffix);
 			this.storage.replace(keep, suffix, record());
 			newLog(false);
 		}
@@ -163,7 +163,7 @@ public final class Durability {
 	 */
 	public void install(Checkpoint checkpoint, List<Entry> suffix) {
 		if (this.durable) {
-			reach(suffix);
+			raiseProtocol(suffix);
 			this.storage.install(checkpoint, suffix, record());
 			newLog(true);
 		}
@@ -179,19 +179,19 @@ public final class Durability {
 	/**
 	 * Record that the replica has resumed from the state on its disk.
 	 */
-	public void resumed(PersistentState promises) {
-		this.written = promises;
-		this.protocol = promises.protocol();
+	public void resumed(PersistentState persistentState) {
+		this.written = persistentState;
+		this.protocol = persistentState.protocol();
 		this.durableOpNumber = this.state.log().opNumber();
-		this.toldCommitNumber = this.state.commitNumber();
+		this.writtenCommitNumber = this.state.commitNumber();
 	}
 
 	/**
 	 * Write the persistent state if it has changed.
 	 */
-	public void promise() {
-		if (this.durable && haveChanged()) {
-			this.storage.promise(record());
+	public void persist() {
+		if (this.durable && hasPersistentStateChanged()) {
+			this.storage.persist(record());
 			this.unflushed = true;
 		}
 	}
@@ -203,7 +203,7 @@ public final class Durability {
 		Awaited awaited = (this.durable && this.state.status() != Status.RECOVERING) ? awaited(message)
 				: Awaited.NOTHING;
 		if (awaited == Awaited.ALL) {
-			promise();
+			persist();
 			this.pending.hold(memberId, message, this.unflushed);
 		}
 		else if (awaited == Awaited.VIEW && this.viewSequence > this.storedSequence) {
@@ -225,9 +225,9 @@ public final class Durability {
 		}
 		// Written only now, because it must refer to the log that the storage has
 		// received
-		if (this.state.commitNumber() > this.toldCommitNumber) {
-			this.toldCommitNumber = this.state.commitNumber();
-			this.storage.commit(this.toldCommitNumber);
+		if (this.state.commitNumber() > this.writtenCommitNumber) {
+			this.writtenCommitNumber = this.state.commitNumber();
+			this.storage.commit(this.writtenCommitNumber);
 		}
 		if (!this.unflushed) {
 			return false;
@@ -266,8 +266,8 @@ public final class Durability {
 	 * Raise the protocol version to account for the applied state and for the given
 	 * entries that follow it.
 	 */
-	private void reach(List<Entry> entries) {
-		this.protocol = Math.max(this.protocol, this.state.participants().executedMembership().versions().protocol());
+	private void raiseProtocol(List<Entry> entries) {
+		this.protocol = Math.max(this.protocol, this.state.participants().appliedMembership().versions().protocol());
 		for (Entry entry : entries) {
 			if (entry.operation() == Operation.UPGRADE) {
 				this.protocol = Math.max(this.protocol,
@@ -276,7 +276,7 @@ public final class Durability {
 		}
 	}
 
-	private boolean haveChanged() {
+	private boolean hasPersistentStateChanged() {
 		PersistentState last = this.written;
 		return last == null || last.protocol() != this.protocol || haveViewsChanged(last)
 				|| !last.groupId().equals(this.state.groupId()) || last.incarnation() != this.state.incarnation()
@@ -294,16 +294,16 @@ public final class Durability {
 		if (last == null || haveViewsChanged(last)) {
 			this.viewSequence = NOT_FLUSHED;
 		}
-		PersistentState promises = new PersistentState(this.state.groupId(), this.state.configuration(),
+		PersistentState persistentState = new PersistentState(this.state.groupId(), this.state.configuration(),
 				this.state.view(), this.state.lastNormalView(), this.state.incarnation(), this.state.crashVector(),
 				this.state.commitNumber(), this.protocol);
-		this.written = promises;
-		return promises;
+		this.written = persistentState;
+		return persistentState;
 	}
 
 	private static Awaited awaited(PeerMessage message) {
 		return switch (message.kind()) {
-			case PROMISE -> Awaited.ALL;
+			case BINDING -> Awaited.ALL;
 			case LOG -> Awaited.VIEW;
 			case OUTSIDE_GROUP, OTHER -> Awaited.NOTHING;
 		};

@@ -33,7 +33,7 @@ public final class FailureDetector {
 
 	private boolean selfStopping;
 
-	private boolean othersRunAnother;
+	private boolean mixedReleases;
 
 	private long lastPingNanos = NEVER;
 
@@ -47,18 +47,18 @@ public final class FailureDetector {
 		return peer;
 	}
 
-	public void heard(int memberId) {
+	public void recordContact(int memberId) {
 		Peer peer = peer(memberId);
-		peer.heardNanos = this.state.nowNanos();
+		peer.lastContactNanos = this.state.nowNanos();
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = NEVER;
 	}
 
-	public void heardBlank(int memberId) {
+	public void recordBlank(int memberId) {
 		Peer peer = peer(memberId);
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = this.state.nowNanos();
-		peer.heardNanos = NEVER;
+		peer.lastContactNanos = NEVER;
 		peer.pingNanos = NEVER;
 		peer.stopping = false;
 	}
@@ -67,16 +67,16 @@ public final class FailureDetector {
 	 * Record that another member is alive but cannot count as in contact, because it is
 	 * about to start or is in an earlier epoch.
 	 */
-	public void heardAlive(int memberId) {
+	public void recordAlive(int memberId) {
 		peer(memberId).aliveNanos = this.state.nowNanos();
 	}
 
 	/**
 	 * Discard all contact information as outdated.
 	 */
-	public void forget() {
+	public void reset() {
 		this.state.peers().stream().filter(Peer::isMonitored).forEach((peer) -> {
-			peer.heardNanos = NEVER;
+			peer.lastContactNanos = NEVER;
 			peer.blankNanos = NEVER;
 			peer.aliveNanos = this.state.nowNanos();
 		});
@@ -117,14 +117,14 @@ public final class FailureDetector {
 	 * Return whether any other member is known to run a different application release.
 	 */
 	boolean othersRunAnotherRelease() {
-		return this.othersRunAnother;
+		return this.mixedReleases;
 	}
 
 	/**
 	 * Record the build reported in a ping from any epoch. A restarted member may still be
 	 * in an earlier epoch.
 	 */
-	public void learnBuild(Ping ping) {
+	public void recordBuild(Ping ping) {
 		Peer peer = peer(ping.header().from());
 		peer.pingNanos = this.state.nowNanos();
 		peer.stopping = ping.stopping();
@@ -132,7 +132,7 @@ public final class FailureDetector {
 		if (!peer.build.equals(ping.build())) {
 			peer.build = ping.build();
 			String own = this.state.options().upgrades().build().release();
-			this.othersRunAnother = this.state.peers()
+			this.mixedReleases = this.state.peers()
 				.stream()
 				.anyMatch((other) -> other.isMonitored() && !other.build.release().equals(own));
 		}
@@ -184,7 +184,7 @@ public final class FailureDetector {
 	 * view-change timeout.
 	 */
 	public boolean isInContact(int memberId) {
-		return isRecent(peer(memberId).heardNanos, 1);
+		return isRecent(peer(memberId).lastContactNanos, 1);
 	}
 
 	/**
@@ -241,9 +241,10 @@ public final class FailureDetector {
 
 	public PeerReport report(int memberId, long lag) {
 		Peer peer = peer(memberId);
-		long heard = Math.max(peer.heardNanos, peer.blankNanos);
-		return new PeerReport(memberId, lag, peer.roundTripNanos, (heard != NEVER) ? this.state.nowNanos() - heard : -1,
-				peer.stopping, this.state.clocks().aheadNanos(memberId), peer.build);
+		long recordContact = Math.max(peer.lastContactNanos, peer.blankNanos);
+		return new PeerReport(memberId, lag, peer.roundTripNanos,
+				(recordContact != NEVER) ? this.state.nowNanos() - recordContact : -1, peer.stopping,
+				this.state.clocks().aheadNanos(memberId), peer.build);
 	}
 
 	private boolean isRecent(long sinceNanos, int timeouts) {

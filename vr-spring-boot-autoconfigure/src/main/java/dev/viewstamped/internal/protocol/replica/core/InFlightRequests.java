@@ -27,7 +27,7 @@ public final class InFlightRequests {
 	 * Limits the table on a backup, which holds only marks for a client's in-flight
 	 * requests.
 	 */
-	private static final int MOST_SLOTS_OF_MARKS = 4096;
+	private static final int MAX_MARK_SLOTS = 4096;
 
 	/** Keyed by the op-number that opened the session, which is unique in the group. */
 	private final Map<Long, RequestNumbers> sessions = new HashMap<>();
@@ -78,15 +78,15 @@ public final class InFlightRequests {
 	/**
 	 * Mark a command as one that a backup replies to.
 	 */
-	public void leaveToBackup(long session, long requestNumber, long acknowledged) {
+	public void delegateReply(long session, long requestNumber, long acknowledged) {
 		RequestNumbers numbers = numbers(session);
 		numbers.acknowledge(acknowledged);
 		if (!numbers.isAcknowledged(requestNumber)) {
-			numbers.addMarked(requestNumber, MOST_SLOTS_OF_MARKS);
+			numbers.addMarked(requestNumber, MAX_MARK_SLOTS);
 		}
 	}
 
-	boolean isLeftToBackup(long session, long requestNumber) {
+	boolean isReplyDelegated(long session, long requestNumber) {
 		RequestNumbers numbers = find(session);
 		return numbers != null && numbers.isMarked(requestNumber);
 	}
@@ -95,7 +95,7 @@ public final class InFlightRequests {
 	 * Make the primary reply to the command after all. A client that retries may now be
 	 * connected to a different replica.
 	 */
-	public void takeBack(long session, long requestNumber) {
+	public void reclaimReply(long session, long requestNumber) {
 		RequestNumbers numbers = find(session);
 		if (numbers != null) {
 			numbers.unmark(requestNumber);

@@ -34,7 +34,7 @@ public final class LogApplier {
 	/** The time after which applying entries yields to the event loop's other work. */
 	public static final long MAX_NANOS = 20_000_000;
 
-	private static final byte[] NOTHING = {};
+	private static final byte[] EMPTY = {};
 
 	private final ReplicaState state;
 
@@ -46,28 +46,27 @@ public final class LogApplier {
 
 	private final InFlightRequests inFlight;
 
-	private final Consumer<Entry> whenExecuted;
+	private final Consumer<Entry> onApplied;
 
-	private long executedNumber;
+	private long appliedNumber;
 
 	private long firstCommitNumber = Long.MAX_VALUE;
 
 	/**
 	 * Create an applier.
-	 *
-	 * @param whenExecuted called after each entry is applied
+	 * @param onApplied called after each entry is applied
 	 */
-	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> whenExecuted) {
+	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> onApplied) {
 		this.state = state;
 		this.stateMachine = stateMachine;
 		this.routes = routes;
-		this.whenExecuted = whenExecuted;
+		this.onApplied = onApplied;
 		this.inFlight = new InFlightRequests();
 		this.clientTable = new ClientTable(state.options(), this.inFlight::evicted);
 	}
 
-	public long executedNumber() {
-		return this.executedNumber;
+	public long appliedNumber() {
+		return this.appliedNumber;
 	}
 
 	/**
@@ -76,7 +75,7 @@ public final class LogApplier {
 	 * the restart.
 	 */
 	public boolean hasCaughtUp() {
-		return this.executedNumber >= this.firstCommitNumber;
+		return this.appliedNumber >= this.firstCommitNumber;
 	}
 
 	/**
@@ -103,7 +102,7 @@ public final class LogApplier {
 		if (this.firstCommitNumber == Long.MAX_VALUE) {
 			this.firstCommitNumber = this.state.commitNumber();
 		}
-		this.inFlight.rebuild(this.state.log(), this.executedNumber);
+		this.inFlight.rebuild(this.state.log(), this.appliedNumber);
 	}
 
 	/**
@@ -113,8 +112,8 @@ public final class LogApplier {
 	 * @param membership the membership as of the checkpoint
 	 */
 	public void install(long opNumber, ClientTableSnapshot clients, Membership membership) {
-		this.executedNumber = opNumber;
-		executed(membership);
+		this.appliedNumber = opNumber;
+		adoptMembership(membership);
 		this.clientTable.restore(clients);
 		this.inFlight.rebuild(this.state.log(), opNumber);
 	}
@@ -124,27 +123,27 @@ public final class LogApplier {
 	 * @param budget the maximum number of entries to apply
 	 * @return whether committed entries remain
 	 */
-	public boolean execute(int budget) {
-		if (this.state.commitNumber() > this.executedNumber) {
+	public boolean applyCommitted(int budget) {
+		if (this.state.commitNumber() > this.appliedNumber) {
 			// Let the other replicas make progress in the meantime
 			this.state.network().flush();
 		}
-		int left = budget;
-		long beginNanos = this.state.time().monotonicNanos();
-		while (this.executedNumber < this.state.commitNumber() && this.state.status() != Status.STOPPED) {
-			boolean longEnough = left < budget && this.state.time().monotonicNanos() - beginNanos > MAX_NANOS;
-			if (left-- == 0 || longEnough) {
+		int remaining = budget;
+		long startNanos = this.state.time().monotonicNanos();
+		while (this.appliedNumber < this.state.commitNumber() && this.state.status() != Status.STOPPED) {
+			boolean timeUp = remaining < budget && this.state.time().monotonicNanos() - startNanos > MAX_NANOS;
+			if (remaining-- == 0 || timeUp) {
 				return true;
 			}
-			if (this.executedNumber == 0) {
-				this.state.participants().executed(executedMembership());
+			if (this.appliedNumber == 0) {
+				this.state.participants().applied(appliedMembership());
 			}
-			Entry entry = this.state.log().get(this.executedNumber + 1);
-			execute(entry);
+			Entry entry = this.state.log().get(this.appliedNumber + 1);
+			applyCommitted(entry);
 			if (this.state.status() != Status.STOPPED) {
-				this.executedNumber++;
+				this.appliedNumber++;
 				this.inFlight.applied(entry);
-				this.whenExecuted.accept(entry);
+				this.onApplied.accept(entry);
 			}
 		}
 		return false;
@@ -186,7 +185,7 @@ public final class LogApplier {
 		return this.stateMachine.answers(query);
 	}
 
-	private void execute(Entry entry) {
+	private void applyCommitted(Entry entry) {
 		switch (entry.operation()) {
 			case REGISTER -> register(entry);
 			case COMMAND, ACKNOWLEDGE -> request(entry);
@@ -221,17 +220,17 @@ public final class LogApplier {
 	/**
 	 * Return the membership as of the last applied entry.
 	 */
-	public Membership executedMembership() {
-		return (this.executedNumber == 0) ? Membership.first(firstConfiguration())
-				: this.state.participants().executedMembership();
+	public Membership appliedMembership() {
+		return (this.appliedNumber == 0) ? Membership.first(firstConfiguration())
+				: this.state.participants().appliedMembership();
 	}
 
 	/**
 	 * Return the membership that will result once the whole log is applied.
 	 */
 	public Membership lastMembership() {
-		Membership membership = executedMembership();
-		for (long op = this.executedNumber + 1; op <= this.state.log().opNumber(); op++) {
+		Membership membership = appliedMembership();
+		for (long op = this.appliedNumber + 1; op <= this.state.log().opNumber(); op++) {
 			membership = membershipAfter(membership, this.state.log().get(op));
 		}
 		return membership;
@@ -250,23 +249,23 @@ public final class LogApplier {
 			}
 		}
 		return (this.state.epoch() == 0) ? this.state.configuration()
-				: this.state.participants().executedMembership().configuration();
+				: this.state.participants().appliedMembership().configuration();
 	}
 
 	private void change(Entry entry) {
 		try {
-			executed(membershipAfter(this.state.participants().executedMembership(), entry));
+			adoptMembership(membershipAfter(this.state.participants().appliedMembership(), entry));
 		}
 		catch (IllegalArgumentException ex) {
 			this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex));
 		}
 	}
 
-	private void executed(Membership membership) {
-		this.state.participants().executed(membership);
-		Versions able = this.state.options().upgrades().build().newest();
-		if (!able.cover(membership.versions())) {
-			this.state.stop(new Condition.Outdated(membership.versions(), able));
+	private void adoptMembership(Membership membership) {
+		this.state.participants().applied(membership);
+		Versions supported = this.state.options().upgrades().build().newest();
+		if (!supported.cover(membership.versions())) {
+			this.state.stop(new Condition.Outdated(membership.versions(), supported));
 		}
 	}
 
@@ -276,7 +275,7 @@ public final class LogApplier {
 	 */
 	public static Membership membershipAfter(Membership before, Entry entry) {
 		if (entry.operation() == Operation.ADMIT) {
-			return MembershipPayload.Admission.decode(entry.payload()).applyTo(before);
+			return MembershipPayload.NewStandby.decode(entry.payload()).applyTo(before);
 		}
 		if (entry.operation() == Operation.RECONFIGURE) {
 			MembershipPayload.Change change = MembershipPayload.Change.decode(entry.payload());
@@ -292,8 +291,8 @@ public final class LogApplier {
 	}
 
 	private boolean answers(Entry entry) {
-		boolean leftToBackup = this.inFlight.isLeftToBackup(entry.session(), entry.requestNumber());
-		return leftToBackup ? this.state.isBackup() : this.state.isPrimary();
+		boolean delegated = this.inFlight.isReplyDelegated(entry.session(), entry.requestNumber());
+		return delegated ? this.state.isBackup() : this.state.isPrimary();
 	}
 
 	private byte @Nullable [] apply(Entry entry) {
@@ -317,7 +316,7 @@ public final class LogApplier {
 		}
 		if (this.state.isPrimary()) {
 			Viewstamp opened = (session != null) ? session.opened() : entry.viewstamp();
-			reply(entry.client(), 0, opened, (session != null) ? Outcome.EXECUTED : Outcome.TOO_MANY_SESSIONS, NOTHING);
+			reply(entry.client(), 0, opened, (session != null) ? Outcome.EXECUTED : Outcome.TOO_MANY_SESSIONS, EMPTY);
 		}
 	}
 
@@ -332,7 +331,7 @@ public final class LogApplier {
 	 * Send the existing session to a client that registers again.
 	 */
 	public void replyRegistered(ClientTableEntry session) {
-		reply(session.client(), 0, session.opened(), Outcome.EXECUTED, NOTHING);
+		reply(session.client(), 0, session.opened(), Outcome.EXECUTED, EMPTY);
 	}
 
 	private void reply(UUID client, long requestNumber, Viewstamp viewstamp, Outcome outcome, byte[] result) {

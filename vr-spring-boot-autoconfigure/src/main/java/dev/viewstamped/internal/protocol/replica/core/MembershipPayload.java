@@ -36,11 +36,11 @@ public final class MembershipPayload {
 	 * Admits a new process as a standby.
 	 *
 	 * @param address the address of the process
-	 * @param boot the process ID
+	 * @param processId the process ID
 	 * @param displaced the ID of the standby to remove if the maximum number of standbys
 	 * is reached, or -1 for none
 	 */
-	public record Admission(String address, UUID boot, int displaced) {
+	public record NewStandby(String address, UUID processId, int displaced) {
 
 		/**
 		 * Return the membership after this entry. A new process at the address of an
@@ -49,13 +49,13 @@ public final class MembershipPayload {
 		Membership applyTo(Membership before) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
 			Standby known = before.standbyAt(this.address);
-			if (known != null && known.boot().equals(this.boot)) {
+			if (known != null && known.processId().equals(this.processId)) {
 				return before;
 			}
 			int nextMemberId = before.nextMemberId();
 			if (known != null) {
 				standbys.set(standbys.indexOf(known),
-						new Standby(known.memberId(), this.address, this.boot, known.incarnation() + 1));
+						new Standby(known.memberId(), this.address, this.processId, known.incarnation() + 1));
 			}
 			else {
 				if (standbys.size() >= MAX_STANDBYS) {
@@ -64,7 +64,7 @@ public final class MembershipPayload {
 				if (standbys.size() >= MAX_STANDBYS) {
 					standbys.remove(0);
 				}
-				standbys.add(new Standby(nextMemberId, this.address, this.boot, 0));
+				standbys.add(new Standby(nextMemberId, this.address, this.processId, 0));
 				nextMemberId++;
 			}
 			return new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
@@ -77,13 +77,13 @@ public final class MembershipPayload {
 		public byte[] encode(int protocol) {
 			ByteWriter out = LegacyFormats.membershipEntryWriter(protocol);
 			out.writeString(this.address);
-			out.writeUuid(this.boot);
+			out.writeUuid(this.processId);
 			out.writeInt(this.displaced);
 			return out.toByteArray();
 		}
 
-		public static Admission decode(byte[] payload) {
-			return read(payload, (in) -> new Admission(ModelCodec.readAddress(in), in.readUuid(), in.readInt()));
+		public static NewStandby decode(byte[] payload) {
+			return read(payload, (in) -> new NewStandby(ModelCodec.readAddress(in), in.readUuid(), in.readInt()));
 		}
 
 	}

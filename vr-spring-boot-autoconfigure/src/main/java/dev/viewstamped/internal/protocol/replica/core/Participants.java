@@ -25,10 +25,10 @@ public final class Participants {
 	private final ReplicaState state;
 
 	/** The membership at the start of the current epoch, as known at that time. */
-	private Membership epochBegin;
+	private Membership initialMembership;
 
 	/** The membership as of the last applied entry. */
-	private Membership executedMembership;
+	private Membership appliedMembership;
 
 	/** The more recent of the two memberships above. */
 	private Membership current;
@@ -40,7 +40,7 @@ public final class Participants {
 	 * The latest epoch for which a member reported CHECKEPOCH as applied. Used by a
 	 * replica that does not participate in the epoch.
 	 */
-	private long heardChecked;
+	private long reportedChecked;
 
 	private List<Member> others = List.of();
 
@@ -48,7 +48,7 @@ public final class Participants {
 
 	private @Nullable Membership othersOf;
 
-	private boolean placeLost;
+	private boolean dropped;
 
 	/** The replicas that the network was last asked to connect to. */
 	private List<Member> exchanged;
@@ -61,14 +61,13 @@ public final class Participants {
 
 	/**
 	 * Create an instance.
-	 *
-	 * @param begin the membership at the start of the current epoch
+	 * @param epochStart the membership at the start of the current epoch
 	 */
-	Participants(ReplicaState state, Membership begin) {
+	Participants(ReplicaState state, Membership epochStart) {
 		this.state = state;
-		this.epochBegin = begin;
-		this.executedMembership = begin;
-		this.current = begin;
+		this.initialMembership = epochStart;
+		this.appliedMembership = epochStart;
+		this.current = epochStart;
 		this.exchanged = (state.options().located() != null) ? List.of() : others();
 	}
 
@@ -82,9 +81,9 @@ public final class Participants {
 	}
 
 	private void changed() {
-		boolean behind = this.executedMembership.epoch() < this.epochBegin.epoch()
-				|| this.executedMembership.nextMemberId() < this.epochBegin.nextMemberId();
-		Membership later = behind ? this.epochBegin : this.executedMembership;
+		boolean behind = this.appliedMembership.epoch() < this.initialMembership.epoch()
+				|| this.appliedMembership.nextMemberId() < this.initialMembership.nextMemberId();
+		Membership later = behind ? this.initialMembership : this.appliedMembership;
 		Versions versions = later.versions().union(this.current.versions());
 		this.current = versions.equals(later.versions()) ? later : later.withVersions(versions);
 	}
@@ -93,16 +92,16 @@ public final class Participants {
 	 * Return the membership as of the last applied entry. Checkpoints store this
 	 * membership.
 	 */
-	public Membership executedMembership() {
-		return this.executedMembership;
+	public Membership appliedMembership() {
+		return this.appliedMembership;
 	}
 
 	/**
 	 * Update the applied membership after a membership entry was applied or a checkpoint
 	 * was installed.
 	 */
-	public void executed(Membership membership) {
-		this.executedMembership = withAddresses(membership);
+	public void applied(Membership membership) {
+		this.appliedMembership = withAddresses(membership);
 		changed();
 	}
 
@@ -209,8 +208,8 @@ public final class Participants {
 	/**
 	 * Record a member's report that CHECKEPOCH was applied in the current epoch.
 	 */
-	public void heardChecked() {
-		this.heardChecked = this.state.epoch();
+	public void reportedChecked() {
+		this.reportedChecked = this.state.epoch();
 	}
 
 	/**
@@ -218,15 +217,15 @@ public final class Participants {
 	 * epoch.
 	 */
 	public boolean isChecked() {
-		return Math.max(this.heardChecked, membership().checkedEpoch()) >= this.state.epoch();
+		return Math.max(this.reportedChecked, membership().checkedEpoch()) >= this.state.epoch();
 	}
 
 	/**
 	 * Set the membership at the start of the current epoch, as announced with the epoch
 	 * or read from disk.
 	 */
-	public void begin(Membership begin) {
-		this.epochBegin = begin;
+	public void epochStart(Membership epochStart) {
+		this.initialMembership = epochStart;
 		changed();
 		this.othersOf = null;
 	}
@@ -247,12 +246,12 @@ public final class Participants {
 	 * Record that this standby was dropped from the group, because a newer process took
 	 * over its ID or because the group no longer tracks it.
 	 */
-	public void losePlace() {
-		this.placeLost = true;
+	public void markDropped() {
+		this.dropped = true;
 	}
 
-	public boolean hasLostPlace() {
-		return this.placeLost;
+	public boolean isDropped() {
+		return this.dropped;
 	}
 
 	/** Fill in the addresses, which a checkpoint from the first epoch omits. */

@@ -29,7 +29,7 @@ public final class Peer {
 	 * When the peer last sent a message as a replica with state. At most one of this
 	 * field and {@link #blankNanos} differs from {@link #NEVER}.
 	 */
-	long heardNanos = NEVER;
+	long lastContactNanos = NEVER;
 
 	/** When the peer last sent a message as a replica without state. */
 	long blankNanos = NEVER;
@@ -86,7 +86,7 @@ public final class Peer {
 		return this.epoch;
 	}
 
-	public void heardInEpoch(long senderEpoch) {
+	public void contactedInEpoch(long senderEpoch) {
 		this.epoch = Math.max(this.epoch, senderEpoch);
 	}
 

@@ -126,7 +126,7 @@ final class PendingFlushes {
 			this.progressNanos = this.state.nowNanos();
 		}
 		for (int i = 0; i < due.size(); i++) {
-			if (!isUseless(due.get(i), due.subList(i + 1, due.size()))) {
+			if (!isObsolete(due.get(i), due.subList(i + 1, due.size()))) {
 				due.get(i).send(this.network);
 			}
 		}
@@ -137,7 +137,7 @@ final class PendingFlushes {
 	 * Return whether an acknowledgement can be dropped, because the next one that is due
 	 * supersedes it or because the replica has left its view.
 	 */
-	private boolean isUseless(Held held, List<Held> after) {
+	private boolean isObsolete(Held held, List<Held> after) {
 		return held.message() instanceof PrepareOk prepareOk
 				&& (prepareOk.header().view() != this.state.view() || prepareOk.header().epoch() != this.state.epoch()
 						|| (!after.isEmpty() && held.isSuperseded(after.get(0))));
@@ -160,8 +160,8 @@ final class PendingFlushes {
 	 * Return how long the disk has had pending work without making progress.
 	 */
 	long stalledNanos() {
-		boolean isWaitedFor = !this.flushes.isEmpty() && this.flushes.stream().noneMatch((flush) -> flush.wholeState);
-		return isWaitedFor ? this.state.nowNanos() - this.progressNanos : 0;
+		boolean monitored = !this.flushes.isEmpty() && this.flushes.stream().noneMatch((flush) -> flush.wholeState);
+		return monitored ? this.state.nowNanos() - this.progressNanos : 0;
 	}
 
 	/**

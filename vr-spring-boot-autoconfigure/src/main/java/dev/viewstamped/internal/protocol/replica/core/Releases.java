@@ -24,11 +24,11 @@ public final class Releases {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
-	public Releases(ReplicaState state, FailureDetector liveness) {
+	public Releases(ReplicaState state, FailureDetector failureDetector) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 	}
 
 	/**
@@ -55,16 +55,16 @@ public final class Releases {
 		return (order == 0 && timed) ? first[1].compareTo(second[1]) : order;
 	}
 
-	private static Version parse(String text) {
-		return Version.parse(LONG_NUMBER.matcher(text).replaceAll("$0."));
+	private static Version parse(String value) {
+		return Version.parse(LONG_NUMBER.matcher(value).replaceAll("$0."));
 	}
 
 	/**
 	 * Return whether a string is a version number rather than a commit hash, which may
 	 * also start with a digit.
 	 */
-	private static boolean isVersion(String text) {
-		return VERSION.matcher(text).matches();
+	private static boolean isVersion(String value) {
+		return VERSION.matcher(value).matches();
 	}
 
 	/**
@@ -72,7 +72,7 @@ public final class Releases {
 	 * this one. A member without state has not reported its release yet.
 	 */
 	public boolean mayBeNewerElsewhere() {
-		return isNewerElsewhere() || !this.liveness.blank().isEmpty();
+		return isNewerElsewhere() || !this.failureDetector.blank().isEmpty();
 	}
 
 	/**
@@ -81,13 +81,13 @@ public final class Releases {
 	 * same release.
 	 */
 	public boolean isNewerElsewhere() {
-		if (!this.liveness.othersRunAnotherRelease()) {
+		if (!this.failureDetector.othersRunAnotherRelease()) {
 			return false;
 		}
 		for (Member member : this.state.configuration().members()) {
 			int other = member.memberId();
-			if (other != this.state.self() && this.liveness.isInContact(other) && !this.liveness.isStopping(other)
-					&& compare(other, this.state.self()) > 0) {
+			if (other != this.state.self() && this.failureDetector.isInContact(other)
+					&& !this.failureDetector.isStopping(other) && compare(other, this.state.self()) > 0) {
 				return true;
 			}
 		}
@@ -99,7 +99,7 @@ public final class Releases {
 	 */
 	public String of(int memberId) {
 		Build build = (memberId == this.state.self()) ? this.state.options().upgrades().build()
-				: this.liveness.build(memberId);
+				: this.failureDetector.build(memberId);
 		return build.release();
 	}
 

@@ -42,7 +42,7 @@ public final class ReplicaState {
 
 	private final Durability durability;
 
-	private final BootstrapConsent formation;
+	private final BootstrapConsent bootstrapConsent;
 
 	private final ClockBounds clocks;
 
@@ -95,7 +95,7 @@ public final class ReplicaState {
 		this.quorums = new Quorums(this.configuration.size());
 		this.crashVector = CrashVector.of(new long[this.configuration.maxMemberId() + 1]);
 		this.durability = new Durability(this, network, storage);
-		this.formation = new BootstrapConsent(this);
+		this.bootstrapConsent = new BootstrapConsent(this);
 		this.clocks = new ClockBounds(this);
 	}
 
@@ -161,8 +161,8 @@ public final class ReplicaState {
 		return this.durability;
 	}
 
-	public BootstrapConsent formation() {
-		return this.formation;
+	public BootstrapConsent bootstrapConsent() {
+		return this.bootstrapConsent;
 	}
 
 	public ClockBounds clocks() {

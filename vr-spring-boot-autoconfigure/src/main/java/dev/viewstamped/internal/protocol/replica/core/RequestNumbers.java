@@ -43,8 +43,8 @@ final class RequestNumbers {
 	 * overwrites another one, so this is only for callers that need nothing but the
 	 * marks.
 	 */
-	void addMarked(long requestNumber, int mostSlots) {
-		while (this.slots.length < mostSlots && this.slots[slot(requestNumber)] != 0 && !contains(requestNumber)) {
+	void addMarked(long requestNumber, int maxSlots) {
+		while (this.slots.length < maxSlots && this.slots[slot(requestNumber)] != 0 && !contains(requestNumber)) {
 			grow();
 		}
 		this.slots[slot(requestNumber)] = -requestNumber;

@@ -131,7 +131,7 @@ public final class Transitions {
 		this.state.check(epoch.epoch() > this.state.epoch(), "a reconfiguration leads to a later epoch");
 		this.state.participants().moveTo(null);
 		this.state.setConfiguration(epoch.configuration());
-		this.state.participants().begin(epoch);
+		this.state.participants().epochStart(epoch);
 		this.state.setView(0, 0);
 		this.state.setStatus(Status.TRANSITIONING);
 		this.state.setCrashVector(this.state.crashVector().merge(epoch.crashVector()));

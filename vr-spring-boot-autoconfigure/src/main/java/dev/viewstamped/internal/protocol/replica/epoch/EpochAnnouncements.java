@@ -27,7 +27,7 @@ final class EpochAnnouncements {
 	 * The history of the log up to the start of the current epoch. This is {@code null}
 	 * in the first epoch, and in an incarnation that joined the epoch after it started.
 	 */
-	private @Nullable History begin;
+	private @Nullable History startHistory;
 
 	private long repeatedNanos;
 
@@ -41,7 +41,7 @@ final class EpochAnnouncements {
 	 * @param history the history of the log up to the start of the epoch
 	 */
 	void entered(History history) {
-		this.begin = history;
+		this.startHistory = history;
 		this.state.peers().forEach((peer) -> peer.announcedAt(Peer.NEVER));
 		this.repeatedNanos = this.state.nowNanos();
 	}
@@ -52,7 +52,7 @@ final class EpochAnnouncements {
 	void announce() {
 		for (Member other : this.state.participants().others()) {
 			if (!isKnownIn(other.memberId())) {
-				tell(other.memberId());
+				announceTo(other.memberId());
 			}
 		}
 	}
@@ -60,8 +60,8 @@ final class EpochAnnouncements {
 	/**
 	 * Notify a replica that is in an earlier epoch, unless it was notified very recently.
 	 */
-	void tell(int memberId) {
-		History history = begin();
+	void announceTo(int memberId) {
+		History history = startHistory();
 		Peer peer = this.state.peer(memberId);
 		long pauseNanos = this.state.timing().heartbeatIntervalNanos() / 2;
 		if (history != null && memberId != this.state.self() && this.state.status() != Status.RECOVERING
@@ -78,9 +78,9 @@ final class EpochAnnouncements {
 	 * provide it, because it may be the only one that a member from an earlier epoch can
 	 * reach.
 	 */
-	private @Nullable History begin() {
-		if (this.begin != null || this.state.epoch() == 0) {
-			return this.begin;
+	private @Nullable History startHistory() {
+		if (this.startHistory != null || this.state.epoch() == 0) {
+			return this.startHistory;
 		}
 		Viewstamp start = this.state.participants().membership().epochStart();
 		History known = this.state.log().history();
@@ -101,11 +101,11 @@ final class EpochAnnouncements {
 		this.repeatedNanos = this.state.nowNanos();
 		for (Member other : this.state.participants().others()) {
 			int id = other.memberId();
-			boolean answers = waits && this.state.status() == Status.TRANSITIONING && this.state.isMember(id)
+			boolean awaitsResponse = waits && this.state.status() == Status.TRANSITIONING && this.state.isMember(id)
 					&& (!started.contains(id) || !checked);
 			boolean lags = !waits && !isKnownIn(id) && (!checked || !this.state.participants().isReplaced(id));
-			if (answers || lags) {
-				tell(id);
+			if (awaitsResponse || lags) {
+				announceTo(id);
 			}
 		}
 	}
@@ -113,7 +113,7 @@ final class EpochAnnouncements {
 	/**
 	 * Notify the replaced replicas that this member has started the epoch.
 	 */
-	void sayStartedToReplaced(boolean checked) {
+	void notifyReplaced(boolean checked) {
 		Configuration old = this.state.participants().membership().oldConfiguration();
 		if (old != null) {
 			for (Member member : old.members()) {

@@ -42,7 +42,7 @@ public final class Epochs {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final StateTransfer stateTransfer;
 
@@ -62,10 +62,10 @@ public final class Epochs {
 
 	private long askedNanos;
 
-	public Epochs(ReplicaState state, Transitions transitions, FailureDetector liveness, StateTransfer stateTransfer,
-			NormalCase normalCase) {
+	public Epochs(ReplicaState state, Transitions transitions, FailureDetector failureDetector,
+			StateTransfer stateTransfer, NormalCase normalCase) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.stateTransfer = stateTransfer;
 		this.normalCase = normalCase;
 		this.transitions = transitions;
@@ -76,7 +76,7 @@ public final class Epochs {
 	 * Send STARTEPOCH to a replica that is still in an earlier epoch.
 	 */
 	public void announceTo(int memberId) {
-		this.announcements.tell(memberId);
+		this.announcements.announceTo(memberId);
 	}
 
 	/**
@@ -107,13 +107,14 @@ public final class Epochs {
 	/**
 	 * Handle an applied entry or an installed checkpoint.
 	 */
-	public void executed(Operation operation) {
-		Membership executed = this.state.participants().executedMembership();
-		if (executed.epoch() > this.state.epoch()) {
-			goTo(executed, this.state.log().history().upTo(executed.epochStart().opNumber()).latest(LogBase.MAX_RUNS));
+	public void applied(Operation operation) {
+		Membership applied = this.state.participants().appliedMembership();
+		if (applied.epoch() > this.state.epoch()) {
+			enterEpoch(applied,
+					this.state.log().history().upTo(applied.epochStart().opNumber()).latest(LogBase.MAX_RUNS));
 		}
-		else if (operation == Operation.CHECK_EPOCH && takesPart()) {
-			this.announcements.sayStartedToReplaced(this.state.participants().isChecked());
+		else if (operation == Operation.CHECK_EPOCH && isParticipating()) {
+			this.announcements.notifyReplaced(this.state.participants().isChecked());
 		}
 	}
 
@@ -145,21 +146,21 @@ public final class Epochs {
 			return;
 		}
 		if (membership.epoch() == this.state.epoch()) {
-			if (takesPart()) {
+			if (isParticipating()) {
 				this.state.send(from, new EpochStarted(this.state.header(), this.state.participants().isChecked()));
 			}
 		}
 		else if (this.state.status() == Status.RECOVERING) {
-			this.state.formation().groupFound();
+			this.state.bootstrapConsent().groupFound();
 			this.relocation = new GroupLocation(message.header().groupId(), membership, message.header().view());
 		}
 		else if (membership.epoch() > nextEpoch()) {
 			learn(message);
 		}
-		else if (membership.epoch() == nextEpoch() && tellsMore(message.history())) {
+		else if (membership.epoch() == nextEpoch() && reachesBackFurther(message.history())) {
 			this.next = message;
 			this.stateTransfer.cancel();
-			this.stateTransfer.begin(target(message, 0, message.history(), message.history().opNumber(), from));
+			this.stateTransfer.startFetch(target(message, 0, message.history(), message.history().opNumber(), from));
 		}
 	}
 
@@ -169,7 +170,7 @@ public final class Epochs {
 	 * member may know only where the epoch started, and that is not enough to verify any
 	 * fetched entry.
 	 */
-	private boolean tellsMore(History history) {
+	private boolean reachesBackFurther(History history) {
 		LogTarget target = this.stateTransfer.target();
 		return target != null && !this.stateTransfer.checkpoint().isActive()
 				&& this.stateTransfer.reachedOpNumber() < target.history().begin().opNumber()
@@ -186,7 +187,7 @@ public final class Epochs {
 			return;
 		}
 		if (later || (listed < 0 && !isReplacedIn(membership) && membership.nextMemberId() > this.state.self())) {
-			this.state.participants().losePlace();
+			this.state.participants().markDropped();
 			return;
 		}
 		if (this.state.log().history().contains(start)) {
@@ -195,14 +196,15 @@ public final class Epochs {
 		}
 		else if (isReplacedIn(membership)
 				|| (membership.configuration().contains(this.state.self()) && listed != this.state.incarnation())) {
-			goTo(membership, message.history());
+			enterEpoch(membership, message.history());
 		}
 		else {
 			this.next = message;
 			this.transitions.leaveEpoch(membership);
-			this.stateTransfer.begin(target(message, 0, message.history(), start.opNumber(), message.header().from()));
+			this.stateTransfer
+				.startFetch(target(message, 0, message.history(), start.opNumber(), message.header().from()));
 			if (message.header().view() > 0 && nextEpoch() == membership.epoch()) {
-				this.stateTransfer.askForView(message.header().view());
+				this.stateTransfer.requestView(message.header().view());
 			}
 		}
 	}
@@ -224,7 +226,7 @@ public final class Epochs {
 		}
 		this.stateTransfer.cancel();
 		this.stateTransfer
-			.begin(target(current, view, message.history(), message.commitNumber(), message.header().from()));
+			.startFetch(target(current, view, message.history(), message.commitNumber(), message.header().from()));
 	}
 
 	/**
@@ -232,10 +234,10 @@ public final class Epochs {
 	 * members still retain may begin after the start of the epoch, so ask for that view's
 	 * log.
 	 */
-	public void heardOfView(long view) {
+	public void onViewSeen(long view) {
 		LogTarget target = this.stateTransfer.target();
 		if (target != null && view > target.view()) {
-			this.stateTransfer.askForView(view);
+			this.stateTransfer.requestView(view);
 		}
 	}
 
@@ -250,8 +252,8 @@ public final class Epochs {
 		if (current != null && target != null && target.view() > 0 && this.state.nowNanos()
 				- this.stateTransfer.lastProgressNanos() > this.state.timing().viewChangeTimeoutNanos()) {
 			this.stateTransfer.cancel();
-			this.stateTransfer.begin(target(current, 0, current.history(), current.membership().epochStart().opNumber(),
-					current.header().from()));
+			this.stateTransfer.startFetch(target(current, 0, current.history(),
+					current.membership().epochStart().opNumber(), current.header().from()));
 		}
 	}
 
@@ -266,17 +268,17 @@ public final class Epochs {
 	 * cannot reach a quorum of the members it knows, it may be the outdated one. In that
 	 * case it also starts listening to the peer.
 	 */
-	public void onStranger(Member stranger) {
-		int memberId = stranger.memberId();
-		boolean recovers = this.state.status() == Status.RECOVERING;
-		if (recovers || this.liveness.reachable() < this.state.quorums().needed()) {
-			this.state.network().listenTo(stranger);
+	public void onUnknownPeer(Member unknownPeer) {
+		int memberId = unknownPeer.memberId();
+		boolean recovering = this.state.status() == Status.RECOVERING;
+		if (recovering || this.failureDetector.reachable() < this.state.quorums().needed()) {
+			this.state.network().listenTo(unknownPeer);
 		}
-		if (recovers) {
+		if (recovering) {
 			return;
 		}
-		this.announcements.tell(memberId);
-		if (takesPart() && this.state.epoch() > 0) {
+		this.announcements.announceTo(memberId);
+		if (isParticipating() && this.state.epoch() > 0) {
 			this.state.send(memberId, new EpochStarted(this.state.header(), this.state.participants().isChecked()));
 		}
 	}
@@ -284,16 +286,16 @@ public final class Epochs {
 	public void on(EpochStarted message) {
 		this.started.put(message.header().from(), message.header().incarnation());
 		if (message.checked()) {
-			this.state.participants().heardChecked();
+			this.state.participants().reportedChecked();
 		}
-		considerRest();
+		maybeRetire();
 	}
 
 	/**
 	 * Handle a message from a later epoch, other than an announcement, by asking the
 	 * sender for that epoch.
 	 */
-	public void heardOfLaterEpoch(int from, long epoch) {
+	public void onLaterEpochSeen(int from, long epoch) {
 		boolean due = this.state.nowNanos() - this.askedNanos >= this.state.timing().heartbeatIntervalNanos() / 4;
 		if (epoch > nextEpoch() && due) {
 			this.askedNanos = this.state.nowNanos();
@@ -304,7 +306,7 @@ public final class Epochs {
 	public void tick() {
 		boolean waits = this.state.isOut();
 		if (waits) {
-			considerRest();
+			maybeRetire();
 		}
 		fallBack();
 		if (this.state.epoch() > 0 && (waits || this.state.isPrimary())) {
@@ -316,21 +318,21 @@ public final class Epochs {
 	 * Enter an epoch, either as a participant whose log is complete up to the start of
 	 * the epoch, or as a replica that is leaving.
 	 */
-	private void goTo(Membership membership, History begin) {
+	private void enterEpoch(Membership membership, History startHistory) {
 		boolean replaced = isReplacedIn(membership);
 		boolean listed = !membership.configuration().contains(this.state.self())
 				|| membership.incarnation(this.state.self()) == this.state.incarnation();
-		boolean whole = this.state.participants().executedMembership().epoch() >= membership.epoch();
+		boolean fullyApplied = this.state.participants().appliedMembership().epoch() >= membership.epoch();
 		this.next = null;
 		this.started.clear();
 		this.transitions.enterEpoch(membership);
 		Runnable persistAndAnnounce = () -> {
 			// An incarnation that has to recover must restart from its previous state
-			if (listed && whole) {
-				this.state.durability().promise();
+			if (listed && fullyApplied) {
+				this.state.durability().persist();
 			}
 			this.state.participants().updatePeers();
-			this.announcements.entered(begin);
+			this.announcements.entered(startHistory);
 			announce();
 		};
 		if (replaced || !listed) {
@@ -343,8 +345,8 @@ public final class Epochs {
 
 	private void announce() {
 		this.announcements.announce();
-		if (takesPart()) {
-			this.announcements.sayStartedToReplaced(this.state.participants().isChecked());
+		if (isParticipating()) {
+			this.announcements.notifyReplaced(this.state.participants().isChecked());
 		}
 	}
 
@@ -352,7 +354,7 @@ public final class Epochs {
 	 * Retire or recover once enough of the new members have the state that this replica
 	 * can discard its own.
 	 */
-	private void considerRest() {
+	private void maybeRetire() {
 		if (this.state.status() != Status.TRANSITIONING || !this.state.isOut()) {
 			return;
 		}
@@ -370,7 +372,7 @@ public final class Epochs {
 		}
 	}
 
-	private boolean takesPart() {
+	private boolean isParticipating() {
 		return this.state.isMember() && this.state.status().hasLog();
 	}
 

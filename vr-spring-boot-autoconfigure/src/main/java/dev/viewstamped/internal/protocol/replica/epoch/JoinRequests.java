@@ -33,34 +33,34 @@ public final class JoinRequests {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final ClientRequests requests;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer admission;
+	private final CommandSequencer sequencer;
 
 	private final Reconfiguration reconfiguration;
 
-	public JoinRequests(ReplicaState state, FailureDetector liveness, ClientRequests requests, LogApplier execution,
-			NormalCase normalCase, CommandSequencer admission, Reconfiguration reconfiguration) {
+	public JoinRequests(ReplicaState state, FailureDetector failureDetector, ClientRequests requests,
+			LogApplier applier, NormalCase normalCase, CommandSequencer sequencer, Reconfiguration reconfiguration) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.requests = requests;
-		this.execution = execution;
+		this.applier = applier;
 		this.normalCase = normalCase;
-		this.admission = admission;
+		this.sequencer = sequencer;
 		this.reconfiguration = reconfiguration;
 	}
 
 	/**
 	 * Return whether a string is a valid member address.
 	 */
-	static boolean isAddress(String text) {
-		return text.length() <= MembershipPayload.MAX_ADDRESS_CHARS && ADDRESS.matcher(text).matches();
+	static boolean isAddress(String value) {
+		return value.length() <= MembershipPayload.MAX_ADDRESS_CHARS && ADDRESS.matcher(value).matches();
 	}
 
 	/**
@@ -81,12 +81,12 @@ public final class JoinRequests {
 			this.requests.reply(origin, new GroupFound(message.client(), location()));
 		}
 		else if (this.state.isPrimary()) {
-			if (!this.admission.mustWait()) {
+			if (!this.sequencer.mustWait()) {
 				admit(origin, message);
 			}
 			else {
 				// If the queue is full, the request is dropped and the process retries
-				this.admission.await(message.boot(), 0, () -> on(origin, message));
+				this.sequencer.await(message.processId(), 0, () -> on(origin, message));
 			}
 		}
 		else if (this.requests.canForward(origin)) {
@@ -98,7 +98,7 @@ public final class JoinRequests {
 		Membership membership = this.state.participants().membership();
 		Standby standby = membership.standbyAt(message.address());
 		if (standby != null) {
-			return standby.boot().equals(message.boot());
+			return standby.processId().equals(message.processId());
 		}
 		return membership.configuration()
 			.members()
@@ -107,27 +107,27 @@ public final class JoinRequests {
 	}
 
 	private void admit(long origin, Join message) {
-		Membership membership = this.execution.lastMembership();
-		Standby before = membership.standbyAt(message.address());
-		boolean isAdmitting = before != null && before.boot().equals(message.boot());
-		if (!this.requests.takesMore() || !this.normalCase.hasRoom() || isAdmitting) {
+		Membership membership = this.applier.lastMembership();
+		Standby existing = membership.standbyAt(message.address());
+		boolean isAdmitting = existing != null && existing.processId().equals(message.processId());
+		if (!this.requests.acceptsEntries() || !this.normalCase.hasCapacity() || isAdmitting) {
 			return;
 		}
-		if (before != null) {
-			if (!before.boot().equals(message.replaced())) {
+		if (existing != null) {
+			if (!existing.processId().equals(message.replaced())) {
 				// A delayed request, or a process that does not know about the existing
 				// standby yet
 				this.requests.reply(origin, new GroupFound(message.client(), location()));
 			}
-			else if (this.liveness.isSilent(before.memberId())) {
+			else if (this.failureDetector.isSilent(existing.memberId())) {
 				// Reset the silence, which belonged to the previous process
-				this.liveness.heardAlive(before.memberId());
+				this.failureDetector.recordAlive(existing.memberId());
 				propose(message, -1);
 			}
 			return;
 		}
 		boolean full = membership.standbys().size() >= MembershipPayload.MAX_STANDBYS;
-		Standby displaced = full ? mostSilent(membership) : null;
+		Standby displaced = full ? longestSilent(membership) : null;
 		if (membership.nextMemberId() <= Member.MAX_ID && (!full || displaced != null)) {
 			propose(message, (displaced != null) ? displaced.memberId() : -1);
 		}
@@ -135,7 +135,7 @@ public final class JoinRequests {
 
 	private void propose(Join message, int displaced) {
 		this.normalCase.propose(Operation.ADMIT,
-				new MembershipPayload.Admission(message.address(), message.boot(), displaced)
+				new MembershipPayload.NewStandby(message.address(), message.processId(), displaced)
 					.encode(this.state.participants().membership().versions().protocol()));
 	}
 
@@ -143,12 +143,13 @@ public final class JoinRequests {
 	 * Return the standby that has been silent the longest, or {@code null} if none is
 	 * silent.
 	 */
-	private @Nullable Standby mostSilent(Membership membership) {
+	private @Nullable Standby longestSilent(Membership membership) {
 		Standby silent = null;
 		for (Standby standby : membership.standbys()) {
 			int id = standby.memberId();
-			if (this.liveness.isSilent(id) && !this.reconfiguration.isAwaited(standby.address()) && (silent == null
-					|| this.liveness.silentNanos(id) > this.liveness.silentNanos(silent.memberId()))) {
+			if (this.failureDetector.isSilent(id) && !this.reconfiguration.isAwaited(standby.address())
+					&& (silent == null || this.failureDetector.silentNanos(id) > this.failureDetector
+						.silentNanos(silent.memberId()))) {
 				silent = standby;
 			}
 		}

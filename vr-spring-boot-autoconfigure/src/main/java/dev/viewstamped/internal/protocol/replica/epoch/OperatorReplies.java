@@ -23,7 +23,6 @@ public final class OperatorReplies {
 
 	/**
 	 * Create an instance.
-	 *
 	 * @param change supplies the progress of the latest membership change
 	 */
 	public OperatorReplies(ReplyRoutes routes, Supplier<GroupChange> change) {
@@ -34,9 +33,9 @@ public final class OperatorReplies {
 	/**
 	 * A request and the origin to reply to.
 	 */
-	record Asked(long origin, OperatorRequest request) {
+	record PendingRequest(long origin, OperatorRequest request) {
 
-		boolean isSame(Asked other) {
+		boolean isSame(PendingRequest other) {
 			return this.request.client().equals(other.request.client())
 					&& this.request.number() == other.request.number();
 		}
@@ -47,17 +46,17 @@ public final class OperatorReplies {
 	 * Add a request to a waiting list. It replaces an earlier transmission of the same
 	 * request, or the oldest request if the list is full.
 	 */
-	void add(List<Asked> waiting, Asked asked) {
-		waiting.removeIf(asked::isSame);
+	void add(List<PendingRequest> waiting, PendingRequest pending) {
+		waiting.removeIf(pending::isSame);
 		if (waiting.size() >= MAX_WAITING) {
 			waiting.remove(0);
 		}
-		waiting.add(asked);
+		waiting.add(pending);
 	}
 
-	void send(Asked asked, Outcome outcome, String message, long opNumber) {
-		OperatorRequest request = asked.request();
-		this.routes.reply(asked.origin(),
+	void send(PendingRequest pending, Outcome outcome, String message, long opNumber) {
+		OperatorRequest request = pending.request();
+		this.routes.reply(pending.origin(),
 				new OperatorReply(request.client(), request.number(), outcome, message, opNumber, this.change.get()));
 	}
 

@@ -27,45 +27,47 @@ public final class OperatorRequests {
 
 	private final Upgrade upgrade;
 
-	private final LeadershipTransfer handOver;
+	private final LeadershipTransfer leadershipTransfer;
 
 	private final OperatorReplies replies;
 
 	/** Requests that are waiting for the leadership transfer in progress. */
-	private final List<OperatorReplies.Asked> waiting = new ArrayList<>();
+	private final List<OperatorReplies.PendingRequest> waiting = new ArrayList<>();
 
 	public OperatorRequests(ReplicaState state, ClientRequests requests, NormalCase normalCase,
-			Reconfiguration reconfiguration, Upgrade upgrade, LeadershipTransfer handOver, OperatorReplies replies) {
+			Reconfiguration reconfiguration, Upgrade upgrade, LeadershipTransfer leadershipTransfer,
+			OperatorReplies replies) {
 		this.state = state;
 		this.requests = requests;
 		this.normalCase = normalCase;
 		this.reconfiguration = reconfiguration;
 		this.upgrade = upgrade;
-		this.handOver = handOver;
+		this.leadershipTransfer = leadershipTransfer;
 		this.replies = replies;
 	}
 
 	public void on(long origin, OperatorRequest request) {
-		OperatorReplies.Asked asked = new OperatorReplies.Asked(origin, request);
+		OperatorReplies.PendingRequest pending = new OperatorReplies.PendingRequest(origin, request);
 		if (this.requests.canForward(origin)) {
-			String refusal = (request.command() == OperatorCommand.UPGRADE) ? this.upgrade.whyPrimaryCannot() : null;
+			String refusal = (request.command() == OperatorCommand.UPGRADE) ? this.upgrade.whyPrimaryCannotUpgrade()
+					: null;
 			if (refusal != null) {
-				this.replies.send(asked, Outcome.INVALID, refusal, 0);
+				this.replies.send(pending, Outcome.INVALID, refusal, 0);
 			}
 			else {
 				this.requests.forward(origin, request);
 			}
 		}
 		else if (!this.state.isPrimary() || this.normalCase.isSilent()) {
-			this.replies.send(asked, Outcome.NO_PRIMARY, "Member " + this.state.self()
+			this.replies.send(pending, Outcome.NO_PRIMARY, "Member " + this.state.self()
 					+ " is not the primary and does not know the current primary. Retry the request.", 0);
 		}
 		else {
 			switch (request.command()) {
-				case REPORT -> this.replies.send(asked, Outcome.ACCEPTED, "Nothing was changed.", 0);
-				case RECONFIGURE -> this.reconfiguration.on(asked);
-				case HAND_OVER -> handOver(asked);
-				case UPGRADE -> this.upgrade.on(asked);
+				case REPORT -> this.replies.send(pending, Outcome.ACCEPTED, "Nothing was changed.", 0);
+				case RECONFIGURE -> this.reconfiguration.on(pending);
+				case TRANSFER_LEADERSHIP -> transferLeadership(pending);
+				case UPGRADE -> this.upgrade.on(pending);
 			}
 		}
 	}
@@ -74,19 +76,19 @@ public final class OperatorRequests {
 	 * Transfer leadership if this replica is the primary and another member can take
 	 * over.
 	 */
-	public void handOver() {
-		this.handOver.begin();
+	public void transferLeadership() {
+		this.leadershipTransfer.start();
 		proceed();
 	}
 
-	private void handOver(OperatorReplies.Asked asked) {
-		String refusal = this.handOver.beginForOperator();
+	private void transferLeadership(OperatorReplies.PendingRequest pending) {
+		String refusal = this.leadershipTransfer.startForOperator();
 		if (refusal != null) {
-			this.replies.send(asked, this.state.participants().endsEpoch() ? Outcome.CONFLICT : Outcome.INVALID,
+			this.replies.send(pending, this.state.participants().endsEpoch() ? Outcome.CONFLICT : Outcome.INVALID,
 					refusal, 0);
 			return;
 		}
-		this.replies.add(this.waiting, asked);
+		this.replies.add(this.waiting, pending);
 		proceed();
 	}
 
@@ -97,7 +99,7 @@ public final class OperatorRequests {
 	public void forget(long origin) {
 		this.reconfiguration.forget(origin);
 		this.upgrade.forget(origin);
-		this.waiting.removeIf((asked) -> asked.origin() == origin);
+		this.waiting.removeIf((pending) -> pending.origin() == origin);
 	}
 
 	/**
@@ -105,16 +107,16 @@ public final class OperatorRequests {
 	 * applied.
 	 */
 	public void proceed() {
-		this.handOver.proceed();
-		if (!this.waiting.isEmpty() && !this.handOver.isUnderWay()) {
-			int successor = this.handOver.successor();
-			for (OperatorReplies.Asked asked : this.waiting) {
+		this.leadershipTransfer.proceed();
+		if (!this.waiting.isEmpty() && !this.leadershipTransfer.isInProgress()) {
+			int successor = this.leadershipTransfer.successor();
+			for (OperatorReplies.PendingRequest pending : this.waiting) {
 				if (successor >= 0) {
-					this.replies.send(asked, Outcome.ACCEPTED,
+					this.replies.send(pending, Outcome.ACCEPTED,
 							"Member " + successor + " is taking over as the primary.", 0);
 				}
 				else {
-					this.replies.send(asked, Outcome.CONFLICT,
+					this.replies.send(pending, Outcome.CONFLICT,
 							"No backup caught up with member " + this.state.self()
 									+ " within the view-change timeout, or that member is no longer the primary. "
 									+ "Retry the request if you still want to transfer the leadership.",

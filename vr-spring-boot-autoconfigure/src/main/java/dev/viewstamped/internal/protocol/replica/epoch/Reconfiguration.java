@@ -28,21 +28,21 @@ public final class Reconfiguration {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer admission;
+	private final CommandSequencer sequencer;
 
 	private final Reads reads;
 
-	private final LeadershipTransfer handOver;
+	private final LeadershipTransfer leadershipTransfer;
 
 	private final OperatorReplies replies;
 
-	private final List<OperatorReplies.Asked> waiting = new ArrayList<>();
+	private final List<OperatorReplies.PendingRequest> waiting = new ArrayList<>();
 
 	private @Nullable WarmUp warmUp;
 
@@ -51,15 +51,16 @@ public final class Reconfiguration {
 
 	private long view;
 
-	public Reconfiguration(ReplicaState state, FailureDetector liveness, LogApplier execution, NormalCase normalCase,
-			CommandSequencer admission, Reads reads, LeadershipTransfer handOver, OperatorReplies replies) {
+	public Reconfiguration(ReplicaState state, FailureDetector failureDetector, LogApplier applier,
+			NormalCase normalCase, CommandSequencer sequencer, Reads reads, LeadershipTransfer leadershipTransfer,
+			OperatorReplies replies) {
 		this.state = state;
-		this.liveness = liveness;
-		this.execution = execution;
+		this.failureDetector = failureDetector;
+		this.applier = applier;
 		this.normalCase = normalCase;
-		this.admission = admission;
+		this.sequencer = sequencer;
 		this.reads = reads;
-		this.handOver = handOver;
+		this.leadershipTransfer = leadershipTransfer;
 		this.replies = replies;
 	}
 
@@ -82,55 +83,55 @@ public final class Reconfiguration {
 	/**
 	 * Handle a reconfiguration request at the primary.
 	 */
-	void on(OperatorReplies.Asked asked) {
-		OperatorRequest request = asked.request();
-		if (this.liveness.reachable() < this.state.quorums().needed()) {
-			this.replies.send(asked, Outcome.NO_PRIMARY,
+	void on(OperatorReplies.PendingRequest pending) {
+		OperatorRequest request = pending.request();
+		if (this.failureDetector.reachable() < this.state.quorums().needed()) {
+			this.replies.send(pending, Outcome.NO_PRIMARY,
 					"Member " + this.state.self() + " was the primary but has "
 							+ "lost contact with a quorum. Another member may be the primary now. Retry the request.",
 					0);
 			return;
 		}
-		TargetMembers group = new TargetMembers(this.state, this.liveness, request.members());
+		TargetMembers group = new TargetMembers(this.state, this.failureDetector, request.members());
 		long current = this.state.epoch();
 		if (request.expectedEpoch() != current) {
-			answerOtherEpoch(asked, group);
+			replyToOtherEpoch(pending, group);
 			return;
 		}
-		String underWay = whyUnderWay(group);
-		if (underWay != null) {
-			this.replies.send(asked, Outcome.CONFLICT, underWay, 0);
+		String conflict = describeConflict(group);
+		if (conflict != null) {
+			this.replies.send(pending, Outcome.CONFLICT, conflict, 0);
 			return;
 		}
 		if (this.warmUp == null && !this.state.participants().endsEpoch()) {
-			if (this.handOver.isUnderWay()) {
+			if (this.leadershipTransfer.isInProgress()) {
 				// The transfer ends on its own, and clients retry on this outcome
-				this.replies.send(asked, Outcome.NO_PRIMARY,
+				this.replies.send(pending, Outcome.NO_PRIMARY,
 						"Member " + this.state.self() + " is transferring the leadership. Retry the request.", 0);
 				return;
 			}
 			String refusal = group.whyImpossible();
 			refusal = (refusal != null) ? refusal : whyUnavailable(group);
 			if (refusal != null) {
-				this.replies.send(asked, Outcome.INVALID, refusal, 0);
+				this.replies.send(pending, Outcome.INVALID, refusal, 0);
 				return;
 			}
-			this.warmUp = new WarmUp(this.state, this.liveness, this.normalCase, group);
+			this.warmUp = new WarmUp(this.state, this.failureDetector, this.normalCase, group);
 		}
-		wait(asked);
+		addWaiting(pending);
 		proceed();
 	}
 
-	private void answerOtherEpoch(OperatorReplies.Asked asked, TargetMembers group) {
+	private void replyToOtherEpoch(OperatorReplies.PendingRequest pending, TargetMembers group) {
 		Membership membership = this.state.participants().membership();
-		long expected = asked.request().expectedEpoch();
+		long expected = pending.request().expectedEpoch();
 		if (membership.epoch() == expected + 1 && membership.epoch() == this.state.epoch()
-				&& group.isOf(membership.configuration())) {
-			this.replies.send(asked, Outcome.ACCEPTED, effect(membership.configuration()),
+				&& group.matches(membership.configuration())) {
+			this.replies.send(pending, Outcome.ACCEPTED, effect(membership.configuration()),
 					membership.epochStart().opNumber());
 			return;
 		}
-		this.replies.send(asked, Outcome.CONFLICT,
+		this.replies.send(pending, Outcome.CONFLICT,
 				"The group is in epoch " + this.state.epoch() + ", but the request expects epoch " + expected
 						+ ". The current members are " + TargetMembers.list(this.state.configuration())
 						+ ". If you still want to change them, retry with the current epoch.",
@@ -141,7 +142,7 @@ public final class Reconfiguration {
 	 * Describe the conflicting change that is in progress, if any. A repeated request for
 	 * the same change does not conflict, and waits for that change too.
 	 */
-	private @Nullable String whyUnderWay(TargetMembers group) {
+	private @Nullable String describeConflict(TargetMembers group) {
 		WarmUp current = this.warmUp;
 		if (current != null) {
 			return current.group().isSame(group.addresses()) ? null : "A reconfiguration to the members "
@@ -149,8 +150,8 @@ public final class Reconfiguration {
 					+ " is in progress: the new members are fetching the state. Wait until it completes or fails.";
 		}
 		if (this.state.participants().endsEpoch()) {
-			Configuration next = this.execution.lastMembership().configuration();
-			return group.isOf(next) ? null : "A reconfiguration to the members " + TargetMembers.list(next)
+			Configuration next = this.applier.lastMembership().configuration();
+			return group.matches(next) ? null : "A reconfiguration to the members " + TargetMembers.list(next)
 					+ " is in progress: it is in the log but not yet known to be committed. Wait until it completes.";
 		}
 		Membership membership = this.state.participants().membership();
@@ -168,16 +169,16 @@ public final class Reconfiguration {
 	 * primary waits for a silent standby, but not for a missing quorum.
 	 */
 	private @Nullable String whyUnavailable(TargetMembers group) {
-		return group.newcomers().stream().allMatch((standby) -> this.liveness.isInContact(standby.memberId()))
+		return group.newcomers().stream().allMatch((standby) -> this.failureDetector.isInContact(standby.memberId()))
 				? group.whyUnavailable() : null;
 	}
 
-	private void wait(OperatorReplies.Asked asked) {
+	private void addWaiting(OperatorReplies.PendingRequest pending) {
 		if (this.waiting.isEmpty()) {
 			this.epoch = this.state.epoch();
 			this.view = this.state.view();
 		}
-		this.replies.add(this.waiting, asked);
+		this.replies.add(this.waiting, pending);
 	}
 
 	/**
@@ -185,7 +186,7 @@ public final class Reconfiguration {
 	 * continues.
 	 */
 	void forget(long origin) {
-		this.waiting.removeIf((asked) -> asked.origin() == origin);
+		this.waiting.removeIf((pending) -> pending.origin() == origin);
 	}
 
 	/**
@@ -197,7 +198,7 @@ public final class Reconfiguration {
 		WarmUp current = this.warmUp;
 		if ((current != null || !this.waiting.isEmpty()) && !isStillPrimary()) {
 			this.warmUp = null;
-			answer(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. "
+			replyToWaiting(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. "
 					+ "Retry the request. The new primary will resume the reconfiguration, or restart it if it is "
 					+ "not in the log.", 0);
 		}
@@ -205,7 +206,7 @@ public final class Reconfiguration {
 			proceed(current);
 		}
 		if (this.state.participants().endsEpoch() && this.state.commitNumber() == this.state.log().opNumber()) {
-			answer(Outcome.ACCEPTED, effect(this.execution.lastMembership().configuration()),
+			replyToWaiting(Outcome.ACCEPTED, effect(this.applier.lastMembership().configuration()),
 					this.state.log().opNumber());
 		}
 	}
@@ -215,7 +216,7 @@ public final class Reconfiguration {
 	}
 
 	private void proceed(WarmUp current) {
-		String refusal = current.whyGivenUp();
+		String refusal = current.abortReason();
 		if (refusal == null && current.waitingFor() == null) {
 			refusal = current.group().whyUnavailable();
 			if (refusal == null && mayAppend()) {
@@ -228,7 +229,7 @@ public final class Reconfiguration {
 		}
 		if (refusal != null) {
 			this.warmUp = null;
-			answer(Outcome.INVALID, refusal, 0);
+			replyToWaiting(Outcome.INVALID, refusal, 0);
 		}
 	}
 
@@ -237,14 +238,14 @@ public final class Reconfiguration {
 	 * not change between the applied state and the new entry.
 	 */
 	private boolean mayAppend() {
-		return !this.normalCase.isSilent() && !this.handOver.isUnderWay() && !this.admission.isRunning()
-				&& !this.admission.awaitsUpgrade() && this.normalCase.hasRoom()
-				&& this.execution.lastMembership().standbys().equals(this.state.participants().membership().standbys());
+		return !this.normalCase.isSilent() && !this.leadershipTransfer.isInProgress() && !this.sequencer.isRunning()
+				&& !this.sequencer.awaitsUpgrade() && this.normalCase.hasCapacity()
+				&& this.applier.lastMembership().standbys().equals(this.state.participants().membership().standbys());
 	}
 
-	private void answer(Outcome outcome, String message, long opNumber) {
-		for (OperatorReplies.Asked asked : this.waiting) {
-			this.replies.send(asked, outcome, message, opNumber);
+	private void replyToWaiting(Outcome outcome, String message, long opNumber) {
+		for (OperatorReplies.PendingRequest pending : this.waiting) {
+			this.replies.send(pending, outcome, message, opNumber);
 		}
 		this.waiting.clear();
 	}

@@ -27,16 +27,16 @@ public final class StandbyLifecycle {
 
 	private final Transitions transitions;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	/** When a member was last in contact. */
-	private long heardNanos;
+	private long contactNanos;
 
-	public StandbyLifecycle(ReplicaState state, Transitions transitions, FailureDetector liveness) {
+	public StandbyLifecycle(ReplicaState state, Transitions transitions, FailureDetector failureDetector) {
 		this.state = state;
 		this.transitions = transitions;
-		this.liveness = liveness;
-		this.heardNanos = state.nowNanos();
+		this.failureDetector = failureDetector;
+		this.contactNanos = state.nowNanos();
 	}
 
 	/**
@@ -54,34 +54,34 @@ public final class StandbyLifecycle {
 	 * Check the membership after an entry was applied. This standby has been dropped if
 	 * another standby displaced it, or if its address now belongs to a newer process.
 	 */
-	public void executed(Membership membership) {
+	public void applied(Membership membership) {
 		if (!this.state.isStandby()) {
 			return;
 		}
 		Standby self = membership.standby(this.state.self());
-		boolean goesOn = (self != null) ? self.incarnation() <= this.state.incarnation()
+		boolean retained = (self != null) ? self.incarnation() <= this.state.incarnation()
 				: membership.nextMemberId() <= this.state.self()
 						|| membership.configuration().contains(this.state.self());
-		if (!goesOn) {
-			this.state.participants().losePlace();
+		if (!retained) {
+			this.state.participants().markDropped();
 		}
 	}
 
 	public void tick() {
-		if (!this.state.isStandby() || this.liveness.reachable() > 0) {
-			this.heardNanos = this.state.nowNanos();
+		if (!this.state.isStandby() || this.failureDetector.reachable() > 0) {
+			this.contactNanos = this.state.nowNanos();
 		}
-		else if (this.state.nowNanos() - this.heardNanos > SILENT_TIMEOUTS
+		else if (this.state.nowNanos() - this.contactNanos > SILENT_TIMEOUTS
 				* this.state.timing().viewChangeTimeoutNanos()) {
-			this.state.participants().losePlace();
+			this.state.participants().markDropped();
 		}
 	}
 
 	/**
 	 * Reset the silence timer after the replica was paused.
 	 */
-	public void onGap() {
-		this.heardNanos = this.state.nowNanos();
+	public void onPause() {
+		this.contactNanos = this.state.nowNanos();
 	}
 
 	/**
@@ -90,7 +90,7 @@ public final class StandbyLifecycle {
 	 * @return the location, or {@code null} if the standby has not been dropped
 	 */
 	public @Nullable GroupLocation relocation() {
-		return this.state.participants().hasLostPlace()
+		return this.state.participants().isDropped()
 				? new GroupLocation(this.state.groupId(), this.state.participants().membership(), this.state.view())
 				: null;
 	}

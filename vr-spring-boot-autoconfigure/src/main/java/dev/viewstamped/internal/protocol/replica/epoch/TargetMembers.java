@@ -29,13 +29,13 @@ public final class TargetMembers {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final List<String> addresses;
 
-	TargetMembers(ReplicaState state, FailureDetector liveness, List<String> addresses) {
+	TargetMembers(ReplicaState state, FailureDetector failureDetector, List<String> addresses) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.addresses = List.copyOf(addresses);
 	}
 
@@ -50,7 +50,7 @@ public final class TargetMembers {
 	/**
 	 * Return whether these are the members of the given configuration, in any order.
 	 */
-	boolean isOf(Configuration configuration) {
+	boolean matches(Configuration configuration) {
 		return new HashSet<>(this.addresses).equals(addresses(configuration));
 	}
 
@@ -85,7 +85,7 @@ public final class TargetMembers {
 			}
 		}
 		Membership membership = this.state.participants().membership();
-		if (isOf(membership.configuration())) {
+		if (matches(membership.configuration())) {
 			return "The members of epoch " + membership.epoch() + " are already " + list(this.addresses)
 					+ ", so there is nothing to change.";
 		}
@@ -121,7 +121,7 @@ public final class TargetMembers {
 		List<String> silent = new ArrayList<>();
 		for (String address : this.addresses) {
 			int id = idOf(address);
-			if (id != this.state.self() && !this.liveness.isInContact(id)) {
+			if (id != this.state.self() && !this.failureDetector.isInContact(id)) {
 				silent.add(address);
 			}
 		}

@@ -33,20 +33,20 @@ public final class Upgrade {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer admission;
+	private final CommandSequencer sequencer;
 
 	private final ClientRequests requests;
 
 	private final OperatorReplies replies;
 
 	/** Requests from operators to upgrade without waiting for the soak time. */
-	private final List<OperatorReplies.Asked> waiting = new ArrayList<>();
+	private final List<OperatorReplies.PendingRequest> waiting = new ArrayList<>();
 
 	/** The versions that all replicas have supported since the soak time started. */
 	private Versions possible = Versions.FIRST;
@@ -62,15 +62,15 @@ public final class Upgrade {
 	private boolean due;
 
 	/** The versions for the first entry of a new group, until it is appended. */
-	private @Nullable Versions founding;
+	private @Nullable Versions pendingInitialVersions;
 
-	public Upgrade(ReplicaState state, FailureDetector liveness, LogApplier execution, NormalCase normalCase,
-			CommandSequencer admission, ClientRequests requests, OperatorReplies replies) {
+	public Upgrade(ReplicaState state, FailureDetector failureDetector, LogApplier applier, NormalCase normalCase,
+			CommandSequencer sequencer, ClientRequests requests, OperatorReplies replies) {
 		this.state = state;
-		this.liveness = liveness;
-		this.execution = execution;
+		this.failureDetector = failureDetector;
+		this.applier = applier;
 		this.normalCase = normalCase;
-		this.admission = admission;
+		this.sequencer = sequencer;
 		this.requests = requests;
 		this.replies = replies;
 	}
@@ -86,30 +86,30 @@ public final class Upgrade {
 			this.epoch = -1;
 			return;
 		}
-		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
-		Versions common = builds.common();
-		boolean allStay = builds.silent() == null && builds.stopping() == null;
+		VersionSurvey survey = new VersionSurvey(this.state, this.failureDetector);
+		Versions common = survey.common();
+		boolean allStable = survey.silent() == null && survey.stopping() == null;
 		boolean same = this.epoch == this.state.epoch() && this.view == this.state.view();
-		if (!same || !allStay || !common.equals(this.possible)) {
+		if (!same || !allStable || !common.equals(this.possible)) {
 			this.epoch = this.state.epoch();
 			this.view = this.state.view();
 			this.possible = common;
 			this.sinceNanos = this.state.nowNanos();
 		}
-		boolean longEnough = !this.waiting.isEmpty() || leftNanos() == 0;
-		this.due = longEnough && !agreed().cover(common) && allStay;
+		boolean soaked = !this.waiting.isEmpty() || remainingNanos() == 0;
+		this.due = soaked && !agreed().cover(common) && allStable;
 	}
 
 	/**
 	 * Start a view. If the log is empty, the primary holds back requests until the
 	 * versions of the initial members are in effect.
-	 * @param foundingVersions the newest versions that all initial members support
+	 * @param initialVersions the newest versions that all initial members support
 	 */
-	public void enteredView(Versions foundingVersions) {
-		this.founding = null;
-		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && !Versions.FIRST.cover(foundingVersions)) {
-			this.founding = foundingVersions;
-			this.admission.awaitUpgrade(1);
+	public void enteredView(Versions initialVersions) {
+		this.pendingInitialVersions = null;
+		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && !Versions.FIRST.cover(initialVersions)) {
+			this.pendingInitialVersions = initialVersions;
+			this.sequencer.awaitUpgrade(1);
 		}
 	}
 
@@ -117,17 +117,17 @@ public final class Upgrade {
 	 * Append the first entry of a new group once the clocks of a quorum are known. Its
 	 * timestamp is the lower bound of all fencing tokens.
 	 */
-	private void appendFoundingVersions() {
-		Versions versions = this.founding;
+	private void appendInitialVersions() {
+		Versions versions = this.pendingInitialVersions;
 		if (versions != null && this.state.isPrimary() && this.state.clocks().wallClockNanos() != 0) {
-			this.founding = null;
+			this.pendingInitialVersions = null;
 			append(versions);
 		}
 	}
 
 	private void append(Versions versions) {
 		this.normalCase.propose(Operation.UPGRADE, new MembershipPayload.NewVersions(versions).encode());
-		this.admission.awaitUpgrade(this.state.log().opNumber());
+		this.sequencer.awaitUpgrade(this.state.log().opNumber());
 	}
 
 	/**
@@ -135,7 +135,7 @@ public final class Upgrade {
 	 * be called before committed entries are applied.
 	 */
 	void proceed() {
-		appendFoundingVersions();
+		appendInitialVersions();
 		if (this.due && mayAppend()) {
 			// A standby may have been added since the last tick
 			tick();
@@ -145,7 +145,7 @@ public final class Upgrade {
 			append(this.possible);
 		}
 		if (!this.waiting.isEmpty()) {
-			answerWaiting();
+			checkWaiting();
 		}
 	}
 
@@ -154,23 +154,23 @@ public final class Upgrade {
 	 * or standbys may be in flight.
 	 */
 	private boolean mayAppend() {
-		return this.state.isPrimary() && this.requests.takesMore() && !this.admission.isRunning()
-				&& !this.admission.awaitsUpgrade() && this.normalCase.hasRoom()
+		return this.state.isPrimary() && this.requests.acceptsEntries() && !this.sequencer.isRunning()
+				&& !this.sequencer.awaitsUpgrade() && this.normalCase.hasCapacity()
 				&& this.state.participants().membership().checkedEpoch() == this.state.epoch()
-				&& this.execution.lastMembership().standbys().equals(agreedMembership().standbys());
+				&& this.applier.lastMembership().standbys().equals(agreedMembership().standbys());
 	}
 
 	/**
 	 * Handle an operator's request to upgrade immediately.
 	 */
-	void on(OperatorReplies.Asked asked) {
+	void on(OperatorReplies.PendingRequest pending) {
 		tick();
 		String refusal = whyImpossible();
 		if (refusal != null) {
-			this.replies.send(asked, Outcome.INVALID, refusal, 0);
+			this.replies.send(pending, Outcome.INVALID, refusal, 0);
 			return;
 		}
-		this.replies.add(this.waiting, asked);
+		this.replies.add(this.waiting, pending);
 		tick();
 		proceed();
 	}
@@ -180,45 +180,46 @@ public final class Upgrade {
 	 * primary.
 	 * @return the reason, or {@code null} if the primary understands the request
 	 */
-	@Nullable String whyPrimaryCannot() {
+	@Nullable String whyPrimaryCannotUpgrade() {
 		int primary = this.state.primary();
-		Versions newest = this.liveness.build(primary).newest();
+		Versions newest = this.failureDetector.build(primary).newest();
 		return (newest.protocol() > Versions.OLDEST_PROTOCOL) ? null
 				: "The group remains on " + agreed() + " because its primary, member " + primary
 						+ ", runs a release that supports nothing newer. Upgrade that member and retry the request.";
 	}
 
 	private @Nullable String whyImpossible() {
-		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
-		String behind = builds.behind();
-		if (agreed().cover(builds.common())) {
+		VersionSurvey survey = new VersionSurvey(this.state, this.failureDetector);
+		String behind = survey.behind();
+		if (agreed().cover(survey.common())) {
 			return (behind != null) ? "The group remains on " + agreed() + ": " + behind
 					+ ". Upgrade the outdated replicas and retry the request." : null;
 		}
-		String silent = builds.silent();
+		String silent = survey.silent();
 		return (silent != null)
 				? "There is no contact with " + silent + ". After the upgrade, a replica with an "
 						+ "older release cannot rejoin. Check that all replicas are running and retry the request."
 				: null;
 	}
 
-	private void answerWaiting() {
+	private void checkWaiting() {
 		if (!this.state.isPrimary()) {
-			answer(Outcome.NO_PRIMARY, "Member " + this.state.self() + " is no longer the primary. Retry the request.");
+			replyToWaiting(Outcome.NO_PRIMARY,
+					"Member " + this.state.self() + " is no longer the primary. Retry the request.");
 		}
-		else if (agreed().cover(new VersionSurvey(this.state, this.liveness).common())) {
-			answer(Outcome.ACCEPTED, "The group has agreed on " + agreed() + ".");
+		else if (agreed().cover(new VersionSurvey(this.state, this.failureDetector).common())) {
+			replyToWaiting(Outcome.ACCEPTED, "The group has agreed on " + agreed() + ".");
 		}
-		else if (!this.admission.awaitsUpgrade()) {
+		else if (!this.sequencer.awaitsUpgrade()) {
 			String refusal = whyImpossible();
 			if (refusal != null) {
-				answer(Outcome.INVALID, refusal);
+				replyToWaiting(Outcome.INVALID, refusal);
 			}
 		}
 	}
 
-	private void answer(Outcome outcome, String message) {
-		this.waiting.forEach((asked) -> this.replies.send(asked, outcome, message, 0));
+	private void replyToWaiting(Outcome outcome, String message) {
+		this.waiting.forEach((pending) -> this.replies.send(pending, outcome, message, 0));
 		this.waiting.clear();
 	}
 
@@ -227,7 +228,7 @@ public final class Upgrade {
 	 * continues.
 	 */
 	void forget(long origin) {
-		this.waiting.removeIf((asked) -> asked.origin() == origin);
+		this.waiting.removeIf((pending) -> pending.origin() == origin);
 	}
 
 	private Versions agreed() {
@@ -242,39 +243,39 @@ public final class Upgrade {
 	 * Return the remaining soak time, or {@link UpgradeOptions#NEVER} if only an operator
 	 * can start the upgrade.
 	 */
-	private long leftNanos() {
+	private long remainingNanos() {
 		long soakNanos = this.state.options().upgrades().soakNanos();
 		return (soakNanos == UpgradeOptions.NEVER) ? UpgradeOptions.NEVER
 				: Math.max(0, soakNanos - (this.state.nowNanos() - this.sinceNanos));
 	}
 
 	public UpgradeReport report() {
-		VersionSurvey builds = new VersionSurvey(this.state, this.liveness);
-		Versions common = builds.common();
+		VersionSurvey survey = new VersionSurvey(this.state, this.failureDetector);
+		Versions common = survey.common();
 		return new UpgradeReport(this.state.options().upgrades().build(), common,
-				agreed().cover(common) ? builds.behind() : waitingFor(common, builds));
+				agreed().cover(common) ? survey.behind() : waitingFor(common, survey));
 	}
 
-	private String waitingFor(Versions next, VersionSurvey builds) {
-		String silent = builds.silent();
+	private String waitingFor(Versions next, VersionSurvey survey) {
+		String silent = survey.silent();
 		if (silent != null) {
 			return "all members and standbys to be reachable: no contact with " + silent;
 		}
-		String stopping = builds.stopping();
+		String stopping = survey.stopping();
 		if (stopping != null) {
 			return "all members and standbys to keep running; about to stop: " + stopping;
 		}
 		if (!this.state.isPrimary()) {
 			return "the primary to upgrade the group to " + next;
 		}
-		if (this.admission.awaitsUpgrade()) {
+		if (this.sequencer.awaitsUpgrade()) {
 			return "a quorum of the members to acknowledge op " + this.state.log().opNumber();
 		}
-		long leftNanos = leftNanos();
-		if (leftNanos == UpgradeOptions.NEVER) {
+		long remainingNanos = remainingNanos();
+		if (remainingNanos == UpgradeOptions.NEVER) {
 			return "an operator to upgrade the group to " + next + " (" + this.state.options().advice().upgrade() + ")";
 		}
-		long seconds = leftNanos / 1_000_000_000;
+		long seconds = remainingNanos / 1_000_000_000;
 		return ((seconds >= 100) ? seconds / 60 + " min" : seconds + " s") + " to pass before the group upgrades to "
 				+ next + "; until then, any replica can be rolled back to the previous release";
 	}

@@ -21,17 +21,17 @@ final class VersionSurvey {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
-	private final List<Copy> copies = new ArrayList<>();
+	private final List<Participant> participants = new ArrayList<>();
 
 	private Versions common;
 
 	private Versions newest;
 
-	VersionSurvey(ReplicaState state, FailureDetector liveness) {
+	VersionSurvey(ReplicaState state, FailureDetector failureDetector) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.common = state.options().upgrades().build().newest();
 		this.newest = this.common;
 		Membership membership = state.participants().membership();
@@ -39,9 +39,9 @@ final class VersionSurvey {
 			add(member, false);
 		}
 		// A standby that has had no contact for this long has resigned
-		long goneNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
+		long resignNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
 		for (Standby standby : membership.standbys()) {
-			if (standby.memberId() == state.self() || liveness.silentNanos(standby.memberId()) <= goneNanos) {
+			if (standby.memberId() == state.self() || failureDetector.silentNanos(standby.memberId()) <= resignNanos) {
 				add(new Member(standby.memberId(), standby.address()), true);
 			}
 		}
@@ -50,11 +50,11 @@ final class VersionSurvey {
 	private void add(Member process, boolean isStandby) {
 		int id = process.memberId();
 		boolean self = id == this.state.self();
-		Versions able = (self ? this.state.options().upgrades().build() : this.liveness.build(id)).newest();
-		this.copies.add(new Copy(process, isStandby, self || this.liveness.isBuildKnown(id),
-				!self && this.liveness.isStopping(id), able));
-		this.common = this.common.common(able);
-		this.newest = this.newest.union(able);
+		Versions supported = (self ? this.state.options().upgrades().build() : this.failureDetector.build(id)).newest();
+		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
+				!self && this.failureDetector.isStopping(id), supported));
+		this.common = this.common.common(supported);
+		this.newest = this.newest.union(supported);
 	}
 
 	/**
@@ -70,7 +70,7 @@ final class VersionSurvey {
 	 * @return the description, or {@code null} if there are none
 	 */
 	@Nullable String silent() {
-		return names((copy) -> !copy.isHeard());
+		return names((participant) -> !participant.hasReported());
 	}
 
 	/**
@@ -79,14 +79,14 @@ final class VersionSurvey {
 	 * @return the description, or {@code null} if there are none
 	 */
 	@Nullable String stopping() {
-		return names(Copy::isStopping);
+		return names(Participant::isStopping);
 	}
 
-	private @Nullable String names(Predicate<Copy> which) {
+	private @Nullable String names(Predicate<Participant> filter) {
 		String names = null;
-		for (Copy copy : this.copies) {
-			if (which.test(copy)) {
-				names = (names != null) ? names + ", " + copy.name() : copy.name();
+		for (Participant participant : this.participants) {
+			if (filter.test(participant)) {
+				names = (names != null) ? names + ", " + participant.name() : participant.name();
 			}
 		}
 		return names;
@@ -100,9 +100,10 @@ final class VersionSurvey {
 		if (this.common.cover(this.newest)) {
 			return null;
 		}
-		List<String> behind = this.copies.stream()
-			.filter((copy) -> !copy.newest().cover(this.newest))
-			.map((copy) -> copy.name() + " runs a release that only supports up to " + copy.newest())
+		List<String> behind = this.participants.stream()
+			.filter((participant) -> !participant.newest().cover(this.newest))
+			.map((participant) -> participant.name() + " runs a release that only supports up to "
+					+ participant.newest())
 			.toList();
 		return String.join("; ", behind) + ". Other replicas support " + this.newest;
 	}
@@ -112,11 +113,12 @@ final class VersionSurvey {
 	 *
 	 * @param process its ID and address
 	 * @param isStandby whether it is a standby
-	 * @param isHeard whether it recently reported its supported versions
+	 * @param hasReported whether it recently reported its supported versions
 	 * @param isStopping whether its latest ping reported that it is about to stop
 	 * @param newest the newest versions that it last reported
 	 */
-	private record Copy(Member process, boolean isStandby, boolean isHeard, boolean isStopping, Versions newest) {
+	private record Participant(Member process, boolean isStandby, boolean hasReported, boolean isStopping,
+			Versions newest) {
 
 		/**
 		 * Return a name for operators. It is built on demand because surveys are

@@ -24,7 +24,7 @@ public final class WarmUp {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final NormalCase normalCase;
 
@@ -34,11 +34,11 @@ public final class WarmUp {
 
 	private long progressNanos;
 
-	private long leastLag = Long.MAX_VALUE;
+	private long minLag = Long.MAX_VALUE;
 
-	WarmUp(ReplicaState state, FailureDetector liveness, NormalCase normalCase, TargetMembers group) {
+	WarmUp(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, TargetMembers group) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.normalCase = normalCase;
 		this.group = group;
 		this.sinceNanos = state.nowNanos();
@@ -53,7 +53,8 @@ public final class WarmUp {
 	 * Return whether a standby has nearly caught up.
 	 */
 	boolean isWarm(Standby standby) {
-		return this.liveness.isInContact(standby.memberId()) && this.normalCase.lag(standby.memberId()) <= smallLag();
+		return this.failureDetector.isInContact(standby.memberId())
+				&& this.normalCase.lag(standby.memberId()) <= toleratedLag();
 	}
 
 	/**
@@ -63,7 +64,7 @@ public final class WarmUp {
 	public @Nullable String waitingFor() {
 		List<String> waits = new ArrayList<>();
 		for (Standby standby : this.group.newcomers()) {
-			if (!this.liveness.isInContact(standby.memberId())) {
+			if (!this.failureDetector.isInContact(standby.memberId())) {
 				waits.add("the standby at " + standby.address() + ", which is not responding");
 			}
 			else if (!isWarm(standby)) {
@@ -78,7 +79,7 @@ public final class WarmUp {
 	 * Return why the warm-up should be aborted.
 	 * @return the reason, or {@code null} if it may still succeed
 	 */
-	@Nullable String whyGivenUp() {
+	@Nullable String abortReason() {
 		String impossible = this.group.whyImpossible();
 		if (impossible != null) {
 			return impossible;
@@ -88,10 +89,10 @@ public final class WarmUp {
 		List<String> lagging = new ArrayList<>();
 		long lag = 0;
 		for (Standby standby : this.group.newcomers()) {
-			if (this.liveness.isSilent(standby.memberId())) {
+			if (this.failureDetector.isSilent(standby.memberId())) {
 				silent.add(standby.address());
 			}
-			else if (this.liveness.isInContact(standby.memberId()) && !isWarm(standby)) {
+			else if (this.failureDetector.isInContact(standby.memberId()) && !isWarm(standby)) {
 				long behind = this.normalCase.lag(standby.memberId());
 				lag += behind;
 				lagging.add(standby.address() + " (" + behind + " ops)");
@@ -101,8 +102,8 @@ public final class WarmUp {
 			return "There is no contact with the standby at " + TargetMembers.list(silent)
 					+ ". Check that it is running and connected to the members, then retry the request.";
 		}
-		if (lag < this.leastLag) {
-			this.leastLag = lag;
+		if (lag < this.minLag) {
+			this.minLag = lag;
 			this.progressNanos = this.state.nowNanos();
 		}
 		if (!lagging.isEmpty() && this.state.nowNanos() - this.progressNanos > STALLED_TIMEOUTS * timeoutNanos) {
@@ -117,7 +118,7 @@ public final class WarmUp {
 	 * Return the tolerated lag, which is the number of entries that may be in flight to
 	 * an up-to-date backup.
 	 */
-	private long smallLag() {
+	private long toleratedLag() {
 		return this.state.limits().maxRequestsInFlight();
 	}
 

@@ -30,16 +30,16 @@ final class ArrayPool {
 	 * Return an array that is no longer in use to the pool.
 	 * @param array the array
 	 */
-	void give(byte[] array) {
+	void release(byte[] array) {
 		this.arrays.addLast(array);
 	}
 
 	/**
 	 * Drop pooled arrays, oldest first.
-	 * @param most the maximum number to retain
+	 * @param maxArrays the maximum number to retain
 	 */
-	void shrinkTo(int most) {
-		while (this.arrays.size() > most) {
+	void shrinkTo(int maxArrays) {
+		while (this.arrays.size() > maxArrays) {
 			this.arrays.removeFirst();
 		}
 	}

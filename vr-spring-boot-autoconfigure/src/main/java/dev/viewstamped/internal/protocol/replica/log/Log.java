@@ -102,7 +102,8 @@ public final class Log {
 					+ ", or its timestamp is not later than that of the previous entry");
 		}
 		Viewstamp last = this.lastViewstamp;
-		if (this.opNumber > begin().opNumber() && (last.view() != entry.view() || last.epoch() != entry.epoch())) {
+		if (this.opNumber > historyStart().opNumber()
+				&& (last.view() != entry.view() || last.epoch() != entry.epoch())) {
 			this.finishedRuns.add(new History.Run(last.epoch(), last.view(), last.opNumber()));
 		}
 		this.opNumber++;
@@ -116,10 +117,10 @@ public final class Log {
 	 */
 	public History history() {
 		List<History.Run> runs = new ArrayList<>(this.finishedRuns);
-		if (this.opNumber > begin().opNumber()) {
+		if (this.opNumber > historyStart().opNumber()) {
 			runs.add(new History.Run(this.lastViewstamp.epoch(), this.lastViewstamp.view(), this.opNumber));
 		}
-		return new History(begin(), runs);
+		return new History(historyStart(), runs);
 	}
 
 	/**
@@ -190,13 +191,13 @@ public final class Log {
 	 * Drop entries up to an op-number, but retain the most recent of them for replicas
 	 * that lag only slightly.
 	 * @param throughOpNumber the last op-number that may be dropped
-	 * @param keptEntries the maximum number of these entries to retain
-	 * @param keptBytes the maximum memory that the retained entries may use
+	 * @param retainedEntries the maximum number of these entries to retain
+	 * @param retainedBytes the maximum memory that the retained entries may use
 	 */
-	public void truncate(long throughOpNumber, long keptEntries, long keptBytes) {
-		long excessBytes = this.chunks.bytes(firstOpNumber(), throughOpNumber) - keptBytes;
+	public void truncate(long throughOpNumber, long retainedEntries, long retainedBytes) {
+		long excessBytes = this.chunks.bytes(firstOpNumber(), throughOpNumber) - retainedBytes;
 		long drop = this.base.opNumber();
-		while (drop < throughOpNumber && (excessBytes > 0 || drop < throughOpNumber - keptEntries)) {
+		while (drop < throughOpNumber && (excessBytes > 0 || drop < throughOpNumber - retainedEntries)) {
 			drop++;
 			excessBytes -= this.chunks.bytesOf(drop);
 		}
@@ -219,7 +220,7 @@ public final class Log {
 		}
 	}
 
-	private Viewstamp begin() {
+	private Viewstamp historyStart() {
 		return this.base.history().begin();
 	}
 

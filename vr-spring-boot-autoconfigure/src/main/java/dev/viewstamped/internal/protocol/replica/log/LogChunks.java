@@ -102,9 +102,9 @@ final class LogChunks {
 			chunk(op).removeFirst(slot(op));
 		}
 		int emptied = index(throughOpNumber + 1);
-		List<Chunk> gone = this.chunks.subList(0, emptied);
-		gone.forEach((chunk) -> chunk.release(this.arrays));
-		gone.clear();
+		List<Chunk> removed = this.chunks.subList(0, emptied);
+		removed.forEach((chunk) -> chunk.release(this.arrays));
+		removed.clear();
 		this.arrays.shrinkTo(this.chunks.size());
 		this.originOpNumber += (long) emptied * SIZE;
 	}
@@ -213,7 +213,7 @@ final class LogChunks {
 		 */
 		void pack(ArrayPool arrays) {
 			boolean complete = this.packed == null && !Arrays.asList(this.entries).contains(null);
-			if (complete && PackedEntries.isWorthIt(SIZE, this.payloadBytes)) {
+			if (complete && PackedEntries.shouldPack(SIZE, this.payloadBytes)) {
 				this.packed = new PackedEntries(this.entries, this.payloadBytes, arrays);
 				this.entries = new @Nullable Entry[0];
 			}
@@ -225,7 +225,7 @@ final class LogChunks {
 		 */
 		void release(ArrayPool arrays) {
 			if (this.packed != null) {
-				arrays.give(this.packed.array());
+				arrays.release(this.packed.array());
 			}
 		}
 

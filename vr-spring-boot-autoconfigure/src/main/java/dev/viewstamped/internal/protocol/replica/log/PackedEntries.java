@@ -22,7 +22,7 @@ final class PackedEntries {
 	private static final int HEADER_BYTES = 64;
 
 	/** Larger arrays cause problems of their own for the garbage collector. */
-	private static final int MOST_BYTES = 500_000;
+	private static final int MAX_BYTES = 500_000;
 
 	private final byte[] bytes;
 
@@ -55,8 +55,8 @@ final class PackedEntries {
 	 * @param count the number of entries
 	 * @param payloadBytes their total payload size
 	 */
-	static boolean isWorthIt(int count, long payloadBytes) {
-		return count * HEADER_BYTES + payloadBytes <= MOST_BYTES;
+	static boolean shouldPack(int count, long payloadBytes) {
+		return count * HEADER_BYTES + payloadBytes <= MAX_BYTES;
 	}
 
 	byte[] array() {

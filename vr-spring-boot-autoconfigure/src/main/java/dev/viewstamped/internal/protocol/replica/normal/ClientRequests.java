@@ -32,26 +32,27 @@ public final class ClientRequests {
 
 	private final ReplyRoutes routes;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer admission;
+	private final CommandSequencer sequencer;
 
-	private final BooleanSupplier isHandingOver;
+	private final BooleanSupplier isTransferringLeadership;
 
 	private final Checkpoints checkpoints;
 
 	private final Releases releases;
 
-	public ClientRequests(ReplicaState state, ReplyRoutes routes, LogApplier execution, NormalCase normalCase,
-			CommandSequencer admission, BooleanSupplier isHandingOver, Checkpoints checkpoints, Releases releases) {
+	public ClientRequests(ReplicaState state, ReplyRoutes routes, LogApplier applier, NormalCase normalCase,
+			CommandSequencer sequencer, BooleanSupplier isTransferringLeadership, Checkpoints checkpoints,
+			Releases releases) {
 		this.state = state;
 		this.routes = routes;
-		this.execution = execution;
+		this.applier = applier;
 		this.normalCase = normalCase;
-		this.admission = admission;
-		this.isHandingOver = isHandingOver;
+		this.sequencer = sequencer;
+		this.isTransferringLeadership = isTransferringLeadership;
 		this.checkpoints = checkpoints;
 		this.releases = releases;
 	}
@@ -65,13 +66,13 @@ public final class ClientRequests {
 		Request request = arrival.request();
 		if (this.state.isPrimary()) {
 			this.routes.learn(request.client(), origin);
-			Reason reason = admitOrAnswer(arrival);
+			Reason reason = admitOrReply(arrival);
 			if (reason != null) {
 				refuse(origin, request, reason);
 			}
 		}
 		else if (canForward(origin)) {
-			handOn(origin, request);
+			forwardRequest(origin, request);
 		}
 		else {
 			refuse(origin, request, Reason.NO_PRIMARY);
@@ -80,23 +81,23 @@ public final class ClientRequests {
 
 	/**
 	 * Handle a request that another member forwarded.
-	 * @param answered whether that member replies to the request when it applies the
+	 * @param backupReplies whether that member replies to the request when it applies the
 	 * entry
 	 */
-	public void onForwarded(long origin, Request request, boolean answered) {
-		on(new CommandSequencer.Arrival(origin, request, answered));
+	public void onForwarded(long origin, Request request, boolean backupReplies) {
+		on(new CommandSequencer.Arrival(origin, request, backupReplies));
 	}
 
-	private void handOn(long origin, Request request) {
-		boolean answered = request.operation() == Operation.COMMAND && keepsUp() && isInWindow(request);
-		if (answered) {
-			this.execution.inFlight().leaveToBackup(request.session(), request.requestNumber(), request.acknowledged());
+	private void forwardRequest(long origin, Request request) {
+		boolean backupReplies = request.operation() == Operation.COMMAND && keepsUp() && isInWindow(request);
+		if (backupReplies) {
+			this.applier.inFlight().delegateReply(request.session(), request.requestNumber(), request.acknowledged());
 		}
-		forward(origin, request, answered);
+		forward(origin, request, backupReplies);
 	}
 
 	private boolean isInWindow(Request request) {
-		ClientTableEntry session = this.execution.clientTable().find(request.client(), request.session());
+		ClientTableEntry session = this.applier.clientTable().find(request.client(), request.session());
 		return session != null && !session.isBeyondWindow(this.state.limits().clientWindow(), request.requestNumber(),
 				request.acknowledged());
 	}
@@ -105,7 +106,7 @@ public final class ClientRequests {
 	 * Return whether this backup expects to apply the primary's new entries promptly.
 	 */
 	private boolean keepsUp() {
-		long behind = this.state.commitNumber() - this.execution.executedNumber() + this.normalCase.ownLag();
+		long behind = this.state.commitNumber() - this.applier.appliedNumber() + this.normalCase.ownLag();
 		return this.state.isBackup() && behind <= this.state.limits().maxBatch();
 	}
 
@@ -122,9 +123,9 @@ public final class ClientRequests {
 		forward(origin, message, false);
 	}
 
-	private void forward(long origin, ClientMessage message, boolean answered) {
+	private void forward(long origin, ClientMessage message, boolean backupReplies) {
 		this.routes.learn(message.client(), origin);
-		this.state.send(this.state.primary(), new Forward(this.state.header(), message, answered));
+		this.state.send(this.state.primary(), new Forward(this.state.header(), message, backupReplies));
 	}
 
 	public void reply(long origin, ClientMessage message) {
@@ -136,18 +137,17 @@ public final class ClientRequests {
 	 * reconfiguration, which must be the epoch's last entry (§7.1), or if it is about to
 	 * give up leadership.
 	 */
-	public boolean takesMore() {
+	public boolean acceptsEntries() {
 		return !this.normalCase.isSilent() && !this.state.participants().endsEpoch()
-				&& !this.isHandingOver.getAsBoolean();
+				&& !this.isTransferringLeadership.getAsBoolean();
 	}
 
 	/**
 	 * Reply to a request or append it to the log.
-	 *
 	 * @return the reason for refusing the request, or {@code null} if it was answered,
 	 * was already in the log, or was accepted
 	 */
-	private @Nullable Reason admitOrAnswer(CommandSequencer.Arrival arrival) {
+	private @Nullable Reason admitOrReply(CommandSequencer.Arrival arrival) {
 		long origin = arrival.origin();
 		Request request = arrival.request();
 		if (this.normalCase.isSilent()) {
@@ -161,11 +161,11 @@ public final class ClientRequests {
 			this.routes.reply(origin, new Evicted(this.state.groupId(), client, request.session()));
 			return null;
 		}
-		ClientTableEntry session = this.execution.clientTable().find(client, request.session());
+		ClientTableEntry session = this.applier.clientTable().find(client, request.session());
 		if (session == null) {
 			// A session ID is the op-number that opened it. If that op is not applied
 			// here, the session may still be open, because this primary may be stale
-			if (this.execution.executedNumber() < request.session()) {
+			if (this.applier.appliedNumber() < request.session()) {
 				return Reason.NO_PRIMARY;
 			}
 			this.routes.reply(origin, new Evicted(this.state.groupId(), client, request.session()));
@@ -177,14 +177,14 @@ public final class ClientRequests {
 			}
 			CachedReply stored = session.find(request.requestNumber());
 			if (stored != null) {
-				this.execution.reply(client, stored);
+				this.applier.reply(client, stored);
 				return null;
 			}
-			if (this.execution.inFlight().isKnown(request.session(), request.requestNumber())) {
-				this.execution.inFlight().takeBack(request.session(), request.requestNumber());
+			if (this.applier.inFlight().isKnown(request.session(), request.requestNumber())) {
+				this.applier.inFlight().reclaimReply(request.session(), request.requestNumber());
 				return null;
 			}
-			if (this.admission.isRunning(arrival)) {
+			if (this.sequencer.isRunning(arrival)) {
 				return null;
 			}
 			if (session.isBeyondWindow(this.state.limits().clientWindow(), request.requestNumber(),
@@ -194,11 +194,11 @@ public final class ClientRequests {
 			if (request.payload().length > this.state.limits().maxCommandBytes()) {
 				return Reason.TOO_LARGE;
 			}
-			if (!this.execution.knows(request.payload())) {
+			if (!this.applier.knows(request.payload())) {
 				// The client retries until a member with a newer release is the primary
 				return this.releases.mayBeNewerElsewhere() ? Reason.NO_PRIMARY : Reason.UNKNOWN_COMMAND;
 			}
-			if (this.releases.isNewerElsewhere() && !this.execution.readsAll(request.payload())) {
+			if (this.releases.isNewerElsewhere() && !this.applier.readsAll(request.payload())) {
 				// Executing the command here would lose data that a newer release put in
 				// it
 				return Reason.NO_PRIMARY;
@@ -209,32 +209,32 @@ public final class ClientRequests {
 
 	private @Nullable Reason register(CommandSequencer.Arrival arrival) {
 		Request request = arrival.request();
-		ClientTableEntry session = this.execution.clientTable().find(request.client());
+		ClientTableEntry session = this.applier.clientTable().find(request.client());
 		if (session != null) {
-			this.execution.replyRegistered(session);
+			this.applier.replyRegistered(session);
 			return null;
 		}
-		return this.execution.inFlight().isRegistering(request.client()) ? null : append(arrival);
+		return this.applier.inFlight().isRegistering(request.client()) ? null : append(arrival);
 	}
 
 	private @Nullable Reason append(CommandSequencer.Arrival arrival) {
-		if (!takesMore()) {
+		if (!acceptsEntries()) {
 			return Reason.NO_PRIMARY;
 		}
-		if (!this.normalCase.hasRoom() || this.checkpoints.isLogFull()
-				|| this.execution.inFlight().payloadBytes() > this.state.options().maxUncommittedBytes()) {
+		if (!this.normalCase.hasCapacity() || this.checkpoints.isLogFull()
+				|| this.applier.inFlight().payloadBytes() > this.state.options().maxUncommittedBytes()) {
 			return Reason.BUSY;
 		}
 		int bytes = Math.toIntExact(HeapSize.ofArray(arrival.request().payload().length));
-		if (bytes >= CommandSequencer.LARGE_COMMAND_BYTES && !this.admission.isWaiting(arrival) && this.admission
-			.refusesLarge(bytes, this.checkpoints.isLogFull(CommandSequencer.LARGE_COMMANDS_PART))) {
+		if (bytes >= CommandSequencer.LARGE_COMMAND_BYTES && !this.sequencer.isWaiting(arrival) && this.sequencer
+			.refusesLarge(bytes, this.checkpoints.isLogFull(CommandSequencer.LARGE_COMMANDS_FRACTION))) {
 			return Reason.BUSY;
 		}
-		if (this.admission.mustWait()) {
-			boolean waits = this.admission.await(arrival.key(), bytes, () -> on(arrival));
-			return waits ? null : Reason.BUSY;
+		if (this.sequencer.mustWait()) {
+			boolean queued = this.sequencer.await(arrival.key(), bytes, () -> on(arrival));
+			return queued ? null : Reason.BUSY;
 		}
-		this.admission.append(arrival);
+		this.sequencer.append(arrival);
 		return null;
 	}
 

@@ -50,7 +50,7 @@ public final class CommandSequencer {
 	 * The maximum backlog of committed but unapplied entries at which a command may
 	 * execute.
 	 */
-	private static final int MOST_BEHIND = 10_000;
+	private static final int MAX_APPLY_LAG = 10_000;
 
 	/**
 	 * The interval between two ticks counts as at most this fraction of a command's time
@@ -63,7 +63,7 @@ public final class CommandSequencer {
 	static final int LARGE_COMMAND_BYTES = 64 * 1024;
 
 	/** The fraction of each byte limit that large commands may use. */
-	static final double LARGE_COMMANDS_PART = 0.8;
+	static final double LARGE_COMMANDS_FRACTION = 0.8;
 
 	/** The period of the {@link CatchUpThrottle}, in view-change timeouts. */
 	private static final int THROTTLE_TIMEOUTS = 10;
@@ -72,13 +72,13 @@ public final class CommandSequencer {
 
 	private final StateMachine stateMachine;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final NormalCase normalCase;
 
 	private final Releases releases;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final BackgroundExecutor background;
 
@@ -104,14 +104,14 @@ public final class CommandSequencer {
 	/** The op-number of an upgrade entry. Nothing is appended until it is applied. */
 	private long awaitedNumber;
 
-	public CommandSequencer(ReplicaState state, StateMachine stateMachine, LogApplier execution, NormalCase normalCase,
-			Releases releases, FailureDetector liveness, BackgroundExecutor background) {
+	public CommandSequencer(ReplicaState state, StateMachine stateMachine, LogApplier applier, NormalCase normalCase,
+			Releases releases, FailureDetector failureDetector, BackgroundExecutor background) {
 		this.state = state;
 		this.stateMachine = stateMachine;
-		this.execution = execution;
+		this.applier = applier;
 		this.normalCase = normalCase;
 		this.releases = releases;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.background = background;
 		this.throttle = new CatchUpThrottle(state.options().maxUncommittedBytes(),
 				THROTTLE_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
@@ -129,7 +129,7 @@ public final class CommandSequencer {
 	 * Return whether a request that arrives now must be queued.
 	 */
 	public boolean mustWait() {
-		return isHeldUp() || (!this.resuming && !this.waiting.isEmpty());
+		return isBlocked() || (!this.resuming && !this.waiting.isEmpty());
 	}
 
 	/**
@@ -137,9 +137,9 @@ public final class CommandSequencer {
 	 * is running, while an upgrade is pending, or while the applied state is far behind
 	 * the log, which can happen at the start of a view.
 	 */
-	private boolean isHeldUp() {
+	private boolean isBlocked() {
 		return isRunning() || awaitsUpgrade()
-				|| this.state.commitNumber() - this.execution.executedNumber() > MOST_BEHIND;
+				|| this.state.commitNumber() - this.applier.appliedNumber() > MAX_APPLY_LAG;
 	}
 
 	/**
@@ -155,7 +155,7 @@ public final class CommandSequencer {
 	 * Return whether an upgrade entry is in the log but not yet applied.
 	 */
 	public boolean awaitsUpgrade() {
-		return this.execution.executedNumber() < this.awaitedNumber;
+		return this.applier.appliedNumber() < this.awaitedNumber;
 	}
 
 	/**
@@ -198,10 +198,10 @@ public final class CommandSequencer {
 	 * needs to do other work.
 	 */
 	public void resume() {
-		long beginNanos = this.state.time().monotonicNanos();
+		long startNanos = this.state.time().monotonicNanos();
 		this.resuming = true;
-		while (!isHeldUp() && !this.waiting.isEmpty()
-				&& this.state.time().monotonicNanos() - beginNanos < LogApplier.MAX_NANOS) {
+		while (!isBlocked() && !this.waiting.isEmpty()
+				&& this.state.time().monotonicNanos() - startNanos < LogApplier.MAX_NANOS) {
 			Iterator<Waiting> first = this.waiting.values().iterator();
 			Waiting next = first.next();
 			first.remove();
@@ -215,7 +215,7 @@ public final class CommandSequencer {
 	 * Return whether a queued request can be processed now.
 	 */
 	public boolean canResume() {
-		return !this.waiting.isEmpty() && !isHeldUp();
+		return !this.waiting.isEmpty() && !isBlocked();
 	}
 
 	/**
@@ -225,8 +225,8 @@ public final class CommandSequencer {
 	 * @param logFull whether the log exceeds that fraction of its limit
 	 */
 	boolean refusesLarge(int bytes, boolean logFull) {
-		double maxBytes = LARGE_COMMANDS_PART * this.state.options().maxUncommittedBytes();
-		if (logFull || this.execution.inFlight().payloadBytes() > maxBytes) {
+		double maxBytes = LARGE_COMMANDS_FRACTION * this.state.options().maxUncommittedBytes();
+		if (logFull || this.applier.inFlight().payloadBytes() > maxBytes) {
 			return true;
 		}
 		return mustWait() ? this.waitingBytes + bytes > maxBytes
@@ -238,7 +238,7 @@ public final class CommandSequencer {
 		for (Member member : this.state.configuration().members()) {
 			int id = member.memberId();
 			if (id != this.state.self() && this.normalCase.lag(id) > loggedEntries
-					&& (this.liveness.isInContact(id) || this.liveness.isRecovering(id))) {
+					&& (this.failureDetector.isInContact(id) || this.failureDetector.isRecovering(id))) {
 				return true;
 			}
 		}
@@ -267,19 +267,19 @@ public final class CommandSequencer {
 		Request request = arrival.request();
 		Invocation invocation = new Invocation(this.state.log().opNumber() + 1, timestampNanos, request.client(),
 				request.session(), request.requestNumber(), request.attempt() > 1 && hasJustTakenOver(),
-				this.execution.executedMembership().versions().level(),
-				this.execution.executedMembership().versions().protocol(), this.liveness.stateQuotaBytes(),
+				this.applier.appliedMembership().versions().level(),
+				this.applier.appliedMembership().versions().protocol(), this.failureDetector.stateQuotaBytes(),
 				this.releases.isNewerElsewhere());
-		HandlerResult answer;
+		HandlerResult handlerResult;
 		try {
-			answer = this.stateMachine.execute(invocation, request.payload());
+			handlerResult = this.stateMachine.execute(invocation, request.payload());
 		}
 		catch (Throwable ex) {
 			failed(ex);
 			return;
 		}
-		byte[] payload = answer.result();
-		Supplier<byte[]> work = answer.work();
+		byte[] payload = handlerResult.result();
+		Supplier<byte[]> work = handlerResult.work();
 		if (payload != null) {
 			append(arrival, timestampNanos, payload);
 		}
@@ -289,7 +289,7 @@ public final class CommandSequencer {
 			this.running = started;
 			this.runningNanos = 0;
 			this.measuredNanos = this.state.nowNanos();
-			this.background.run(work, (result) -> ended(started, result), (failure) -> {
+			this.background.run(work, (result) -> completed(started, result), (failure) -> {
 				if (this.running == started) {
 					failed(failure);
 				}
@@ -306,11 +306,11 @@ public final class CommandSequencer {
 				* this.state.timing().viewChangeTimeoutNanos();
 	}
 
-	private void ended(Running ended, byte[] payload) {
-		if (this.running == ended) {
+	private void completed(Running completed, byte[] payload) {
+		if (this.running == completed) {
 			this.running = null;
-			if (isCurrent(ended)) {
-				append(ended.arrival, ended.timestampNanos, payload);
+			if (isCurrent(completed)) {
+				append(completed.arrival, completed.timestampNanos, payload);
 			}
 		}
 	}
@@ -331,8 +331,8 @@ public final class CommandSequencer {
 			this.stateMachine.appended(entry.opNumber(), payload);
 		}
 		this.state.durability().append(entry);
-		this.execution.inFlight().add(entry);
-		arrival.settleReply(entry, this.execution.inFlight(), this.normalCase);
+		this.applier.inFlight().add(entry);
+		arrival.assignReplier(entry, this.applier.inFlight(), this.normalCase);
 		this.normalCase.appended();
 	}
 
@@ -341,12 +341,12 @@ public final class CommandSequencer {
 	 * commands see exactly the state that the view's log produces.
 	 */
 	public void enteredView() {
-		giveUp();
+		abort();
 		this.enteredNanos = this.state.nowNanos();
 		this.stateMachine.forgetAppended();
 		this.awaitedNumber = 0;
 		if (this.state.isPrimary()) {
-			for (long op = this.execution.executedNumber() + 1; op <= this.state.log().opNumber(); op++) {
+			for (long op = this.applier.appliedNumber() + 1; op <= this.state.log().opNumber(); op++) {
 				Entry entry = this.state.log().get(op);
 				if (entry.operation() == Operation.COMMAND) {
 					this.stateMachine.appended(op, entry.payload());
@@ -369,21 +369,21 @@ public final class CommandSequencer {
 		this.runningNanos += Math.min(this.state.nowNanos() - this.measuredNanos, longestTickNanos);
 		this.measuredNanos = this.state.nowNanos();
 		if (!isCurrent(current)) {
-			giveUp();
+			abort();
 		}
 		else if (this.runningNanos > timeoutNanos) {
 			this.running = null;
-			append(current.arrival, current.timestampNanos, this.stateMachine.giveUp());
+			append(current.arrival, current.timestampNanos, this.stateMachine.abort());
 		}
 	}
 
 	/**
 	 * Abort the running command, if any, and discard its outcome.
 	 */
-	public void giveUp() {
+	public void abort() {
 		if (this.running != null) {
 			this.running = null;
-			this.stateMachine.giveUp();
+			this.stateMachine.abort();
 		}
 	}
 
@@ -412,9 +412,10 @@ public final class CommandSequencer {
 	 *
 	 * @param origin the origin of the request
 	 * @param request the request
-	 * @param answered whether the forwarding member replies when it applies the entry
+	 * @param backupReplies whether the forwarding member replies when it applies the
+	 * entry
 	 */
-	record Arrival(long origin, Request request, boolean answered) {
+	record Arrival(long origin, Request request, boolean backupReplies) {
 
 		/**
 		 * Return a key that is the same for every transmission of the request.
@@ -427,10 +428,10 @@ public final class CommandSequencer {
 		/**
 		 * Decide which replica replies to the request, now that it is in the log.
 		 */
-		private void settleReply(Entry entry, InFlightRequests inFlight, NormalCase normalCase) {
+		private void assignReplier(Entry entry, InFlightRequests inFlight, NormalCase normalCase) {
 
-			if (this.answered) {
-				inFlight.leaveToBackup(entry.session(), entry.requestNumber(), entry.acknowledged());
+			if (this.backupReplies) {
+				inFlight.delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
 				normalCase.announcements().await(entry.opNumber());
 			}
 		}

@@ -19,7 +19,7 @@ public final class CommitAnnouncements {
 
 	private final ReplicaState state;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private CommitRule rule = CommitRule.ACKNOWLEDGED;
 
@@ -32,14 +32,14 @@ public final class CommitAnnouncements {
 	private long preparedNumber;
 
 	/** The highest commit-number announced in this view. */
-	private long toldNumber;
+	private long announcedNumber;
 
 	/** The highest op-number whose commit a backup is waiting for. */
 	private long awaitedNumber;
 
-	CommitAnnouncements(ReplicaState state, LogApplier execution) {
+	CommitAnnouncements(ReplicaState state, LogApplier applier) {
 		this.state = state;
-		this.execution = execution;
+		this.applier = applier;
 	}
 
 	/**
@@ -48,7 +48,7 @@ public final class CommitAnnouncements {
 	void enteredView() {
 		this.inheritedNumber = this.state.log().opNumber();
 		this.preparedNumber = this.state.log().opNumber();
-		this.toldNumber = 0;
+		this.announcedNumber = 0;
 		this.awaitedNumber = 0;
 		this.ruleMembership = null;
 	}
@@ -71,7 +71,7 @@ public final class CommitAnnouncements {
 	 * this primary's knowledge.
 	 */
 	public long readIndex() {
-		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), this.toldNumber);
+		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), this.announcedNumber);
 	}
 
 	/**
@@ -84,25 +84,25 @@ public final class CommitAnnouncements {
 	/**
 	 * Return whether there is a new commit-number to announce.
 	 */
-	boolean areThere() {
-		return mayTell() > this.toldNumber;
+	boolean hasPending() {
+		return announceableNumber() > this.announcedNumber;
 	}
 
 	/**
 	 * Return whether there is a new commit-number to announce and a backup is waiting for
 	 * one.
 	 */
-	boolean areAwaited() {
-		return this.awaitedNumber > this.toldNumber && areThere();
+	boolean isAwaited() {
+		return this.awaitedNumber > this.announcedNumber && hasPending();
 	}
 
 	/**
 	 * Record an announcement to all backups.
 	 * @return the commit-number for the outgoing message
 	 */
-	long tell() {
-		long number = mayTell();
-		this.toldNumber = Math.max(this.toldNumber, number);
+	long announce() {
+		long number = announceableNumber();
+		this.announcedNumber = Math.max(this.announcedNumber, number);
 		return number;
 	}
 
@@ -131,8 +131,8 @@ public final class CommitAnnouncements {
 	 * committed yet, it is announced to all backups as soon as possible.
 	 * @return the commit-number for the message to that backup
 	 */
-	public long tellOne(long opNumber) {
-		long number = Math.min(this.state.commitNumber(), mayTell());
+	public long announceToOne(long opNumber) {
+		long number = Math.min(this.state.commitNumber(), announceableNumber());
 		if (opNumber > number) {
 			await(opNumber);
 		}
@@ -145,8 +145,8 @@ public final class CommitAnnouncements {
 	 * apply, so their clients would otherwise outpace the primary and it would never
 	 * catch up.
 	 */
-	private long mayTell() {
-		long done = Math.max(this.execution.executedNumber(), this.inheritedNumber);
+	private long announceableNumber() {
+		long done = Math.max(this.applier.appliedNumber(), this.inheritedNumber);
 		long committed = isEarly() ? this.preparedNumber : this.state.commitNumber();
 		return Math.min(committed, done + this.state.limits().maxBatch());
 	}
@@ -170,9 +170,9 @@ public final class CommitAnnouncements {
 
 		/**
 		 * Choose the rule. Three things prevent an early commit in a small group. A
-		 * durable primary may not have the entry on disk yet. A lease read would miss
-		 * commands that backups have already answered. A standby receives the same
-		 * announcements, but belongs to no quorum.
+		 * durable primary may not have the entry on disk yet. A lease read would have to
+		 * wait for the acknowledgement of every announced entry. A standby receives the
+		 * same announcements, but belongs to no quorum.
 		 */
 		static CommitRule of(ReplicaState state) {
 			boolean early = state.quorums().needed() <= 2 && !state.durability().isDurable()

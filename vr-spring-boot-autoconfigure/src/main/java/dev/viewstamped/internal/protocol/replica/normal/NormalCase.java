@@ -32,13 +32,13 @@ public final class NormalCase {
 
 	private final CommitAnnouncements announcements;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private long lastSentNanos;
 
 	private long lastProgressNanos;
 
-	private long lastHeardPrimaryNanos;
+	private long lastPrimaryContactNanos;
 
 	/** The highest op-number that this backup knows its primary to have. */
 	private long primaryOpNumber;
@@ -52,11 +52,11 @@ public final class NormalCase {
 
 	private boolean silent;
 
-	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier execution) {
+	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier applier) {
 		this.state = state;
 		this.stateTransfer = stateTransfer;
-		this.announcements = new CommitAnnouncements(state, execution);
-		this.execution = execution;
+		this.announcements = new CommitAnnouncements(state, applier);
+		this.applier = applier;
 	}
 
 	/**
@@ -69,7 +69,7 @@ public final class NormalCase {
 
 		this.lastSentNanos = now;
 		this.lastProgressNanos = now;
-		this.lastHeardPrimaryNanos = now;
+		this.lastPrimaryContactNanos = now;
 		this.silent = false;
 		this.primaryOpNumber = 0;
 		this.committedOnceStored = 0;
@@ -85,8 +85,8 @@ public final class NormalCase {
 		return this.announcements;
 	}
 
-	public long lastHeardPrimaryNanos() {
-		return this.lastHeardPrimaryNanos;
+	public long lastPrimaryContactNanos() {
+		return this.lastPrimaryContactNanos;
 	}
 
 	/**
@@ -95,14 +95,14 @@ public final class NormalCase {
 	 * wait for the slowest one.
 	 */
 	public boolean isPrimarySilent() {
-		return this.state.nowNanos() - this.lastHeardPrimaryNanos > this.state.timing().viewChangeTimeoutNanos();
+		return this.state.nowNanos() - this.lastPrimaryContactNanos > this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**
 	 * Restart the timeouts as if a message from the primary had just arrived.
 	 */
-	public void restartSilence() {
-		this.lastHeardPrimaryNanos = this.state.nowNanos();
+	public void resetTimeouts() {
+		this.lastPrimaryContactNanos = this.state.nowNanos();
 		this.lastProgressNanos = this.state.nowNanos();
 	}
 
@@ -125,7 +125,7 @@ public final class NormalCase {
 	/**
 	 * Stop sending messages as the primary of this view, so that the backups suspect it.
 	 */
-	public void fallSilent() {
+	public void suspendHeartbeats() {
 		this.silent = true;
 	}
 
@@ -136,7 +136,7 @@ public final class NormalCase {
 	/**
 	 * Resume sending messages as the primary of this view.
 	 */
-	public void speakAgain() {
+	public void resumeHeartbeats() {
 		this.silent = false;
 		this.lastProgressNanos = this.state.nowNanos();
 		sendCommit();
@@ -161,12 +161,12 @@ public final class NormalCase {
 	 * it.
 	 */
 	public void announceCommit() {
-		if (this.state.isPrimary() && !this.silent && this.announcements.areAwaited()) {
+		if (this.state.isPrimary() && !this.silent && this.announcements.isAwaited()) {
 			sendCommit();
 		}
 	}
 
-	public boolean hasRoom() {
+	public boolean hasCapacity() {
 		return this.state.log().opNumber() - this.state.commitNumber() < this.state.limits().maxRequestsInFlight();
 	}
 
@@ -208,7 +208,7 @@ public final class NormalCase {
 	public void on(Prepare prepare) {
 		this.state.check(this.state.isBackup() && prepare.header().view() == this.state.view(),
 				"only a backup of its view handles a PREPARE");
-		this.lastHeardPrimaryNanos = this.state.nowNanos();
+		this.lastPrimaryContactNanos = this.state.nowNanos();
 		append(prepare.parent(), prepare.entries());
 		learnCommit(prepare.earlyCommit(), prepare.commitNumber());
 		if (prepare.legacyReplier() == this.state.self()) {
@@ -224,8 +224,8 @@ public final class NormalCase {
 	 */
 	private void replyForLegacyPrimary(List<Entry> entries) {
 		for (Entry entry : entries) {
-			if (entry.opNumber() > this.execution.executedNumber()) {
-				this.execution.inFlight().leaveToBackup(entry.session(), entry.requestNumber(), entry.acknowledged());
+			if (entry.opNumber() > this.applier.appliedNumber()) {
+				this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
 			}
 		}
 	}
@@ -236,7 +236,7 @@ public final class NormalCase {
 	public void on(Commit commit) {
 		this.state.check(this.state.isBackup() && commit.header().view() == this.state.view(),
 				"only a backup of its view handles a COMMIT");
-		this.lastHeardPrimaryNanos = this.state.nowNanos();
+		this.lastPrimaryContactNanos = this.state.nowNanos();
 		this.primaryOpNumber = Math.max(this.primaryOpNumber, commit.opNumber());
 		learnCommit(commit.earlyCommit(), commit.commitNumber());
 		if (commit.opNumber() > this.state.log().opNumber()) {
@@ -320,7 +320,7 @@ public final class NormalCase {
 	public void tick() {
 		if (this.state.isPrimary() && !this.silent) {
 			boolean due = this.state.nowNanos() - this.lastSentNanos >= this.state.timing().heartbeatIntervalNanos();
-			if (due || this.announcements.areThere()) {
+			if (due || this.announcements.hasPending()) {
 				sendCommit();
 			}
 		}
@@ -379,7 +379,7 @@ public final class NormalCase {
 
 			this.state.participants()
 				.broadcastToFollowers(new Prepare(this.state.header(), this.announcements.isEarly(),
-						this.announcements.crashVector(), parent, this.announcements.tell(), entries));
+						this.announcements.crashVector(), parent, this.announcements.announce(), entries));
 			this.lastSentNanos = this.state.nowNanos();
 		}
 	}
@@ -387,8 +387,9 @@ public final class NormalCase {
 	private void sendCommit() {
 		this.lastSentNanos = this.state.nowNanos();
 		this.state.participants()
-			.broadcastToFollowers(new Commit(this.state.header(), this.announcements.isEarly(),
-					this.announcements.crashVector(), this.announcements.preparedNumber(), this.announcements.tell()));
+			.broadcastToFollowers(
+					new Commit(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),
+							this.announcements.preparedNumber(), this.announcements.announce()));
 	}
 
 }

@@ -9,15 +9,15 @@ package dev.viewstamped.internal.protocol.replica.port;
  * paper)
  * @param intervalBytes the number of command bytes after which a checkpoint is due early
  * @param intervalNanos the minimum replicated time between two checkpoints
- * @param keptEntries the number of entries to retain beyond those that the two latest
+ * @param retainedEntries the number of entries to retain beyond those that the two latest
  * checkpoints need
- * @param keptBytes the maximum memory for those extra entries
+ * @param retainedBytes the maximum memory for those extra entries
  * @param maxLogBytes the maximum memory for the whole log. From two thirds of this limit,
  * no due checkpoint is skipped. At the limit, commands are refused while a checkpoint is
  * being taken.
  * @param maxPageBytes the maximum number of page bytes in one message
  */
-public record CheckpointOptions(int intervalOps, long intervalBytes, long intervalNanos, int keptEntries,
-		long keptBytes, long maxLogBytes, int maxPageBytes) {
+public record CheckpointOptions(int intervalOps, long intervalBytes, long intervalNanos, int retainedEntries,
+		long retainedBytes, long maxLogBytes, int maxPageBytes) {
 
 }

@@ -71,9 +71,9 @@ public interface Network {
 	/**
 	 * Accept messages from an unknown peer for a few seconds. Called when this replica
 	 * has no state or cannot reach a quorum, because the peer may know of a group.
-	 * @param stranger the peer that connected to this replica
+	 * @param unknownPeer the peer that connected to this replica
 	 */
-	default void listenTo(Member stranger) {
+	default void listenTo(Member unknownPeer) {
 	}
 
 }

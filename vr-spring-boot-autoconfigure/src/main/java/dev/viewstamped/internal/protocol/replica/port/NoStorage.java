@@ -28,15 +28,15 @@ final class NoStorage implements Storage {
 	}
 
 	@Override
-	public void promise(PersistentState promises) {
+	public void persist(PersistentState persistentState) {
 	}
 
 	@Override
-	public void replace(long keep, List<Entry> suffix, PersistentState promises) {
+	public void replace(long keep, List<Entry> suffix, PersistentState persistentState) {
 	}
 
 	@Override
-	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises) {
+	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
 	}
 
 	@Override

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * The settings of a replica.
  *
  * @param memberId the member ID
- * @param boot the process ID, a random 128-bit value that changes with each start
+ * @param processId the process ID, a random 128-bit value that changes with each start
  * @param configuration the initial configuration, which is either the first one or that
  * of the located group
- * @param mayForm whether the replica may bootstrap a new group if no member has state
- * @param formationDelayNanos how long the replica listens for peers that know of an
+ * @param mayBootstrap whether the replica may bootstrap a new group if no member has
+ * state
+ * @param bootstrapDelayNanos how long the replica listens for peers that know of an
  * existing group before it bootstraps. Must exceed the time that those peers need to
  * connect.
  * @param located the group location discovered before this incarnation started. The
@@ -26,15 +27,15 @@ import org.jspecify.annotations.Nullable;
  * @param upgrades the replica's build and the upgrade policy
  * @param advice the source of instructions for operators
  */
-public record ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm,
-		long formationDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
+public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
+		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
 		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice) {
 
 	/**
 	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
 	 * committed ones.
 	 */
-	private static final int UNCOMMITTED_PART_OF_LOG = 4;
+	private static final int UNCOMMITTED_LOG_DIVISOR = 4;
 
 	public ReplicaOptions {
 		boolean standby = located != null && located.membership().standby(memberId) != null;
@@ -47,10 +48,10 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 * Create settings for a replica that bootstraps or recovers with the members of its
 	 * configuration, and supports only the versions of the oldest build.
 	 */
-	public ReplicaOptions(int memberId, UUID boot, Configuration configuration, boolean mayForm, ReplicaTiming timing,
-			ReplicaLimits limits, CheckpointOptions checkpoints) {
-		this(memberId, boot, configuration, mayForm, 0, null, timing, limits, checkpoints, UpgradeOptions.OLDEST,
-				Advice.GENERIC);
+	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
+			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
+		this(memberId, processId, configuration, mayBootstrap, 0, null, timing, limits, checkpoints,
+				UpgradeOptions.OLDEST, Advice.GENERIC);
 	}
 
 	/**
@@ -58,22 +59,23 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 * bootstraps a new group.
 	 * @param location the location of the group
 	 * @param id the ID of the member or standby in that group
-	 * @param newBoot the process ID of the new incarnation
+	 * @param newProcessId the process ID of the new incarnation
 	 * @return the new settings
 	 */
-	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newBoot) {
-		return new ReplicaOptions(id, newBoot, location.membership().configuration(), false, this.formationDelayNanos,
-				location, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
+	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
+		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
+				this.bootstrapDelayNanos, location, this.timing, this.limits, this.checkpoints, this.upgrades,
+				this.advice);
 	}
 
 	/**
 	 * Return settings for the next incarnation of this replica in the same process, after
 	 * it has discarded its state. That incarnation never bootstraps a new group.
-	 * @param newBoot the process ID of the new incarnation
+	 * @param newProcessId the process ID of the new incarnation
 	 * @return the new settings
 	 */
-	public ReplicaOptions ofNextIncarnation(UUID newBoot) {
-		return new ReplicaOptions(this.memberId, newBoot, this.configuration, false, this.formationDelayNanos,
+	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
+		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
 				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
 	}
 
@@ -82,9 +84,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 * @param delayNanos how long to wait before bootstrapping
 	 * @return the new settings
 	 */
-	public ReplicaOptions withFormationDelay(long delayNanos) {
-		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, delayNanos, this.located,
-				this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
+	public ReplicaOptions withBootstrapDelay(long delayNanos) {
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
 	}
 
 	/**
@@ -93,8 +95,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 * @return the new settings
 	 */
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
-		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, this.formationDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, newUpgrades, this.advice);
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
+				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
+				this.advice);
 	}
 
 	/**
@@ -103,8 +106,9 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 * @return the new settings
 	 */
 	public ReplicaOptions withAdvice(Advice newAdvice) {
-		return new ReplicaOptions(this.memberId, this.boot, this.configuration, this.mayForm, this.formationDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, newAdvice);
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
+				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
+				newAdvice);
 	}
 
 	/**
@@ -113,7 +117,7 @@ public record ReplicaOptions(int memberId, UUID boot, Configuration configuratio
 	 * @return the limit in bytes
 	 */
 	public long maxUncommittedBytes() {
-		return this.checkpoints.maxLogBytes() / UNCOMMITTED_PART_OF_LOG;
+		return this.checkpoints.maxLogBytes() / UNCOMMITTED_LOG_DIVISOR;
 	}
 
 }

@@ -20,17 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param primary the member ID of the primary, or -1 if unknown
  * @param opNumber the op-number of the last log entry
  * @param commitNumber the op-number of the last entry known to be committed
- * @param executedNumber the op-number of the last applied entry
+ * @param appliedNumber the op-number of the last applied entry
  * @param configuration the members
  * @param quorum the replica's contact with the members
  * @param condition the condition that prevents the replica from serving, if any
  * @param peers the other members
- * @param figures the replica's statistics
+ * @param statistics the replica's statistics
  * @param membership the status of reconfigurations, standbys and upgrades
  */
 public record ReplicaReport(UUID groupId, int memberId, Role role, Status status, long view, int primary, long opNumber,
-		long commitNumber, long executedNumber, Configuration configuration, QuorumReport quorum,
-		@Nullable Condition condition, List<PeerReport> peers, ReplicaStatistics figures, MembershipReport membership) {
+		long commitNumber, long appliedNumber, Configuration configuration, QuorumReport quorum,
+		@Nullable Condition condition, List<PeerReport> peers, ReplicaStatistics statistics,
+		MembershipReport membership) {
 
 	private static final int UNKNOWN = -1;
 
@@ -38,10 +39,10 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 * Create a report for a replica whose group has never been reconfigured.
 	 */
 	public ReplicaReport(UUID groupId, int memberId, Role role, Status status, long view, int primary, long opNumber,
-			long commitNumber, long executedNumber, Configuration configuration, QuorumReport quorum,
-			@Nullable Condition condition, List<PeerReport> peers, ReplicaStatistics figures, boolean formedGroup) {
-		this(groupId, memberId, role, status, view, primary, opNumber, commitNumber, executedNumber, configuration,
-				quorum, condition, peers, figures,
+			long commitNumber, long appliedNumber, Configuration configuration, QuorumReport quorum,
+			@Nullable Condition condition, List<PeerReport> peers, ReplicaStatistics statistics, boolean formedGroup) {
+		this(groupId, memberId, role, status, view, primary, opNumber, commitNumber, appliedNumber, configuration,
+				quorum, condition, peers, statistics,
 				new MembershipReport(formedGroup,
 						new GroupChange(configuration.epoch(), GroupChange.Phase.NONE, List.of(), null), null,
 						List.of(), Versions.FIRST, UpgradeReport.NONE));
@@ -54,8 +55,8 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 */
 	public ReplicaReport withConfiguration(Configuration other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
-				this.opNumber, this.commitNumber, this.executedNumber, other, this.quorum, this.condition, this.peers,
-				this.figures, this.membership);
+				this.opNumber, this.commitNumber, this.appliedNumber, other, this.quorum, this.condition, this.peers,
+				this.statistics, this.membership);
 	}
 
 	/**
@@ -65,8 +66,8 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 */
 	public ReplicaReport withCondition(Condition other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
-				this.opNumber, this.commitNumber, this.executedNumber, this.configuration, this.quorum, other,
-				this.peers, this.figures, this.membership);
+				this.opNumber, this.commitNumber, this.appliedNumber, this.configuration, this.quorum, other,
+				this.peers, this.statistics, this.membership);
 	}
 
 	/**
@@ -74,13 +75,13 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 * group.
 	 * @param newStatus the new status
 	 * @param reachable the number of members in contact
-	 * @param why the condition that prevents the replica from serving
+	 * @param newCondition the condition that prevents the replica from serving
 	 * @return the new report
 	 */
-	public ReplicaReport outOfGroup(Status newStatus, int reachable, Condition why) {
+	public ReplicaReport outOfGroup(Status newStatus, int reachable, Condition newCondition) {
 		return new ReplicaReport(this.groupId, this.memberId, Role.NONE, newStatus, this.view, UNKNOWN, this.opNumber,
-				this.commitNumber, this.executedNumber, this.configuration,
-				new QuorumReport(this.quorum.needed(), reachable), why, this.peers, this.figures.atRest(),
+				this.commitNumber, this.appliedNumber, this.configuration,
+				new QuorumReport(this.quorum.needed(), reachable), newCondition, this.peers, this.statistics.asIdle(),
 				this.membership);
 	}
 

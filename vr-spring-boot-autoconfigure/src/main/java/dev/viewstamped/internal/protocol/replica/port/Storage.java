@@ -57,25 +57,25 @@ public interface Storage {
 
 	/**
 	 * Write the persistent state without changing the log.
-	 * @param promises the complete persistent state
+	 * @param persistentState the complete persistent state
 	 */
-	void promise(PersistentState promises);
+	void persist(PersistentState persistentState);
 
 	/**
 	 * Atomically replace the tail of the log and the persistent state.
 	 * @param keep the last op-number to retain
 	 * @param suffix the entries after that op-number
-	 * @param promises the complete persistent state
+	 * @param persistentState the complete persistent state
 	 */
-	void replace(long keep, List<Entry> suffix, PersistentState promises);
+	void replace(long keep, List<Entry> suffix, PersistentState persistentState);
 
 	/**
 	 * Atomically replace the log, the application state and the persistent state.
 	 * @param checkpoint the new application state
 	 * @param suffix the entries after the checkpoint
-	 * @param promises the complete persistent state
+	 * @param persistentState the complete persistent state
 	 */
-	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState promises);
+	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState);
 
 	/**
 	 * Offer a new checkpoint of the current state. The storage decides whether it is

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that a durable replica loads from disk when it restarts.
  *
- * @param promises the protocol metadata
+ * @param persistentState the protocol metadata
  * @param checkpoint the latest readable checkpoint, or {@code null} if there is none
  * @param entries the consecutive log entries after the checkpoint
  */
-public record StoredState(PersistentState promises, @Nullable Checkpoint checkpoint, List<Entry> entries) {
+public record StoredState(PersistentState persistentState, @Nullable Checkpoint checkpoint, List<Entry> entries) {
 
 	public StoredState {
 		entries = List.copyOf(entries);

@@ -28,7 +28,7 @@ public final class ClientReads {
 
 	private final ReplicaState state;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final ReplyRoutes routes;
 
@@ -40,10 +40,10 @@ public final class ClientReads {
 
 	private final SlowQueries slowQueries;
 
-	public ClientReads(ReplicaState state, LogApplier execution, ReplyRoutes routes, ClientRequests requests,
-			Reads reads, Releases releases, BackgroundExecutor background) {
+	public ClientReads(ReplicaState state, LogApplier applier, ReplyRoutes routes, ClientRequests requests, Reads reads,
+			Releases releases, BackgroundExecutor background) {
 		this.state = state;
-		this.execution = execution;
+		this.applier = applier;
 		this.routes = routes;
 		this.requests = requests;
 		this.reads = reads;
@@ -108,7 +108,7 @@ public final class ClientReads {
 		}
 
 		@Override
-		public boolean isPatient() {
+		public boolean waitsIndefinitely() {
 			return consistency() == Consistency.LINEARIZABLE || consistency() == Consistency.LEASE;
 		}
 
@@ -119,28 +119,28 @@ public final class ClientReads {
 
 		@Override
 		public void answer() {
-			if (!ClientReads.this.execution.answers(this.request.payload())
+			if (!ClientReads.this.applier.answers(this.request.payload())
 					&& ClientReads.this.releases.mayBeNewerElsewhere()) {
 				refuse(Reason.NO_PRIMARY);
 				return;
 			}
-			HandlerResult answer = ClientReads.this.execution.query(this.request.payload());
+			HandlerResult answer = ClientReads.this.applier.query(this.request.payload());
 			if (answer == null) {
 				refuse(Reason.NO_PRIMARY);
 				return;
 			}
 			long epoch = ClientReads.this.state.epoch();
 			long view = ClientReads.this.state.view();
-			long opNumber = ClientReads.this.execution.executedNumber();
-			byte[] present = answer.result();
+			long opNumber = ClientReads.this.applier.appliedNumber();
+			byte[] immediateResult = answer.result();
 			Supplier<byte[]> work = answer.work();
-			ChangeSignal news = answer.news();
+			ChangeSignal signal = answer.signal();
 			long untilNanos = this.sinceNanos + NANOS_PER_MILLI * waitMillis(answer);
-			if (news != null && untilNanos - ClientReads.this.state.nowNanos() > 0) {
-				ClientReads.this.reads.hold(this, news, untilNanos);
+			if (signal != null && untilNanos - ClientReads.this.state.nowNanos() > 0) {
+				ClientReads.this.reads.park(this, signal, untilNanos);
 			}
-			else if (present != null) {
-				reply(this.origin, this.request, epoch, view, opNumber, present);
+			else if (immediateResult != null) {
+				reply(this.origin, this.request, epoch, view, opNumber, immediateResult);
 			}
 			else if (work != null) {
 				ClientReads.this.slowQueries.add(this.origin, this.request, work,
@@ -158,7 +158,7 @@ public final class ClientReads {
 		}
 
 		@Override
-		public void giveSign() {
+		public void sendKeepAlive() {
 			ClientReads.this.routes.reply(this.origin,
 					new QueryInProgress(this.request.client(), this.request.queryNumber()));
 		}
@@ -168,7 +168,7 @@ public final class ClientReads {
 		 * long as the same replica serves them.
 		 */
 		@Override
-		public void leaveToPrimary() {
+		public void forwardToPrimary() {
 			if (consistency() != Consistency.STALE && ClientReads.this.requests.canForward(this.origin)) {
 				ClientReads.this.requests.forward(this.origin, this.request);
 			}

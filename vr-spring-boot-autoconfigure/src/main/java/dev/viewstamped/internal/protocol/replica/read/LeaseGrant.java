@@ -53,7 +53,7 @@ public final class LeaseGrant {
 	 * wait for it to expire.
 	 * @return whether the lease was granted
 	 */
-	boolean give(ConfirmView message) {
+	boolean grant(ConfirmView message) {
 		if (message.leaseNanos() == 0 || message.leaseNanos() > this.state.timing().leaseNanos()) {
 			return false;
 		}
@@ -67,7 +67,7 @@ public final class LeaseGrant {
 	 * Inspect the header of a message. If it shows that the holder has left the view, the
 	 * holder has released its lease.
 	 */
-	public void heard(Header header) {
+	public void onMessage(Header header) {
 		boolean left = header.epoch() > this.holder.epoch()
 				|| (header.epoch() == this.holder.epoch() && header.view() > this.holder.view());
 		if (left && header.from() == this.holder.from() && header.incarnation() == this.holder.incarnation()) {
@@ -78,7 +78,7 @@ public final class LeaseGrant {
 	/**
 	 * Return whether a lease currently forbids this replica to help start a later view.
 	 */
-	public boolean binds() {
+	public boolean isBinding() {
 		return (this.granted && this.state.nowNanos() < this.untilNanos)
 				|| this.state.nowNanos() < this.inheritedUntilNanos;
 	}

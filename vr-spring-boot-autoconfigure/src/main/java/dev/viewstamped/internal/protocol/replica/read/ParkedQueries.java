@@ -19,43 +19,43 @@ final class ParkedQueries {
 
 	private final ReplicaState state;
 
-	private final Set<Held> held = new LinkedHashSet<>();
+	private final Set<Parked> parked = new LinkedHashSet<>();
 
-	private final Set<Held> due = new LinkedHashSet<>();
+	private final Set<Parked> due = new LinkedHashSet<>();
 
-	private long lastSignNanos;
+	private long lastKeepAliveNanos;
 
 	ParkedQueries(ReplicaState state) {
 		this.state = state;
-		this.lastSignNanos = state.nowNanos();
+		this.lastKeepAliveNanos = state.nowNanos();
 	}
 
-	void add(PendingRead read, ChangeSignal news, long untilNanos) {
-		if (this.held.size() >= this.state.limits().maxRequestsInFlight()) {
+	void add(PendingRead read, ChangeSignal signal, long untilNanos) {
+		if (this.parked.size() >= this.state.limits().maxRequestsInFlight()) {
 			read.refuse(Reason.BUSY);
 			return;
 		}
-		Held added = new Held(read, news, untilNanos);
-		this.held.add(added);
-		news.listen(added);
+		Parked added = new Parked(read, signal, untilNanos);
+		this.parked.add(added);
+		signal.subscribe(added);
 	}
 
 	/**
 	 * Remove and return the matching reads.
 	 */
-	List<PendingRead> take(Predicate<PendingRead> which) {
-		return end(this.held.stream().filter((each) -> which.test(each.read)).toList());
+	List<PendingRead> take(Predicate<PendingRead> filter) {
+		return unpark(this.parked.stream().filter((each) -> filter.test(each.read)).toList());
 	}
 
-	private List<PendingRead> end(List<Held> some) {
-		List<PendingRead> ended = new ArrayList<>(some.size());
-		for (Held each : some) {
-			if (this.held.remove(each)) {
-				each.news.leave(each);
-				ended.add(each.read);
+	private List<PendingRead> unpark(List<Parked> selected) {
+		List<PendingRead> unparked = new ArrayList<>(selected.size());
+		for (Parked each : selected) {
+			if (this.parked.remove(each)) {
+				each.signal.unsubscribe(each);
+				unparked.add(each.read);
 			}
 		}
-		return ended;
+		return unparked;
 	}
 
 	/**
@@ -64,14 +64,14 @@ final class ParkedQueries {
 	 */
 	void tick() {
 		long now = this.state.nowNanos();
-		boolean sign = now - this.lastSignNanos >= this.state.timing().heartbeatIntervalNanos();
-		this.lastSignNanos = sign ? now : this.lastSignNanos;
-		for (Held each : this.held) {
+		boolean keepAliveDue = now - this.lastKeepAliveNanos >= this.state.timing().heartbeatIntervalNanos();
+		this.lastKeepAliveNanos = keepAliveDue ? now : this.lastKeepAliveNanos;
+		for (Parked each : this.parked) {
 			if (each.untilNanos - now <= 0) {
 				this.due.add(each);
 			}
-			else if (sign) {
-				each.read.giveSign();
+			else if (keepAliveDue) {
+				each.read.sendKeepAlive();
 			}
 		}
 	}
@@ -81,26 +81,26 @@ final class ParkedQueries {
 	 */
 	void flush() {
 		if (!this.due.isEmpty()) {
-			List<Held> some = List.copyOf(this.due);
+			List<Parked> selected = List.copyOf(this.due);
 			this.due.clear();
-			end(some).forEach(PendingRead::answer);
+			unpark(selected).forEach(PendingRead::answer);
 		}
 	}
 
 	/**
 	 * A parked read, which listens to its change signal.
 	 */
-	private final class Held implements Runnable {
+	private final class Parked implements Runnable {
 
 		private final PendingRead read;
 
-		private final ChangeSignal news;
+		private final ChangeSignal signal;
 
 		private final long untilNanos;
 
-		Held(PendingRead read, ChangeSignal news, long untilNanos) {
+		Parked(PendingRead read, ChangeSignal signal, long untilNanos) {
 			this.read = read;
-			this.news = news;
+			this.signal = signal;
 			this.untilNanos = untilNanos;
 		}
 

@@ -21,7 +21,7 @@ interface PendingRead {
 	 * Return whether this read waits for as long as the view lasts. Other reads are
 	 * forwarded to the primary after a few heartbeats.
 	 */
-	boolean isPatient();
+	boolean waitsIndefinitely();
 
 	/**
 	 * Return whether this read came from the given origin.
@@ -31,7 +31,7 @@ interface PendingRead {
 	/**
 	 * Notify the client that the read is in progress, so that it does not retry.
 	 */
-	void giveSign();
+	void sendKeepAlive();
 
 	/**
 	 * Serve the read from the current state.
@@ -42,7 +42,7 @@ interface PendingRead {
 	 * Leave the read to the primary, because this replica will not have a fresh enough
 	 * state soon.
 	 */
-	void leaveToPrimary();
+	void forwardToPrimary();
 
 	/**
 	 * Refuse the read.

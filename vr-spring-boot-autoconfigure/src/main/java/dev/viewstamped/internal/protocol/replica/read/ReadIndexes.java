@@ -37,13 +37,13 @@ final class ReadIndexes {
 	private final Map<Integer, GetReadIndex> arrived = new TreeMap<>();
 
 	/** The request from each member that the current round serves. */
-	private final Map<Integer, GetReadIndex> asked = new TreeMap<>();
+	private final Map<Integer, GetReadIndex> confirming = new TreeMap<>();
 
 	private final Set<Integer> confirmedBy = new HashSet<>();
 
 	private long round;
 
-	private boolean isUnderWay;
+	private boolean roundInFlight;
 
 	/** The read index when the round started. */
 	private long readIndex;
@@ -54,7 +54,6 @@ final class ReadIndexes {
 
 	/**
 	 * Create an instance.
-	 *
 	 * @param toSelf receives the responses to this replica's own requests
 	 */
 	ReadIndexes(ReplicaState state, NormalCase normalCase, ReadLease lease, Consumer<ReadIndex> toSelf) {
@@ -70,7 +69,7 @@ final class ReadIndexes {
 	 * current. It does not once its log ends with a reconfiguration, because the members
 	 * that confirm the view cannot know whether a later epoch has started without them.
 	 */
-	boolean areKnown() {
+	boolean isAvailable() {
 		return this.state.isPrimary() && !this.state.participants().endsEpoch();
 	}
 
@@ -85,29 +84,29 @@ final class ReadIndexes {
 	 * Handle a member's request for the read index. A backup was in this view when it
 	 * sent the request, so the request counts as its confirmation of the view.
 	 */
-	void on(GetReadIndex question) {
-		int from = question.header().from();
+	void on(GetReadIndex request) {
+		int from = request.header().from();
 		boolean isQuorum = from != this.state.self() && this.state.quorums().needed() <= 2;
-		if (!areKnown() || !this.state.isMember(from)) {
-			this.state.network().ignored(question, "this primary's epoch is ending, or the sender has no vote");
+		if (!isAvailable() || !this.state.isMember(from)) {
+			this.state.network().ignored(request, "this primary's epoch is ending, or the sender has no vote");
 		}
-		else if (isQuorum || (question.onLease() && this.lease.isHeld())) {
-			answer(question, current());
+		else if (isQuorum || (request.onLease() && this.lease.isHeld())) {
+			respond(request, current());
 		}
-		else if (!question.equals(this.asked.get(from))) {
-			this.arrived.put(from, question);
+		else if (!request.equals(this.confirming.get(from))) {
+			this.arrived.put(from, request);
 		}
 	}
 
-	private void answer(GetReadIndex question, long opNumber) {
-		int from = question.header().from();
+	private void respond(GetReadIndex request, long opNumber) {
+		int from = request.header().from();
 		if (from == this.state.self()) {
 			this.toSelf
-				.accept(new ReadIndex(this.state.header(), question.round(), opNumber, this.state.commitNumber()));
+				.accept(new ReadIndex(this.state.header(), request.round(), opNumber, this.state.commitNumber()));
 		}
 		else {
-			this.state.send(from, new ReadIndex(this.state.header(), question.round(), opNumber,
-					this.announcements.tellOne(opNumber)));
+			this.state.send(from, new ReadIndex(this.state.header(), request.round(), opNumber,
+					this.announcements.announceToOne(opNumber)));
 		}
 	}
 
@@ -121,9 +120,9 @@ final class ReadIndexes {
 		if (message.granted()) {
 			this.lease.granted(from);
 		}
-		if (this.isUnderWay) {
+		if (this.roundInFlight) {
 			this.confirmedBy.add(from);
-			consider();
+			checkQuorum();
 		}
 	}
 
@@ -131,7 +130,7 @@ final class ReadIndexes {
 	 * Return how long the primary has been waiting for a quorum to confirm its view.
 	 */
 	long stalledNanos() {
-		return this.isUnderWay
+		return this.roundInFlight
 				? this.state.nowNanos() - Math.max(this.startedNanos, this.normalCase.lastProgressNanos()) : 0;
 	}
 
@@ -140,9 +139,9 @@ final class ReadIndexes {
 	 */
 	void leftView() {
 		this.lease.drop();
-		this.isUnderWay = false;
+		this.roundInFlight = false;
 		this.arrived.clear();
-		this.asked.clear();
+		this.confirming.clear();
 	}
 
 	/**
@@ -153,33 +152,33 @@ final class ReadIndexes {
 			return;
 		}
 		this.lease.tick();
-		if (this.isUnderWay) {
+		if (this.roundInFlight) {
 			if (this.state.nowNanos() - this.sentNanos >= this.state.timing().heartbeatIntervalNanos()) {
 				send();
 			}
 		}
-		else if (this.lease.isRenewalDue() && !this.normalCase.isSilent() && areKnown()) {
-			begin();
+		else if (this.lease.isRenewalDue() && !this.normalCase.isSilent() && isAvailable()) {
+			startRound();
 		}
 	}
 
 	void flush() {
-		if (!this.arrived.isEmpty() && !this.isUnderWay) {
-			begin();
+		if (!this.arrived.isEmpty() && !this.roundInFlight) {
+			startRound();
 		}
 	}
 
-	private void begin() {
+	private void startRound() {
 		this.round++;
-		this.isUnderWay = true;
+		this.roundInFlight = true;
 		this.readIndex = current();
-		this.asked.putAll(this.arrived);
+		this.confirming.putAll(this.arrived);
 		this.arrived.clear();
 		this.confirmedBy.clear();
 		this.startedNanos = this.state.nowNanos();
-		this.lease.ask();
+		this.lease.request();
 		send();
-		consider();
+		checkQuorum();
 	}
 
 	private void send() {
@@ -188,11 +187,11 @@ final class ReadIndexes {
 		this.state.participants().broadcast(new ConfirmView(this.state.header(), this.round, leaseNanos));
 	}
 
-	private void consider() {
+	private void checkQuorum() {
 		if (this.confirmedBy.size() + 1 >= this.state.quorums().needed()) {
-			this.isUnderWay = false;
-			this.asked.values().forEach((question) -> answer(question, this.readIndex));
-			this.asked.clear();
+			this.roundInFlight = false;
+			this.confirming.values().forEach((request) -> respond(request, this.readIndex));
+			this.confirming.clear();
 		}
 	}
 

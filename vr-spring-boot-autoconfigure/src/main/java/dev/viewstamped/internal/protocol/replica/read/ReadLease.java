@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReadLease {
 
 	/** Clocks are assumed to drift from real time by at most one part in this many. */
-	private static final int DRIFT_PART = 20;
+	private static final int DRIFT_DIVISOR = 20;
 
 	private final ReplicaState state;
 
@@ -29,44 +29,44 @@ public final class ReadLease {
 	private final Set<Integer> grantedBy = new HashSet<>();
 
 	/** Whether grants in response to the latest request still count. */
-	private boolean asking;
+	private boolean requesting;
 
-	private long askedNanos;
+	private long requestedNanos;
 
-	private long askedWallNanos;
+	private long requestedWallNanos;
 
 	private @Nullable Term term;
 
 	public ReadLease(ReplicaState state) {
 		this.state = state;
 		this.lengthNanos = state.timing().leaseNanos();
-		this.askedNanos = state.nowNanos() - this.lengthNanos;
+		this.requestedNanos = state.nowNanos() - this.lengthNanos;
 	}
 
 	/**
 	 * Return how long a member that grants a lease is bound, by its own clock.
 	 */
 	static long grantedNanos(long leaseNanos) {
-		return leaseNanos + leaseNanos / DRIFT_PART;
+		return leaseNanos + leaseNanos / DRIFT_DIVISOR;
 	}
 
 	/**
 	 * Return how long a lease may be used, by its holder's clock.
 	 */
 	private static long usableNanos(long leaseNanos) {
-		return leaseNanos - leaseNanos / DRIFT_PART;
+		return leaseNanos - leaseNanos / DRIFT_DIVISOR;
 	}
 
 	/**
 	 * Record the first request for a lease in a round. Retransmissions do not restart the
 	 * timer, because a member may have granted the first request.
 	 */
-	void ask() {
-		this.asking = this.lengthNanos > 0;
-		this.askedNanos = this.state.time().monotonicNanos();
-		this.askedWallNanos = this.state.time().wallClockNanos();
+	void request() {
+		this.requesting = this.lengthNanos > 0;
+		this.requestedNanos = this.state.time().monotonicNanos();
+		this.requestedWallNanos = this.state.time().wallClockNanos();
 		this.grantedBy.clear();
-		consider();
+		checkQuorum();
 	}
 
 	/**
@@ -74,15 +74,15 @@ public final class ReadLease {
 	 */
 	void granted(int memberId) {
 		this.grantedBy.add(memberId);
-		consider();
+		checkQuorum();
 	}
 
-	private void consider() {
-		if (this.asking && this.grantedBy.size() + 1 >= this.state.quorums().needed()) {
-			this.asking = false;
+	private void checkQuorum() {
+		if (this.requesting && this.grantedBy.size() + 1 >= this.state.quorums().needed()) {
+			this.requesting = false;
 			long usable = usableNanos(this.lengthNanos);
-			this.term = new Term(this.state.epoch(), this.state.view(), this.askedNanos, this.askedWallNanos, usable,
-					usable / DRIFT_PART);
+			this.term = new Term(this.state.epoch(), this.state.view(), this.requestedNanos, this.requestedWallNanos,
+					usable, usable / DRIFT_DIVISOR);
 		}
 	}
 
@@ -91,7 +91,7 @@ public final class ReadLease {
 	 */
 	void drop() {
 		this.term = null;
-		this.asking = false;
+		this.requesting = false;
 	}
 
 	/**
@@ -100,7 +100,7 @@ public final class ReadLease {
 	 */
 	boolean isRenewalDue() {
 		long interval = Math.min(this.state.timing().heartbeatIntervalNanos(), this.lengthNanos / 3);
-		return this.lengthNanos > 0 && this.state.nowNanos() - this.askedNanos >= interval;
+		return this.lengthNanos > 0 && this.state.nowNanos() - this.requestedNanos >= interval;
 	}
 
 	/**

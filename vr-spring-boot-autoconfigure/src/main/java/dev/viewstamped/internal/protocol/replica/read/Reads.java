@@ -25,15 +25,15 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
  */
 public final class Reads {
 
-	private static final int PATIENCE_HEARTBEATS = 2;
+	private static final int MAX_WAIT_HEARTBEATS = 2;
 
-	private static final long MAX_FIRST_QUESTION = 1L << 48;
+	private static final long MAX_FIRST_ROUND = 1L << 48;
 
 	private static final long UNKNOWN = Long.MAX_VALUE;
 
 	private final ReplicaState state;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final ReadLease lease;
 
@@ -43,13 +43,13 @@ public final class Reads {
 
 	private final List<Waiting> waiting = new ArrayList<>();
 
-	private final ParkedQueries held;
+	private final ParkedQueries parked;
 
 	/**
 	 * The number of the latest read-index request. It starts at a random value, because
 	 * responses to an earlier process may still arrive.
 	 */
-	private long question;
+	private long round;
 
 	private boolean isAnswered = true;
 
@@ -58,53 +58,53 @@ public final class Reads {
 
 	private boolean onLease;
 
-	private long askedNanos;
+	private long requestedNanos;
 
-	public Reads(ReplicaState state, LogApplier execution, NormalCase normalCase, ReadLease lease, LeaseGrant grant) {
+	public Reads(ReplicaState state, LogApplier applier, NormalCase normalCase, ReadLease lease, LeaseGrant grant) {
 		this.state = state;
-		this.execution = execution;
+		this.applier = applier;
 		this.lease = lease;
 		this.grant = grant;
 
-		this.held = new ParkedQueries(state);
+		this.parked = new ParkedQueries(state);
 		this.indexes = new ReadIndexes(state, normalCase, lease, this::learn);
-		this.question = state.random().nextLong(MAX_FIRST_QUESTION);
+		this.round = state.random().nextLong(MAX_FIRST_ROUND);
 	}
 
 	void on(PendingRead read) {
 		long readIndex = switch (read.consistency()) {
 			// A new incarnation starts from a state that is older than the one the member
 			// had before
-			case STALE, CAUSAL -> Math.max(read.afterOpNumber(), this.execution.firstCommitNumber());
+			case STALE, CAUSAL -> Math.max(read.afterOpNumber(), this.applier.firstCommitNumber());
 			case LEASE -> this.lease.isHeld() ? this.indexes.current() : UNKNOWN;
 			case LINEARIZABLE -> UNKNOWN;
 		};
-		if (isExecuted(readIndex)) {
+		if (isApplied(readIndex)) {
 			read.answer();
 		}
 		else if (!mayWaitFor(readIndex)) {
-			read.leaveToPrimary();
+			read.forwardToPrimary();
 		}
 		else if (this.waiting.size() >= this.state.limits().maxRequestsInFlight()) {
 			read.refuse(Reason.BUSY);
 		}
 		else {
-			this.waiting.add(new Waiting(read, this.state.nowNanos(), this.question + 1, readIndex));
+			this.waiting.add(new Waiting(read, this.state.nowNanos(), this.round + 1, readIndex));
 			this.isNextWanted |= readIndex == UNKNOWN;
 		}
 	}
 
 	/**
 	 * Park a read until the data that it waits for changes.
-	 * @param news signals the change
+	 * @param signal signals the change
 	 * @param untilNanos when to serve the read even without a change
 	 */
-	void hold(PendingRead read, ChangeSignal news, long untilNanos) {
-		this.held.add(read, news, untilNanos);
+	void park(PendingRead read, ChangeSignal signal, long untilNanos) {
+		this.parked.add(read, signal, untilNanos);
 	}
 
-	private boolean isExecuted(long readIndex) {
-		return readIndex <= this.execution.executedNumber();
+	private boolean isApplied(long readIndex) {
+		return readIndex <= this.applier.appliedNumber();
 	}
 
 	/**
@@ -113,9 +113,9 @@ public final class Reads {
 	 */
 	private boolean mayWaitFor(long readIndex) {
 		if (this.state.isPrimary()) {
-			return this.indexes.areKnown();
+			return this.indexes.isAvailable();
 		}
-		boolean soon = readIndex - this.execution.executedNumber() <= this.state.limits().maxBatch();
+		boolean soon = readIndex - this.applier.appliedNumber() <= this.state.limits().maxBatch();
 		return this.state.isBackup() && (soon || (readIndex == UNKNOWN && this.state.isMember()));
 	}
 
@@ -124,7 +124,7 @@ public final class Reads {
 	 */
 	public void on(ConfirmView message) {
 		this.state.check(this.state.isBackup(), "only a normal backup confirms a view");
-		boolean granted = this.grant.give(message);
+		boolean granted = this.grant.grant(message);
 		this.state.send(message.header().from(), new ConfirmViewOk(this.state.header(), message.round(), granted));
 	}
 
@@ -136,19 +136,19 @@ public final class Reads {
 		this.indexes.on(message);
 	}
 
-	public void learn(ReadIndex answer) {
-		if (this.isAnswered || answer.round() != this.question) {
-			this.state.network().ignored(answer, "it responds to an earlier request");
+	public void learn(ReadIndex response) {
+		if (this.isAnswered || response.round() != this.round) {
+			this.state.network().ignored(response, "it responds to an earlier request");
 			return;
 		}
 		this.isAnswered = true;
-		this.state.commit(answer.commitNumber());
+		this.state.commit(response.commitNumber());
 		for (Waiting each : this.waiting) {
-			if (each.readIndex == UNKNOWN && each.question <= this.question) {
-				each.readIndex = answer.opNumber();
+			if (each.readIndex == UNKNOWN && each.round <= this.round) {
+				each.readIndex = response.opNumber();
 			}
 		}
-		take((each) -> !mayWaitFor(each.readIndex)).forEach(PendingRead::leaveToPrimary);
+		take((each) -> !mayWaitFor(each.readIndex)).forEach(PendingRead::forwardToPrimary);
 	}
 
 	/**
@@ -181,7 +181,7 @@ public final class Reads {
 		this.isAnswered = true;
 		this.isNextWanted = false;
 		take((each) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
-		this.held.take((read) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
+		this.parked.take((read) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
 	}
 
 	/**
@@ -189,28 +189,29 @@ public final class Reads {
 	 */
 	void forget(long origin) {
 		take((each) -> each.read.isFrom(origin));
-		this.held.take((read) -> read.isFrom(origin));
+		this.parked.take((read) -> read.isFrom(origin));
 	}
 
 	/**
 	 * Remove the matching reads and return them as a separate list, because completing a
 	 * read may queue another.
 	 */
-	private List<PendingRead> take(Predicate<Waiting> which) {
+	private List<PendingRead> take(Predicate<Waiting> filter) {
 		List<PendingRead> taken = new ArrayList<>();
-		this.waiting.removeIf((each) -> which.test(each) && taken.add(each.read));
+		this.waiting.removeIf((each) -> filter.test(each) && taken.add(each.read));
 		return taken;
 	}
 
 	public void tick() {
 		this.indexes.tick();
-		this.held.tick();
+		this.parked.tick();
 		long heartbeatNanos = this.state.timing().heartbeatIntervalNanos();
-		if (!this.isAnswered && this.state.nowNanos() - this.askedNanos >= heartbeatNanos) {
-			ask();
+		if (!this.isAnswered && this.state.nowNanos() - this.requestedNanos >= heartbeatNanos) {
+			requestReadIndex();
 		}
-		long beforeNanos = this.state.nowNanos() - PATIENCE_HEARTBEATS * heartbeatNanos;
-		take((each) -> !each.read.isPatient() && each.sinceNanos < beforeNanos).forEach(PendingRead::leaveToPrimary);
+		long beforeNanos = this.state.nowNanos() - MAX_WAIT_HEARTBEATS * heartbeatNanos;
+		take((each) -> !each.read.waitsIndefinitely() && each.sinceNanos < beforeNanos)
+			.forEach(PendingRead::forwardToPrimary);
 	}
 
 	/**
@@ -219,23 +220,23 @@ public final class Reads {
 	 */
 	public void flush() {
 		if (this.isNextWanted && this.isAnswered) {
-			this.question++;
+			this.round++;
 			this.isAnswered = false;
 			this.isNextWanted = false;
 			this.onLease = this.waiting.stream()
 				.allMatch((each) -> each.readIndex != UNKNOWN || each.read.consistency() == Consistency.LEASE);
-			ask();
+			requestReadIndex();
 		}
 		this.indexes.flush();
 		if (!this.waiting.isEmpty()) {
-			take((each) -> isExecuted(each.readIndex)).forEach(PendingRead::answer);
+			take((each) -> isApplied(each.readIndex)).forEach(PendingRead::answer);
 		}
-		this.held.flush();
+		this.parked.flush();
 	}
 
-	private void ask() {
-		this.askedNanos = this.state.nowNanos();
-		GetReadIndex message = new GetReadIndex(this.state.header(), this.question, this.onLease);
+	private void requestReadIndex() {
+		this.requestedNanos = this.state.nowNanos();
+		GetReadIndex message = new GetReadIndex(this.state.header(), this.round, this.onLease);
 		if (this.state.isPrimary()) {
 			this.indexes.on(message);
 		}
@@ -254,14 +255,14 @@ public final class Reads {
 		private final long sinceNanos;
 
 		/** The number of the first read-index request sent after the read arrived. */
-		private final long question;
+		private final long round;
 
 		private long readIndex;
 
-		Waiting(PendingRead read, long sinceNanos, long question, long readIndex) {
+		Waiting(PendingRead read, long sinceNanos, long round, long readIndex) {
 			this.read = read;
 			this.sinceNanos = sinceNanos;
-			this.question = question;
+			this.round = round;
 			this.readIndex = readIndex;
 		}
 

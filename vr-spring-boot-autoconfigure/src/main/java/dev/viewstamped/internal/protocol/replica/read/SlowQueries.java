@@ -33,7 +33,7 @@ final class SlowQueries {
 
 	private static final long NANOS_PER_MILLI = 1_000_000;
 
-	private static final long LEAST_NANOS = 1000;
+	private static final long MIN_INTERVAL_NANOS = 1000;
 
 	private final ReplicaState state;
 
@@ -53,13 +53,13 @@ final class SlowQueries {
 
 	private long lastEndNanos;
 
-	private long lastSignNanos;
+	private long lastKeepAliveNanos;
 
 	SlowQueries(ReplicaState state, ReplyRoutes routes, BackgroundExecutor background) {
 		this.state = state;
 		this.routes = routes;
 		this.background = background;
-		this.lastSignNanos = state.nowNanos();
+		this.lastKeepAliveNanos = state.nowNanos();
 	}
 
 	/**
@@ -86,7 +86,7 @@ final class SlowQueries {
 		}
 		this.waiting.put(key, new SlowQuery(origin, work, done, refused, this.state.time().inputNanos(),
 				NANOS_PER_MILLI * request.timeoutMillis()));
-		begin();
+		dispatch();
 	}
 
 	/**
@@ -103,79 +103,80 @@ final class SlowQueries {
 	 */
 	void tick() {
 		long now = this.state.nowNanos();
-		if (now - this.lastSignNanos < this.state.timing().heartbeatIntervalNanos()) {
+		if (now - this.lastKeepAliveNanos < this.state.timing().heartbeatIntervalNanos()) {
 			return;
 		}
-		this.lastSignNanos = now;
+		this.lastKeepAliveNanos = now;
 		this.running.forEach((key, query) -> {
-			query.abandoned |= query.leftNanos(now) <= 0;
-			giveSign(key, query);
+			query.abandoned |= query.remainingNanos(now) <= 0;
+			sendKeepAlive(key, query);
 		});
 		// If no query is completing, let the client retry at another replica
-		boolean getsOn = now - this.lastEndNanos < this.state.timing().viewChangeTimeoutNanos();
+		boolean progressing = now - this.lastEndNanos < this.state.timing().viewChangeTimeoutNanos();
 		long turnNanos = 0;
 		Iterator<Map.Entry<Key, SlowQuery>> queries = this.waiting.entrySet().iterator();
 		while (queries.hasNext()) {
 			Map.Entry<Key, SlowQuery> next = queries.next();
-			if (next.getValue().leftNanos(now) <= turnNanos + this.intervalNanos) {
+			if (next.getValue().remainingNanos(now) <= turnNanos + this.intervalNanos) {
 				queries.remove();
 				next.getValue().refuse(Reason.BUSY);
 			}
 			else {
 				turnNanos += this.intervalNanos;
-				if (getsOn) {
-					giveSign(next.getKey(), next.getValue());
+				if (progressing) {
+					sendKeepAlive(next.getKey(), next.getValue());
 				}
 			}
 		}
 	}
 
-	private void giveSign(Key key, SlowQuery query) {
+	private void sendKeepAlive(Key key, SlowQuery query) {
 		if (!query.abandoned) {
 			this.routes.reply(query.origin, new QueryInProgress(key.client, key.queryNumber));
 		}
 	}
 
-	private void begin() {
+	private void dispatch() {
 		while (!this.waiting.isEmpty() && (this.running.size() <= this.background.parallelism()
 				|| this.running.size() * this.intervalNanos < AHEAD_NANOS)) {
 			Key key = this.waiting.keySet().iterator().next();
 			SlowQuery query = Objects.requireNonNull(this.waiting.remove(key));
 			long now = this.state.time().inputNanos();
-			if (query.leftNanos(now) > 0) {
+			if (query.remainingNanos(now) > 0) {
 				if (this.running.isEmpty()) {
 					this.lastEndNanos = now;
 					// New queries may be slower than the previous ones
 					this.intervalNanos = Math.max(this.intervalNanos, AHEAD_NANOS);
 				}
-				begin(key, query);
+				dispatch(key, query);
 			}
 		}
 	}
 
-	private void begin(Key key, SlowQuery query) {
+	private void dispatch(Key key, SlowQuery query) {
 		this.running.put(key, query);
 		this.background.run(query.work, (result) -> {
-			ended(key);
+			completed(key);
 			if (!query.abandoned) {
 				query.done.accept(query.origin, result);
 			}
 		}, (failure) -> {
-			ended(key);
+			completed(key);
 			query.refuse(Reason.NO_PRIMARY);
 		});
 	}
 
-	private void ended(Key key) {
+	private void completed(Key key) {
 		long now = this.state.time().inputNanos();
 		if (!this.waiting.isEmpty()) {
 			// Limit the influence of one slow query or a pause of the process
 			long nanos = Math.min(now - this.lastEndNanos, 2 * this.intervalNanos);
-			this.intervalNanos = Math.max(LEAST_NANOS, this.intervalNanos + (nanos - this.intervalNanos) / WEIGHT);
+			this.intervalNanos = Math.max(MIN_INTERVAL_NANOS,
+					this.intervalNanos + (nanos - this.intervalNanos) / WEIGHT);
 		}
 		this.lastEndNanos = now;
 		this.running.remove(key);
-		begin();
+		dispatch();
 	}
 
 	private record Key(UUID client, long queryNumber) {
@@ -212,7 +213,7 @@ final class SlowQueries {
 			this.timeoutNanos = timeoutNanos;
 		}
 
-		private long leftNanos(long now) {
+		private long remainingNanos(long now) {
 			return this.timeoutNanos - (now - this.sinceNanos);
 		}
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientTable {
 
-	private static final byte[] NOTHING = {};
+	private static final byte[] EMPTY = {};
 
 	private final ReplicaOptions options;
 
@@ -65,8 +65,8 @@ public final class ClientTable {
 			known.touch(entry);
 			return known;
 		}
-		SessionLimits terms = SessionLimits.decode(entry.payload());
-		if (this.sessions.size() >= terms.maxSessions()) {
+		SessionLimits limits = SessionLimits.decode(entry.payload());
+		if (this.sessions.size() >= limits.maxSessions()) {
 			ClientTableEntry oldest = leastRecentlyUsed(null);
 			if (oldest == null || entry.timestampNanos() - oldest.lastTimestampNanos() < this.options.limits()
 				.minSessionIdleNanos()) {
@@ -74,7 +74,7 @@ public final class ClientTable {
 			}
 			evict(oldest);
 		}
-		ClientTableEntry session = new ClientTableEntry(entry, terms.maxResultBytes());
+		ClientTableEntry session = new ClientTableEntry(entry, limits.maxResultBytes());
 		this.sessions.put(entry.client(), session);
 		return session;
 	}
@@ -93,7 +93,7 @@ public final class ClientTable {
 	public CachedReply store(ClientTableEntry session, Entry entry, byte[] result) {
 		boolean tooLarge = result.length > session.maxResultBytes();
 		CachedReply reply = new CachedReply(entry.requestNumber(), entry.viewstamp(),
-				tooLarge ? Outcome.RESULT_TOO_LARGE : Outcome.EXECUTED, tooLarge ? NOTHING : result);
+				tooLarge ? Outcome.RESULT_TOO_LARGE : Outcome.EXECUTED, tooLarge ? EMPTY : result);
 		session.store(reply);
 		this.replyBytes += reply.result().length;
 		while (this.replyBytes > this.options.limits().maxReplyBytes()) {

@@ -125,7 +125,7 @@ public final class ClientTableEntry {
 		if (acknowledged <= this.low) {
 			return 0;
 		}
-		own();
+		copyIfShared();
 		long freed = 0;
 		// Clients may choose numbers up to Long.MAX_VALUE, so an addition could overflow
 		long count = Math.min(acknowledged - this.low, this.replies.length);
@@ -146,12 +146,12 @@ public final class ClientTableEntry {
 		while (reply.requestNumber() - this.low > this.replies.length) {
 			grow();
 		}
-		own();
+		copyIfShared();
 		this.replies[slot(reply.requestNumber())] = reply;
 		this.replyBytes += reply.result().length;
 	}
 
-	private void own() {
+	private void copyIfShared() {
 		if (this.shared) {
 			this.replies = this.replies.clone();
 			this.shared = false;

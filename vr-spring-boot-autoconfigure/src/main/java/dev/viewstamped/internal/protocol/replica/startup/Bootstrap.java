@@ -47,13 +47,13 @@ public final class Bootstrap {
 	/** Identifies the responses to the latest Hello. */
 	private UUID nonce;
 
-	private final Map<Integer, HelloResponse> answers = new HashMap<>();
+	private final Map<Integer, HelloResponse> responses = new HashMap<>();
 
 	/** Each member's latest response to any Hello from this process. */
 	private final Map<Integer, HelloResponse> latest = new HashMap<>();
 
 	/** The nonce of the coordinator's latest Hello. */
-	private @Nullable UUID questionAnswered;
+	private @Nullable UUID coordinatorNonce;
 
 	/** The token sent in response to that Hello. */
 	private @Nullable UUID tokenGiven;
@@ -98,7 +98,7 @@ public final class Bootstrap {
 	 * @return the versions, or {@link Versions#FIRST} if this process did not take part
 	 * in the bootstrap
 	 */
-	public Versions foundingVersions() {
+	public Versions initialVersions() {
 		return this.formed ? this.proposed : Versions.FIRST;
 	}
 
@@ -117,14 +117,14 @@ public final class Bootstrap {
 	/**
 	 * Return each member's latest response, by member ID.
 	 */
-	public Map<Integer, HelloResponse> latestAnswers() {
+	public Map<Integer, HelloResponse> latestResponses() {
 		return this.latest;
 	}
 
 	public void tick() {
-		this.state.formation().tick();
+		this.state.bootstrapConsent().tick();
 		if (this.state.configuration().size() == 1) {
-			if (allMayForm(this.answers)) {
+			if (allMayBootstrap(this.responses)) {
 				this.proposed = supported();
 				form(this.state.randomId());
 			}
@@ -132,37 +132,37 @@ public final class Bootstrap {
 		}
 		Propose current = this.proposal;
 		if (current == null) {
-			tickQuestion();
+			tickHello();
 		}
-		else if (hasPassed(this.proposedNanos, this.state.timing().viewChangeTimeoutNanos())) {
+		else if (hasElapsed(this.proposedNanos, this.state.timing().viewChangeTimeoutNanos())) {
 			withdraw(current);
 		}
-		else if (hasPassed(this.sentNanos, this.state.timing().heartbeatIntervalNanos())) {
+		else if (hasElapsed(this.sentNanos, this.state.timing().heartbeatIntervalNanos())) {
 			this.sentNanos = this.state.nowNanos();
 			this.state.participants().broadcast(current);
 		}
 	}
 
-	private void tickQuestion() {
-		if (hasPassed(this.askedNanos, this.state.timing().viewChangeTimeoutNanos())) {
-			ask();
+	private void tickHello() {
+		if (hasElapsed(this.askedNanos, this.state.timing().viewChangeTimeoutNanos())) {
+			startHelloRound();
 		}
-		else if (this.answers.size() == this.state.configuration().size() - 1) {
+		else if (this.responses.size() == this.state.configuration().size() - 1) {
 			considerProposal();
 		}
-		else if (hasPassed(this.sentNanos, 2 * this.state.timing().heartbeatIntervalNanos())) {
+		else if (hasElapsed(this.sentNanos, 2 * this.state.timing().heartbeatIntervalNanos())) {
 			sendHello();
 		}
 	}
 
-	private boolean hasPassed(long sinceNanos, long durationNanos) {
+	private boolean hasElapsed(long sinceNanos, long durationNanos) {
 		return this.state.nowNanos() - sinceNanos >= durationNanos;
 	}
 
-	private void ask() {
+	private void startHelloRound() {
 		this.askedNanos = this.state.nowNanos();
 		this.nonce = this.state.randomId();
-		this.answers.clear();
+		this.responses.clear();
 		sendHello();
 	}
 
@@ -170,8 +170,8 @@ public final class Bootstrap {
 		this.sentNanos = this.state.nowNanos();
 		for (Member member : this.state.configuration().members()) {
 			int memberId = member.memberId();
-			if (memberId != this.state.self() && !this.answers.containsKey(memberId)) {
-				this.state.send(memberId, new Hello(this.state.header(), this.state.options().boot(), this.nonce));
+			if (memberId != this.state.self() && !this.responses.containsKey(memberId)) {
+				this.state.send(memberId, new Hello(this.state.header(), this.state.options().processId(), this.nonce));
 			}
 		}
 	}
@@ -179,20 +179,20 @@ public final class Bootstrap {
 	public void on(Hello message) {
 		int from = message.header().from();
 		this.state.send(from,
-				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().boot(),
-						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), standing(),
-						this.state.formation().isAllowed(), supported()));
+				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().processId(),
+						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), bootstrapStatus(),
+						this.state.bootstrapConsent().isAllowed(), supported()));
 	}
 
 	/**
 	 * Return the token for a Hello. A retransmission gets the same token, because on a
 	 * slow network the coordinator retransmits before the first response arrives.
 	 */
-	private UUID token(UUID question) {
+	private UUID token(UUID helloNonce) {
 		UUID token = this.tokenGiven;
-		if (token == null || !question.equals(this.questionAnswered)) {
+		if (token == null || !helloNonce.equals(this.coordinatorNonce)) {
 			token = this.state.randomId();
-			this.questionAnswered = question;
+			this.coordinatorNonce = helloNonce;
 			this.tokenGiven = token;
 		}
 		return token;
@@ -204,10 +204,10 @@ public final class Bootstrap {
 			return;
 		}
 		int from = message.header().from();
-		this.answers.put(from, message);
+		this.responses.put(from, message);
 		this.latest.put(from, message);
 		Propose current = this.proposal;
-		if (current != null && message.standing() == BootstrapStatus.FORMED) {
+		if (current != null && message.status() == BootstrapStatus.FORMED) {
 			withdraw(current);
 		}
 		else if (current == null) {
@@ -216,26 +216,26 @@ public final class Bootstrap {
 	}
 
 	private void considerProposal() {
-		if (this.state.self() == this.coordinator && standing() == BootstrapStatus.BLANK && allMayForm(this.answers)
-				&& this.answers.size() == this.state.configuration().size() - 1) {
+		if (this.state.self() == this.coordinator && bootstrapStatus() == BootstrapStatus.BLANK
+				&& allMayBootstrap(this.responses) && this.responses.size() == this.state.configuration().size() - 1) {
 			propose();
 		}
 	}
 
 	public void on(Propose message) {
 		UUID group = message.header().groupId();
-		if (message.header().from() != this.coordinator || !allMayForm(this.latest)) {
+		if (message.header().from() != this.coordinator || !allMayBootstrap(this.latest)) {
 			this.state.network().ignored(message, "this replica is not bootstrapping a group with this sender");
 			return;
 		}
 		if (!group.equals(this.pending)) {
 			int index = indexOf(this.state.self());
-			boolean meant = message.boots().size() == this.state.configuration().size()
+			boolean namesThisProcess = message.processIds().size() == this.state.configuration().size()
 					&& message.tokens().size() == this.state.configuration().size()
-					&& message.boots().get(index).equals(this.state.options().boot())
+					&& message.processIds().get(index).equals(this.state.options().processId())
 					&& message.tokens().get(index).equals(this.tokenGiven);
-			boolean askedAll = this.latest.size() == this.state.configuration().size() - 1;
-			if (!meant || !askedAll) {
+			boolean allResponded = this.latest.size() == this.state.configuration().size() - 1;
+			if (!namesThisProcess || !allResponded) {
 				this.state.network()
 					.ignored(message, "it is addressed to an earlier process, or not all members have responded");
 				return;
@@ -254,8 +254,8 @@ public final class Bootstrap {
 			// Consents expire, because a member that has since found an existing group no
 			// longer consents
 			this.consents.values()
-				.removeIf((nanos) -> hasPassed(nanos, this.state.timing().viewChangeTimeoutNanos() / 2));
-			if (this.consents.size() == this.state.configuration().size() - 1 && allMayForm(this.answers)) {
+				.removeIf((nanos) -> hasElapsed(nanos, this.state.timing().viewChangeTimeoutNanos() / 2));
+			if (this.consents.size() == this.state.configuration().size() - 1 && allMayBootstrap(this.responses)) {
 				this.proposal = null;
 				form(current.header().groupId());
 			}
@@ -280,7 +280,7 @@ public final class Bootstrap {
 	 * @return whether this process has now joined the group
 	 */
 	public boolean joinIfPending(UUID group) {
-		if (!group.equals(this.pending) || this.state.formation().knowsOfGroup()) {
+		if (!group.equals(this.pending) || this.state.bootstrapConsent().knowsOfGroup()) {
 			return false;
 		}
 		form(group);
@@ -289,26 +289,29 @@ public final class Bootstrap {
 
 	private void propose() {
 		UUID group = this.state.randomId();
-		List<UUID> boots = new ArrayList<>();
+		List<UUID> processIds = new ArrayList<>();
 		List<UUID> tokens = new ArrayList<>();
 		for (Member member : this.state.configuration().members()) {
-			HelloResponse answer = this.answers.get(member.memberId());
-			boots.add((answer != null) ? answer.boot() : this.state.options().boot());
-			tokens.add((answer != null) ? answer.token() : Header.NO_GROUP);
+			HelloResponse response = this.responses.get(member.memberId());
+			processIds.add((response != null) ? response.processId() : this.state.options().processId());
+			tokens.add((response != null) ? response.token() : Header.NO_GROUP);
 		}
-		this.proposed = this.answers.values().stream().map(HelloResponse::newest).reduce(supported(), Versions::common);
-		Propose made = new Propose(header(group), boots, tokens, this.proposed);
-		this.proposal = made;
+		this.proposed = this.responses.values()
+			.stream()
+			.map(HelloResponse::newest)
+			.reduce(supported(), Versions::common);
+		Propose newProposal = new Propose(header(group), processIds, tokens, this.proposed);
+		this.proposal = newProposal;
 		this.consents.clear();
 		this.proposedNanos = this.state.nowNanos();
 		this.sentNanos = this.state.nowNanos();
-		this.state.participants().broadcast(made);
+		this.state.participants().broadcast(newProposal);
 	}
 
 	private void withdraw(Propose current) {
 		this.proposal = null;
 		this.state.participants().broadcast(new Withdraw(current.header()));
-		ask();
+		startHelloRound();
 	}
 
 	/**
@@ -319,21 +322,21 @@ public final class Bootstrap {
 		this.pending = null;
 		this.formed = true;
 		this.transitions.join(group, 0, CrashVector.of(new long[this.state.configuration().maxMemberId() + 1]));
-		this.transitions.becomeNormal(0, this.state.durability()::promise);
+		this.transitions.becomeNormal(0, this.state.durability()::persist);
 	}
 
 	/**
 	 * Return whether this member and those that sent the given responses are allowed to
 	 * bootstrap and have found no existing group.
 	 */
-	private boolean allMayForm(Map<Integer, HelloResponse> of) {
-		return this.state.formation().hasListened() && this.state.formation().isAllowed()
-				&& of.values()
+	private boolean allMayBootstrap(Map<Integer, HelloResponse> memberResponses) {
+		return this.state.bootstrapConsent().hasListened() && this.state.bootstrapConsent().isAllowed()
+				&& memberResponses.values()
 					.stream()
-					.allMatch((answer) -> answer.standing() != BootstrapStatus.FORMED && answer.mayForm());
+					.allMatch((response) -> response.status() != BootstrapStatus.FORMED && response.mayBootstrap());
 	}
 
-	private BootstrapStatus standing() {
+	private BootstrapStatus bootstrapStatus() {
 		if (this.state.status() != Status.RECOVERING) {
 			return BootstrapStatus.FORMED;
 		}

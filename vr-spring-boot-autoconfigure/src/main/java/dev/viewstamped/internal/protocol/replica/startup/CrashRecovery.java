@@ -61,14 +61,14 @@ public final class CrashRecovery {
 	/**
 	 * Return how many members have responded in the current round.
 	 */
-	public int answers() {
+	public int responseCount() {
 		return this.announced ? this.responses.size() : this.incarnations.size();
 	}
 
 	/**
 	 * Return whether any member has responded that it has state.
 	 */
-	public boolean hasHeardOfGroup() {
+	public boolean hasFoundGroup() {
 		return this.announced || !this.incarnations.isEmpty();
 	}
 
@@ -99,11 +99,11 @@ public final class CrashRecovery {
 		long timeout = this.state.timing().viewChangeTimeoutNanos();
 		long progressNanos = Math.max(this.attemptNanos, this.stateTransfer.lastProgressNanos());
 		if (this.announced && this.state.nowNanos() - progressNanos > timeout) {
-			beginAttempt();
+			startAttempt();
 		}
 		else if (this.stateTransfer.isOutdated()
 				&& this.state.nowNanos() - this.attemptNanos > 2 * this.state.timing().heartbeatIntervalNanos()) {
-			beginAttempt();
+			startAttempt();
 		}
 		if (!this.stateTransfer.isActive()
 				&& this.state.nowNanos() - this.sentNanos >= this.state.timing().heartbeatIntervalNanos() * 2) {
@@ -148,18 +148,19 @@ public final class CrashRecovery {
 			return;
 		}
 		this.incarnations.put(message.header().from(), message);
-		int answers = 0;
+		int responseCount = 0;
 		CrashVector known = CrashVector.of();
-		for (IncarnationResponse answer : this.incarnations.values()) {
-			if (answer.header().groupId().equals(group)) {
-				answers++;
-				known = known.merge(answer.crashVector()).with(answer.header().from(), answer.header().incarnation());
+		for (IncarnationResponse response : this.incarnations.values()) {
+			if (response.header().groupId().equals(group)) {
+				responseCount++;
+				known = known.merge(response.crashVector())
+					.with(response.header().from(), response.header().incarnation());
 			}
 		}
-		if (answers >= this.state.quorums().neededOthersToRecover()) {
+		if (responseCount >= this.state.quorums().neededOthersToRecover()) {
 			this.transitions.join(group, known.get(this.state.self()) + 1, known);
 			this.announced = true;
-			beginAttempt();
+			startAttempt();
 			this.sentNanos = this.state.nowNanos();
 			send();
 		}
@@ -174,14 +175,14 @@ public final class CrashRecovery {
 	public void takeIncarnationAfter(CrashVector known) {
 		UUID group = this.state.groupId();
 		this.transitions.join(group, known.get(this.state.self()) + 1, this.state.crashVector().merge(known));
-		beginAttempt();
+		startAttempt();
 	}
 
 	/**
 	 * Start a new attempt with a new nonce, so that responses to earlier attempts no
 	 * longer count.
 	 */
-	private void beginAttempt() {
+	private void startAttempt() {
 		this.nonce = this.state.randomId();
 		this.responses.clear();
 		this.stateTransfer.cancel();
@@ -202,7 +203,7 @@ public final class CrashRecovery {
 	public void on(RecoveryResponse message) {
 		if (this.announced && message.nonce().equals(this.nonce)) {
 			this.responses.put(message.header().from(), message);
-			consider();
+			evaluateResponses();
 		}
 		else {
 			this.state.network().ignored(message, "it responds to an earlier request");
@@ -214,11 +215,11 @@ public final class CrashRecovery {
 	 */
 	public void onNewIncarnation() {
 		if (this.announced && this.state.status() == Status.RECOVERING) {
-			consider();
+			evaluateResponses();
 		}
 	}
 
-	private void consider() {
+	private void evaluateResponses() {
 		RecoveryResponse best = best();
 		if (this.responses.size() >= this.state.quorums().neededOthersToRecover()) {
 			this.lacksPrimary = best == null;
@@ -229,7 +230,7 @@ public final class CrashRecovery {
 		else if (!this.stateTransfer.isActive()) {
 			History history = best.history();
 			if (history != null) {
-				this.stateTransfer.begin(new LogTarget(best.header().view(), history, best.commitNumber(),
+				this.stateTransfer.startFetch(new LogTarget(best.header().view(), history, best.commitNumber(),
 						best.header().from(), () -> best() != null, null));
 			}
 		}

@@ -17,20 +17,20 @@ public final class GroupFence {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private long foreignSinceNanos = NEVER;
 
-	public GroupFence(ReplicaState state, FailureDetector liveness) {
+	public GroupFence(ReplicaState state, FailureDetector failureDetector) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 	}
 
 	/**
 	 * Handle a message from a member's address that carries a different group ID.
 	 */
 	public void onForeign(int memberId, UUID group) {
-		if (this.liveness.reachable() >= this.state.quorums().needed()) {
+		if (this.failureDetector.reachable() >= this.state.quorums().needed()) {
 			this.foreignSinceNanos = NEVER;
 		}
 		else if (this.foreignSinceNanos == NEVER) {
@@ -42,7 +42,7 @@ public final class GroupFence {
 	}
 
 	public void tick() {
-		if (this.foreignSinceNanos != NEVER && this.liveness.reachable() >= this.state.quorums().needed()) {
+		if (this.foreignSinceNanos != NEVER && this.failureDetector.reachable() >= this.state.quorums().needed()) {
 			this.foreignSinceNanos = NEVER;
 		}
 	}

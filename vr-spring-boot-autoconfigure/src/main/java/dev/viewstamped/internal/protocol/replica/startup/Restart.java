@@ -36,7 +36,7 @@ public final class Restart {
 
 	private final Checkpoints checkpoints;
 
-	private final LogApplier execution;
+	private final LogApplier applier;
 
 	private final ViewChange viewChange;
 
@@ -44,26 +44,26 @@ public final class Restart {
 
 	private final Transitions transitions;
 
-	public Restart(ReplicaState state, Checkpoints checkpoints, LogApplier execution, ViewChange viewChange,
+	public Restart(ReplicaState state, Checkpoints checkpoints, LogApplier applier, ViewChange viewChange,
 			Epochs epochs, Transitions transitions) {
 		this.state = state;
 		this.checkpoints = checkpoints;
-		this.execution = execution;
+		this.applier = applier;
 		this.viewChange = viewChange;
 		this.epochs = epochs;
 		this.transitions = transitions;
 	}
 
 	public void resume(StoredState stored) {
-		PersistentState promises = stored.promises();
+		PersistentState persistentState = stored.persistentState();
 		// For any other epoch, the disk takes precedence over the settings
-		if (promises.configuration().epoch() == this.state.epoch()
-				&& !memberIds(promises.configuration()).equals(memberIds(this.state.configuration()))) {
-			this.state.stop(new Condition.OtherMembers(memberIds(promises.configuration()),
+		if (persistentState.configuration().epoch() == this.state.epoch()
+				&& !memberIds(persistentState.configuration()).equals(memberIds(this.state.configuration()))) {
+			this.state.stop(new Condition.OtherMembers(memberIds(persistentState.configuration()),
 					memberIds(this.state.configuration())));
 			return;
 		}
-		this.transitions.resume(promises);
+		this.transitions.resume(persistentState);
 		Checkpoint checkpoint = stored.checkpoint();
 		if (checkpoint != null) {
 			this.checkpoints.install(checkpoint);
@@ -72,39 +72,39 @@ public final class Restart {
 			return;
 		}
 		stored.entries().forEach(this.state.log()::append);
-		this.state.commit(promises.commitNumber());
-		this.state.durability().resumed(promises);
+		this.state.commit(persistentState.commitNumber());
+		this.state.durability().resumed(persistentState);
 		// The located group may be in a later epoch than the disk
-		Membership executed = this.execution.executedMembership();
-		this.state.participants().executed(executed);
-		if (executed.epoch() > this.state.epoch()) {
+		Membership applied = this.applier.appliedMembership();
+		this.state.participants().applied(applied);
+		if (applied.epoch() > this.state.epoch()) {
 			// The epoch started with another incarnation of this member, so it was never
 			// persisted
-			this.execution.becameNormal();
-			this.epochs.executed(Operation.RECONFIGURE);
+			this.applier.becameNormal();
+			this.epochs.applied(Operation.RECONFIGURE);
 			return;
 		}
-		Membership begin = beginOfEpoch(executed);
-		this.state.participants().begin(begin);
+		Membership initial = membershipAtEpochStart(applied);
+		this.state.participants().epochStart(initial);
 		if (this.state.epoch() > 0) {
 			// All entries of the previous epoch are committed
-			this.state.commit(begin.epochStart().opNumber());
+			this.state.commit(initial.epochStart().opNumber());
 			if (this.state.participants().isReplaced(this.state.self())) {
-				this.execution.becameNormal();
+				this.applier.becameNormal();
 				this.transitions.leaveEpoch(null);
 				return;
 			}
 		}
-		if (promises.lastNormalView() < promises.view()) {
-			this.execution.becameNormal();
+		if (persistentState.lastNormalView() < persistentState.view()) {
+			this.applier.becameNormal();
 			this.viewChange.resume();
 		}
 		else if (this.state.primary() == this.state.self()) {
-			this.execution.becameNormal();
+			this.applier.becameNormal();
 			this.viewChange.leaveOwnView();
 		}
 		else {
-			this.transitions.becomeNormal(promises.view(), () -> {
+			this.transitions.becomeNormal(persistentState.view(), () -> {
 				// The disk already has this view and its log
 			});
 		}
@@ -115,9 +115,9 @@ public final class Restart {
 	 * checkpoint, or else from the reconfiguration that follows the checkpoint in the
 	 * log. An epoch is never persisted without the log up to its start.
 	 */
-	private Membership beginOfEpoch(Membership executed) {
-		Membership membership = executed;
-		for (long op = this.execution.executedNumber() + 1; op <= this.state.log().opNumber()
+	private Membership membershipAtEpochStart(Membership applied) {
+		Membership membership = applied;
+		for (long op = this.applier.appliedNumber() + 1; op <= this.state.log().opNumber()
 				&& membership.epoch() < this.state.epoch(); op++) {
 			membership = LogApplier.membershipAfter(membership, this.state.log().get(op));
 		}

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.model.History;
 record CheckpointOffer(CheckpointId id, long view) {
 
 	/** Placeholder for a view from another epoch, which cannot be compared. */
-	static final long OF_OTHER_EPOCH = -1;
+	static final long OTHER_EPOCH = -1;
 
 	long opNumber() {
 		return this.id.opNumber();
@@ -23,7 +23,7 @@ record CheckpointOffer(CheckpointId id, long view) {
 	 * Return whether the checkpoint covers a prefix of the target's log, or a later
 	 * extension of that log. No other checkpoint may be installed.
 	 */
-	boolean isOf(LogTarget target) {
+	boolean matches(LogTarget target) {
 		History history = target.history();
 		if (opNumber() > history.opNumber()) {
 			return this.view == target.view();

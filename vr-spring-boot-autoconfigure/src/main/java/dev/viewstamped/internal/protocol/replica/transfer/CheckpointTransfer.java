@@ -43,10 +43,10 @@ public final class CheckpointTransfer {
 	 * A fetched checkpoint of the target's log, staged while the entries after it are
 	 * fetched.
 	 */
-	private @Nullable Checkpoint aside;
+	private @Nullable Checkpoint staged;
 
 	/** The view whose log the staged checkpoint belongs to. */
-	private long asideView;
+	private long stagedView;
 
 	/** When the entries after the checkpoint were last requested from the primary. */
 	private long askedPrimaryNanos;
@@ -56,7 +56,7 @@ public final class CheckpointTransfer {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
-		this.pages = new PageTransfer(state, sources, background, this::atHand, this::completed);
+		this.pages = new PageTransfer(state, sources, background, this::localCheckpoints, this::completed);
 		this.transfer = transfer;
 		this.askedPrimaryNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}
@@ -90,8 +90,8 @@ public final class CheckpointTransfer {
 	/**
 	 * Return the staged checkpoint, which is installed together with the target's log.
 	 */
-	@Nullable Checkpoint aside() {
-		return this.aside;
+	@Nullable Checkpoint staged() {
+		return this.staged;
 	}
 
 	/**
@@ -99,11 +99,11 @@ public final class CheckpointTransfer {
 	 * target's log.
 	 * @param common the op-number up to which this replica's log matches the target's
 	 */
-	void keepFor(LogTarget target, long common) {
-		Checkpoint held = this.aside;
+	void retainFor(LogTarget target, long common) {
+		Checkpoint held = this.staged;
 		if (held != null && (held.opNumber() <= common
-				|| !new CheckpointOffer(Checkpoints.idOf(held), this.asideView).isOf(target))) {
-			this.aside = null;
+				|| !new CheckpointOffer(Checkpoints.idOf(held), this.stagedView).matches(target))) {
+			this.staged = null;
 		}
 	}
 
@@ -113,7 +113,7 @@ public final class CheckpointTransfer {
 	 */
 	boolean resume(LogTarget target) {
 		CheckpointOffer before = this.wanted;
-		if (before == null || before.opNumber() <= this.transfer.reachedOpNumber() || !before.isOf(target)) {
+		if (before == null || before.opNumber() <= this.transfer.reachedOpNumber() || !before.matches(target)) {
 			return false;
 		}
 		fetch(before, target.source(), target);
@@ -126,7 +126,7 @@ public final class CheckpointTransfer {
 
 	void forget() {
 		this.wanted = null;
-		this.aside = null;
+		this.staged = null;
 		this.pages.forget();
 	}
 
@@ -160,30 +160,30 @@ public final class CheckpointTransfer {
 		Membership later = (target != null) ? target.membership() : null;
 		long epoch = (later != null) ? later.epoch() : this.state.epoch();
 		CheckpointOffer offer = new CheckpointOffer(message.checkpoint(),
-				(message.header().epoch() == epoch) ? message.header().view() : CheckpointOffer.OF_OTHER_EPOCH);
+				(message.header().epoch() == epoch) ? message.header().view() : CheckpointOffer.OTHER_EPOCH);
 		CheckpointOffer fetching = this.pages.isActive() ? this.wanted : null;
 		if ((target == null && !this.state.isBackup()) || (fetching != null && from != this.pages.source())
 				|| (fetching != null && offer.id().equals(fetching.id()))) {
 			this.state.network().ignored(message, "this replica does not need another checkpoint");
 			return;
 		}
-		boolean fits = (target != null) ? offer.isOf(target) : offer.view() == this.state.view();
+		boolean fits = (target != null) ? offer.matches(target) : offer.view() == this.state.view();
 		boolean further = offer.opNumber() > this.transfer.reachedOpNumber()
 				&& (fetching == null || offer.opNumber() > fetching.opNumber());
 		if (fits && further) {
 			fetch(offer, from, target);
 			return;
 		}
-		if (!fits && target != null && beginsLater(offer, target)) {
+		if (!fits && target != null && startsLater(offer, target)) {
 			// The checkpoint fetched so far also belongs to this log, but is no longer
 			// available
 			this.wanted = null;
 			this.pages.suspend();
-			this.transfer.begin(target.beginningWith(offer.id(), from));
+			this.transfer.startFetch(target.startingWith(offer.id(), from));
 			return;
 		}
 		if (!fits && offer.view() > ((target != null) ? target.view() : this.state.view())) {
-			this.transfer.heardOfLaterView(offer.view());
+			this.transfer.onLaterViewSeen(offer.view());
 		}
 		// The members that had it may have restarted with an earlier checkpoint and a
 		// longer log
@@ -199,7 +199,7 @@ public final class CheckpointTransfer {
 	 * describe the log of the latest view. A replica that installs the checkpoint is
 	 * equivalent to a backup in the checkpoint's view, and can vote.
 	 */
-	private boolean beginsLater(CheckpointOffer offer, LogTarget target) {
+	private boolean startsLater(CheckpointOffer offer, LogTarget target) {
 		Membership later = target.membership();
 		Viewstamp last = offer.id().viewstamp();
 		return later != null && last.epoch() == later.epoch() && last.view() >= target.view()
@@ -212,14 +212,14 @@ public final class CheckpointTransfer {
 	}
 
 	private void fetch(CheckpointOffer offer, int from, @Nullable LogTarget target) {
-		if (target != null && target.whenFarBehind() != null) {
+		if (target != null && target.onFarBehind() != null) {
 			this.transfer.cancel();
-			target.whenFarBehind().run();
+			target.onFarBehind().run();
 			return;
 		}
 		this.wanted = offer;
 		long view = (target != null) ? target.view() : this.state.view();
-		this.pages.fetch(offer.id(), this.sources.spare(from, view));
+		this.pages.fetch(offer.id(), this.sources.preferBackup(from, view));
 	}
 
 	/**
@@ -233,9 +233,9 @@ public final class CheckpointTransfer {
 		if (offer == null || checkpoint.opNumber() <= this.transfer.reachedOpNumber()) {
 			return;
 		}
-		if (target != null && offer.isOf(target)) {
-			this.aside = checkpoint;
-			this.asideView = offer.view();
+		if (target != null && offer.matches(target)) {
+			this.staged = checkpoint;
+			this.stagedView = offer.view();
 			this.transfer.continueAfterCheckpoint(this.pages.source());
 		}
 		else if (target != null) {
@@ -251,7 +251,7 @@ public final class CheckpointTransfer {
 		}
 	}
 
-	private List<Checkpoint> atHand() {
+	private List<Checkpoint> localCheckpoints() {
 		Checkpoint latest = this.checkpoints.latest();
 		return (latest != null) ? List.of(latest) : List.of();
 	}

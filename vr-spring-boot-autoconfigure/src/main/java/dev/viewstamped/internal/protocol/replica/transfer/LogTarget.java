@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  * @param commitNumber the commit-number that was reported with the history
  * @param source a member that has the log
  * @param stillValid checked again just before the log is installed
- * @param whenFarBehind if not {@code null}, runs instead of fetching a checkpoint
+ * @param onFarBehind if not {@code null}, runs instead of fetching a checkpoint
  * @param membership the later epoch to enter with the log, or {@code null} if the view
  * belongs to the current epoch
  */
 public record LogTarget(long view, History history, long commitNumber, int source, BooleanSupplier stillValid,
-		@Nullable Runnable whenFarBehind, @Nullable Membership membership) {
+		@Nullable Runnable onFarBehind, @Nullable Membership membership) {
 
 	/**
 	 * Create a target for a view in the current epoch.
 	 */
 	public LogTarget(long view, History history, long commitNumber, int source, BooleanSupplier stillValid,
-			@Nullable Runnable whenFarBehind) {
-		this(view, history, commitNumber, source, stillValid, whenFarBehind, null);
+			@Nullable Runnable onFarBehind) {
+		this(view, history, commitNumber, source, stillValid, onFarBehind, null);
 	}
 
 	/**
@@ -42,7 +42,7 @@ public record LogTarget(long view, History history, long commitNumber, int sourc
 	 * normal in, so it covers all entries that the view started with.
 	 * @param from a member that has the checkpoint
 	 */
-	LogTarget beginningWith(CheckpointId checkpoint, int from) {
+	LogTarget startingWith(CheckpointId checkpoint, int from) {
 		Viewstamp last = checkpoint.viewstamp();
 		return new LogTarget(last.view(), new History(last, List.of()), last.opNumber(), from, this.stillValid, null,
 				this.membership);
@@ -54,16 +54,16 @@ public record LogTarget(long view, History history, long commitNumber, int sourc
 	 * @param entries entries from any log, in order
 	 */
 	List<Entry> entriesAfter(long start, List<Entry> entries) {
-		List<Entry> fitting = new ArrayList<>();
+		List<Entry> matching = new ArrayList<>();
 		for (Entry entry : entries) {
 			if (entry.opNumber() > start) {
-				if (entry.opNumber() != start + fitting.size() + 1 || !this.history.contains(entry)) {
+				if (entry.opNumber() != start + matching.size() + 1 || !this.history.contains(entry)) {
 					break;
 				}
-				fitting.add(entry);
+				matching.add(entry);
 			}
 		}
-		return fitting;
+		return matching;
 	}
 
 }

@@ -32,22 +32,22 @@ import org.jspecify.annotations.Nullable;
 final class PageTransfer {
 
 	/** Roughly the number of pages that fit into one response. */
-	private static final int PAGES_IN_QUESTION = 256;
+	private static final int PAGES_PER_REQUEST = 256;
 
 	/** The number of attempts with one source before switching to another. */
-	private static final int TRIES = 2;
+	private static final int ATTEMPTS_PER_SOURCE = 2;
 
-	private static final int STEPS_BACK = 8;
+	private static final int TIMEOUT_DECAY_DIVISOR = 8;
 
 	private final ReplicaState state;
 
 	private final BackgroundExecutor background;
 
-	private final Supplier<List<Checkpoint>> atHand;
+	private final Supplier<List<Checkpoint>> localCheckpoints;
 
 	private final TransferSources sources;
 
-	private final Consumer<Checkpoint> whenComplete;
+	private final Consumer<Checkpoint> onComplete;
 
 	/** The checkpoint that is being fetched. */
 	private @Nullable CheckpointId id;
@@ -70,12 +70,12 @@ final class PageTransfer {
 	private boolean working;
 
 	/** The number of the latest request. */
-	private long question;
+	private long requestNumber;
 
 	/** Whether the latest request is still waiting for a useful response. */
-	private boolean asked;
+	private boolean requestInFlight;
 
-	private long askedNanos;
+	private long requestedNanos;
 
 	/**
 	 * How long to wait for a response. It doubles after each timeout and shrinks
@@ -109,22 +109,21 @@ final class PageTransfer {
 
 	/**
 	 * Create an instance.
-	 *
-	 * @param atHand supplies this replica's own checkpoints
-	 * @param whenComplete receives the completed checkpoint
+	 * @param localCheckpoints supplies this replica's own checkpoints
+	 * @param onComplete receives the completed checkpoint
 	 */
 	PageTransfer(ReplicaState state, TransferSources sources, BackgroundExecutor background,
-			Supplier<List<Checkpoint>> atHand, Consumer<Checkpoint> whenComplete) {
+			Supplier<List<Checkpoint>> localCheckpoints, Consumer<Checkpoint> onComplete) {
 		this.state = state;
 		this.sources = sources;
 		this.background = background;
-		this.atHand = atHand;
-		this.whenComplete = whenComplete;
+		this.localCheckpoints = localCheckpoints;
+		this.onComplete = onComplete;
 		this.lastProgressNanos = state.nowNanos();
-		this.timeoutNanos = leastTimeoutNanos();
+		this.timeoutNanos = minTimeoutNanos();
 	}
 
-	private long leastTimeoutNanos() {
+	private long minTimeoutNanos() {
 		return 2 * this.state.timing().heartbeatIntervalNanos();
 	}
 
@@ -155,13 +154,13 @@ final class PageTransfer {
 		if (!wanted.equals(this.id)) {
 			this.source = from;
 			this.unanswered = 0;
-			this.asked = false;
-			begin(wanted);
+			this.requestInFlight = false;
+			start(wanted);
 		}
-		completeOrAsk();
+		completeOrRequest();
 	}
 
-	private void begin(CheckpointId begun) {
+	private void start(CheckpointId started) {
 		if (this.id == null) {
 			this.pages = 0;
 			this.earlierBytes = 0;
@@ -169,10 +168,10 @@ final class PageTransfer {
 		this.earlierBytes += this.fetchedBytes;
 		this.fetchedBytes = 0;
 		this.progress = 0;
-		this.id = begun;
-		List<Checkpoint> known = this.atHand.get();
+		this.id = started;
+		List<Checkpoint> known = this.localCheckpoints.get();
 		CheckpointAssembly earlier = this.assembly;
-		work(begun, () -> new Step(new CheckpointAssembly(begun.digest(), known, earlier), 0));
+		work(started, () -> new Step(new CheckpointAssembly(started.digest(), known, earlier), 0));
 	}
 
 	/**
@@ -190,7 +189,7 @@ final class PageTransfer {
 		this.id = null;
 		this.assembly = null;
 		this.fetchedBytes = 0;
-		this.asked = false;
+		this.requestInFlight = false;
 	}
 
 	/**
@@ -199,11 +198,12 @@ final class PageTransfer {
 	 */
 	void on(NewPages message) {
 		CheckpointId current = this.id;
-		CheckpointAssembly begun = this.assembly;
+		CheckpointAssembly started = this.assembly;
 		this.receivedPages += message.pages().size();
 		this.receivedBytes += message.bytes();
-		if (current != null && begun != null && this.asked && !this.working && this.question == message.question()) {
-			work(current, () -> new Step(begun, begun.accept(message.pages(), message.rest())));
+		if (current != null && started != null && this.requestInFlight && !this.working
+				&& this.requestNumber == message.requestNumber()) {
+			work(current, () -> new Step(started, started.accept(message.pages(), message.remainingBytes())));
 		}
 		else {
 			this.state.network().ignored(message, "this replica is not waiting for these pages");
@@ -221,7 +221,7 @@ final class PageTransfer {
 			return false;
 		}
 		nextSource();
-		completeOrAsk();
+		completeOrRequest();
 		return true;
 	}
 
@@ -230,18 +230,18 @@ final class PageTransfer {
 	 * have the checkpoint, and switching does not make a slow member any faster.
 	 */
 	void tick() {
-		if (this.active && this.asked && !this.working
-				&& this.state.nowNanos() - this.askedNanos >= this.timeoutNanos) {
+		if (this.active && this.requestInFlight && !this.working
+				&& this.state.nowNanos() - this.requestedNanos >= this.timeoutNanos) {
 			this.timeoutNanos = Math.min(2 * this.timeoutNanos, this.state.timing().viewChangeTimeoutNanos());
 			this.unanswered++;
-			if (this.unanswered < TRIES && this.sources.isInContact(this.source)) {
-				this.asked = false;
+			if (this.unanswered < ATTEMPTS_PER_SOURCE && this.sources.isInContact(this.source)) {
+				this.requestInFlight = false;
 			}
 			else {
 				nextSource();
 			}
 		}
-		completeOrAsk();
+		completeOrRequest();
 	}
 
 	/**
@@ -271,25 +271,25 @@ final class PageTransfer {
 	private void nextSource() {
 		this.source = this.sources.after(this.source);
 		this.unanswered = 0;
-		this.asked = false;
+		this.requestInFlight = false;
 	}
 
-	private void completeOrAsk() {
+	private void completeOrRequest() {
 		CheckpointId current = this.id;
-		CheckpointAssembly begun = this.assembly;
-		if (!this.active || this.working || begun == null || current == null) {
+		CheckpointAssembly started = this.assembly;
+		if (!this.active || this.working || started == null || current == null) {
 			return;
 		}
-		if (begun.isComplete()) {
+		if (started.isComplete()) {
 			this.active = false;
-			this.whenComplete.accept(begun.checkpoint());
+			this.onComplete.accept(started.checkpoint());
 		}
-		else if (!this.asked) {
-			this.asked = true;
-			this.question++;
-			this.askedNanos = this.state.nowNanos();
+		else if (!this.requestInFlight) {
+			this.requestInFlight = true;
+			this.requestNumber++;
+			this.requestedNanos = this.state.nowNanos();
 			this.state.send(this.source,
-					new GetPages(this.state.header(), current, this.question, begun.offset(),
+					new GetPages(this.state.header(), current, this.requestNumber, started.offset(),
 							this.missing.stream()
 								.map((pages) -> new PageRange(pages.path(), pages.from(), pages.to()))
 								.toList()));
@@ -317,10 +317,11 @@ final class PageTransfer {
 			this.lastProgressNanos = this.state.nowNanos();
 			this.refusals = 0;
 			this.unanswered = 0;
-			this.asked = false;
-			this.timeoutNanos = Math.max(this.timeoutNanos - this.timeoutNanos / STEPS_BACK, leastTimeoutNanos());
+			this.requestInFlight = false;
+			this.timeoutNanos = Math.max(this.timeoutNanos - this.timeoutNanos / TIMEOUT_DECAY_DIVISOR,
+					minTimeoutNanos());
 		}
-		completeOrAsk();
+		completeOrRequest();
 	}
 
 	private void failed(CheckpointId on, Throwable ex) {
@@ -339,7 +340,7 @@ final class PageTransfer {
 	private record Step(CheckpointAssembly assembly, int useful, List<MissingPages> missing) {
 
 		private Step(CheckpointAssembly assembly, int useful) {
-			this(assembly, useful, assembly.missing(PAGES_IN_QUESTION));
+			this(assembly, useful, assembly.missing(PAGES_PER_REQUEST));
 		}
 
 	}

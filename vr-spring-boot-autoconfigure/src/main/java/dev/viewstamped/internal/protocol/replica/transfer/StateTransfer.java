@@ -114,17 +114,17 @@ public final class StateTransfer {
 	 * Install a log, after fetching the part that this replica lacks. Data fetched for an
 	 * earlier target is reused where it matches.
 	 */
-	public void begin(LogTarget newTarget) {
+	public void startFetch(LogTarget newTarget) {
 		this.state.check(!this.state.isNormal(), "a normal replica does not replace its log");
 		this.outdated = false;
 		this.common = this.state.log().history().commonWith(newTarget.history(), this.state.commitNumber());
-		this.checkpoint.keepFor(newTarget, this.common);
+		this.checkpoint.retainFor(newTarget, this.common);
 		this.fetched = newTarget.entriesAfter(start(), this.fetched);
 		this.target = newTarget;
 		this.source = newTarget.source();
 		this.lastProgressNanos = this.state.nowNanos();
 		if (!this.checkpoint.resume(newTarget)) {
-			continueOrTake(newTarget);
+			continueOrInstall(newTarget);
 		}
 	}
 
@@ -169,16 +169,16 @@ public final class StateTransfer {
 	 * Request the log of a view in which another replica is normal, if that view is later
 	 * than this replica's.
 	 */
-	public void heardOfNormalView(long view) {
+	public void onNormalView(long view) {
 		if (view > this.state.view()) {
-			askForView(view);
+			requestView(view);
 		}
 	}
 
 	/**
 	 * Request the log of a later view that this replica has learned of.
 	 */
-	public void askForView(long view) {
+	public void requestView(long view) {
 		int primary = this.state.participants().primaryToAsk(view);
 		if (primary != this.state.self()
 				&& due(this.lastGetViewNanos, this.state.timing().heartbeatIntervalNanos() / 2)) {
@@ -206,7 +206,7 @@ public final class StateTransfer {
 		}
 		if (progress) {
 			this.lastProgressNanos = this.state.nowNanos();
-			continueOrTake(current);
+			continueOrInstall(current);
 		}
 		else {
 			this.state.network().ignored(newState, "it contains no entries that follow those already fetched");
@@ -241,7 +241,7 @@ public final class StateTransfer {
 	void proceed() {
 		LogTarget current = this.target;
 		if (current != null) {
-			continueOrTake(current);
+			continueOrInstall(current);
 		}
 		else {
 			continueGap();
@@ -251,10 +251,10 @@ public final class StateTransfer {
 	/**
 	 * Handle a source that has moved to a later view.
 	 */
-	void heardOfLaterView(long view) {
+	void onLaterViewSeen(long view) {
 		this.outdated = true;
 		if (this.state.status() != Status.RECOVERING) {
-			askForView(view);
+			requestView(view);
 		}
 	}
 
@@ -263,25 +263,25 @@ public final class StateTransfer {
 		this.checkpoint.tick();
 		if (current != null && !this.checkpoint.isActive()
 				&& due(this.lastRequestNanos, this.state.timing().heartbeatIntervalNanos() * 2)) {
-			if (this.checkpoint.aside() == null || !this.sources.isInContact(this.source)
+			if (this.checkpoint.staged() == null || !this.sources.isInContact(this.source)
 					|| due(lastProgressNanos(), this.state.timing().viewChangeTimeoutNanos())) {
 				nextSource();
 			}
-			continueOrTake(current);
+			continueOrInstall(current);
 		}
 	}
 
-	private void continueOrTake(LogTarget current) {
+	private void continueOrInstall(LogTarget current) {
 		long reached = reachedOpNumber();
 		if (reached < current.history().opNumber()) {
 			request(this.source, reached + 1);
 		}
 		else {
-			take(current);
+			install(current);
 		}
 	}
 
-	private void take(LogTarget current) {
+	private void install(LogTarget current) {
 		this.target = null;
 		if (!current.stillValid().getAsBoolean()) {
 			return;
@@ -290,11 +290,11 @@ public final class StateTransfer {
 			this.state.stop(new Condition.LogMismatch(current.view(), this.common + 1));
 			return;
 		}
-		Checkpoint held = this.checkpoint.aside();
+		Checkpoint staged = this.checkpoint.staged();
 		List<Entry> suffix = this.fetched;
 		long keep = start();
-		if (held != null) {
-			this.checkpoints.install(held);
+		if (staged != null) {
+			this.checkpoints.install(staged);
 			if (this.state.status() == Status.STOPPED) {
 				return;
 			}
@@ -303,8 +303,8 @@ public final class StateTransfer {
 		forget();
 		Runnable persist = () -> {
 			this.state.commit(current.commitNumber());
-			if (held != null) {
-				this.state.durability().install(held, suffix);
+			if (staged != null) {
+				this.state.durability().install(staged, suffix);
 			}
 			else {
 				this.state.durability().replace(keep, suffix);
@@ -321,8 +321,8 @@ public final class StateTransfer {
 
 	/** Return the op-number after which the entries of the target's log are fetched. */
 	private long start() {
-		Checkpoint held = this.checkpoint.aside();
-		return (held != null) ? held.opNumber() : this.common;
+		Checkpoint staged = this.checkpoint.staged();
+		return (staged != null) ? staged.opNumber() : this.common;
 	}
 
 	private long reachedTimestampNanos() {
@@ -330,7 +330,7 @@ public final class StateTransfer {
 			return this.fetched.get(this.fetched.size() - 1).timestampNanos();
 		}
 		// The timestamp of a checkpoint is not known here until it is installed
-		return (this.checkpoint.aside() != null) ? 0 : this.state.log().timestampNanos(this.common);
+		return (this.checkpoint.staged() != null) ? 0 : this.state.log().timestampNanos(this.common);
 	}
 
 	/**

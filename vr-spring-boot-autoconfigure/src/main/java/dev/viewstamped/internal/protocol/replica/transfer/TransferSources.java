@@ -13,11 +13,11 @@ public final class TransferSources {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
-	public TransferSources(ReplicaState state, FailureDetector liveness) {
+	public TransferSources(ReplicaState state, FailureDetector failureDetector) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 	}
 
 	/**
@@ -26,18 +26,18 @@ public final class TransferSources {
 	 * @param knownSource the member that is known to have the state
 	 * @param view the view whose primary to avoid
 	 */
-	int spare(int knownSource, long view) {
+	int preferBackup(int knownSource, long view) {
 		int primary = this.state.configuration().primary(view);
 		if (knownSource != primary && knownSource != this.state.self()) {
 			return knownSource;
 		}
 		int candidate = after(knownSource);
-		boolean spares = candidate != primary && this.liveness.isInContact(candidate);
-		return (spares || knownSource == this.state.self()) ? candidate : knownSource;
+		boolean isUsableBackup = candidate != primary && this.failureDetector.isInContact(candidate);
+		return (isUsableBackup || knownSource == this.state.self()) ? candidate : knownSource;
 	}
 
 	boolean isInContact(int source) {
-		return this.liveness.isInContact(source);
+		return this.failureDetector.isInContact(source);
 	}
 
 	/**
@@ -55,7 +55,7 @@ public final class TransferSources {
 			int candidate = members.get((index + i) % members.size()).memberId();
 			if (candidate != this.state.self()) {
 				first = (first < 0) ? candidate : first;
-				if (this.liveness.isInContact(candidate)) {
+				if (this.failureDetector.isInContact(candidate)) {
 					return candidate;
 				}
 			}

@@ -57,7 +57,7 @@ public final class DoViewChanges {
 	 * merged as messages arrive, so the set is consistent once the messages of superseded
 	 * incarnations are removed.
 	 */
-	boolean hasQuorumOfLiving() {
+	boolean hasLiveQuorum() {
 		this.byMember.values()
 			.removeIf((
 					message) -> message.header().incarnation() < this.state.crashVector().get(message.header().from()));

@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeadershipTransfer {
 
-	static final int NOBODY = -1;
+	static final int NONE = -1;
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final Releases releases;
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer admission;
+	private final CommandSequencer sequencer;
 
 	private final ViewChange viewChange;
 
-	private boolean underWay;
+	private boolean inProgress;
 
 	/** The view that this primary is leaving. */
 	private long view;
@@ -41,15 +41,15 @@ public final class LeadershipTransfer {
 	private long deadlineNanos;
 
 	/** The member that leadership was transferred to. */
-	private int successor = NOBODY;
+	private int successor = NONE;
 
-	public LeadershipTransfer(ReplicaState state, FailureDetector liveness, Releases releases, NormalCase normalCase,
-			CommandSequencer admission, ViewChange viewChange) {
+	public LeadershipTransfer(ReplicaState state, FailureDetector failureDetector, Releases releases,
+			NormalCase normalCase, CommandSequencer sequencer, ViewChange viewChange) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.releases = releases;
 		this.normalCase = normalCase;
-		this.admission = admission;
+		this.sequencer = sequencer;
 		this.viewChange = viewChange;
 	}
 
@@ -57,8 +57,8 @@ public final class LeadershipTransfer {
 	 * Return whether a transfer is in progress, during which this primary accepts no
 	 * requests.
 	 */
-	public boolean isUnderWay() {
-		return this.underWay;
+	public boolean isInProgress() {
+		return this.inProgress;
 	}
 
 	/**
@@ -73,20 +73,20 @@ public final class LeadershipTransfer {
 	 * Start a transfer unless one is already in progress.
 	 * @return why a transfer is impossible, or {@code null} if it has started
 	 */
-	public @Nullable String begin() {
+	public @Nullable String start() {
 		if (!this.state.isPrimary()) {
 			return "Member " + this.state.self() + " is not the primary.";
 		}
 		if (this.state.participants().endsEpoch()) {
 			return "A reconfiguration is in progress and may change the primary. Wait until it completes.";
 		}
-		if (candidate() == NOBODY) {
+		if (candidate() == NONE) {
 			return "No backup is in contact with the primary, member " + this.state.self()
 					+ ", so none can take over. Check that another member is running and reachable.";
 		}
-		if (!this.underWay) {
-			this.underWay = true;
-			this.successor = NOBODY;
+		if (!this.inProgress) {
+			this.inProgress = true;
+			this.successor = NONE;
 			this.view = this.state.view();
 			this.deadlineNanos = this.state.nowNanos() + this.state.timing().viewChangeTimeoutNanos();
 		}
@@ -99,11 +99,11 @@ public final class LeadershipTransfer {
 	 * @return why a transfer is impossible or pointless, or {@code null} if it has
 	 * started
 	 */
-	public @Nullable String beginForOperator() {
+	public @Nullable String startForOperator() {
 		int backup = candidate();
-		boolean comesBack = this.state.isPrimary() && backup != NOBODY
+		boolean wouldTransferBack = this.state.isPrimary() && backup != NONE
 				&& this.releases.compare(backup, this.state.self()) < 0;
-		return !comesBack ? begin()
+		return !wouldTransferBack ? start()
 				: "The other members run an older release than member " + this.state.self()
 						+ " and would transfer the leadership back to it. To roll that member back, stop it. "
 						+ "Another member will then become the primary and remain so.";
@@ -113,33 +113,33 @@ public final class LeadershipTransfer {
 	 * Advance the transfer, which is waiting for a backup's acknowledgement.
 	 */
 	public void proceed() {
-		if (!this.underWay) {
+		if (!this.inProgress) {
 			return;
 		}
 		int backup = candidate();
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.participants().endsEpoch();
-		if (!primary || (this.state.nowNanos() > this.deadlineNanos && !this.admission.isRunning())) {
-			this.underWay = false;
+		if (!primary || (this.state.nowNanos() > this.deadlineNanos && !this.sequencer.isRunning())) {
+			this.inProgress = false;
 		}
-		else if (backup != NOBODY && this.normalCase.lag(backup) == 0 && !this.admission.isRunning()) {
-			this.underWay = false;
+		else if (backup != NONE && this.normalCase.lag(backup) == 0 && !this.sequencer.isRunning()) {
+			this.inProgress = false;
 			this.successor = backup;
-			this.viewChange.handOverTo(backup);
+			this.viewChange.transferLeadershipTo(backup);
 		}
 	}
 
 	/**
 	 * Return the best successor among the backups that are in contact and not stopping,
-	 * or {@link #NOBODY} if there is none. Backups that keep up rank first, then those
-	 * with the newest release, then those that have acknowledged the most entries.
+	 * or {@link #NONE} if there is none. Backups that keep up rank first, then those with
+	 * the newest release, then those that have acknowledged the most entries.
 	 */
 	int candidate() {
-		int best = NOBODY;
+		int best = NONE;
 		for (Member member : this.state.configuration().members()) {
 			int other = member.memberId();
-			if (other != this.state.self() && this.liveness.isInContact(other) && !this.liveness.isStopping(other)
-					&& (best == NOBODY || isBetter(other, best))) {
+			if (other != this.state.self() && this.failureDetector.isInContact(other)
+					&& !this.failureDetector.isStopping(other) && (best == NONE || isBetter(other, best))) {
 				best = other;
 			}
 		}

@@ -18,7 +18,7 @@ final class StepDown {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
 	private final NormalCase normalCase;
 
@@ -31,9 +31,9 @@ final class StepDown {
 	/** When a quorum was last in contact. */
 	private long quorumInContactNanos;
 
-	StepDown(ReplicaState state, FailureDetector liveness, NormalCase normalCase, Reads reads, Votes votes) {
+	StepDown(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, Reads reads, Votes votes) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.normalCase = normalCase;
 		this.reads = reads;
 		this.votes = votes;
@@ -52,21 +52,21 @@ final class StepDown {
 	 */
 	boolean isDue() {
 		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
-		boolean quorumInContact = this.liveness.reachable() >= this.state.quorums().needed();
+		boolean quorumInContact = this.failureDetector.reachable() >= this.state.quorums().needed();
 		if (quorumInContact) {
 			this.quorumInContactNanos = this.state.nowNanos();
 		}
 		// A member counts as in contact until one timeout after its last message
-		boolean deaf = this.state.nowNanos() - this.quorumInContactNanos > timeoutNanos;
+		boolean isolated = this.state.nowNanos() - this.quorumInContactNanos > timeoutNanos;
 		if (this.normalCase.isSilent() && this.silentWithoutQuorum && quorumInContact) {
 			this.votes.clear();
-			this.normalCase.speakAgain();
+			this.normalCase.resumeHeartbeats();
 			return false;
 		}
-		if (!this.normalCase.isSilent() && (deaf || stalledNanos() > 2 * timeoutNanos)) {
+		if (!this.normalCase.isSilent() && (isolated || stalledNanos() > 2 * timeoutNanos)) {
 			this.silentWithoutQuorum = !quorumInContact;
 			this.reads.dropLease();
-			this.normalCase.fallSilent();
+			this.normalCase.suspendHeartbeats();
 		}
 		return this.normalCase.isSilent();
 	}
@@ -79,8 +79,8 @@ final class StepDown {
 		if (this.state.quorums().size() == 1) {
 			return 0;
 		}
-		long answersNanos = Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos());
-		return Math.max(answersNanos, this.state.durability().stalledNanos());
+		long responsesNanos = Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos());
+		return Math.max(responsesNanos, this.state.durability().stalledNanos());
 	}
 
 }

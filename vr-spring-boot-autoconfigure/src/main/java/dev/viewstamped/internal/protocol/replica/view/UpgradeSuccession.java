@@ -19,21 +19,21 @@ public final class UpgradeSuccession {
 
 	private final Releases releases;
 
-	private final LeadershipTransfer handOver;
+	private final LeadershipTransfer leadershipTransfer;
 
 	/** The last time at which there was no suitable successor. */
-	private long nobodyNanos;
+	private long noSuccessorNanos;
 
 	private int attempts;
 
 	/** The release of the successor in the last attempt. */
 	private String triedRelease = "";
 
-	public UpgradeSuccession(ReplicaState state, Releases releases, LeadershipTransfer handOver) {
+	public UpgradeSuccession(ReplicaState state, Releases releases, LeadershipTransfer leadershipTransfer) {
 		this.state = state;
 		this.releases = releases;
-		this.handOver = handOver;
-		this.nobodyNanos = state.nowNanos();
+		this.leadershipTransfer = leadershipTransfer;
+		this.noSuccessorNanos = state.nowNanos();
 	}
 
 	/**
@@ -41,10 +41,11 @@ public final class UpgradeSuccession {
 	 * @param allowed whether leadership may be transferred now
 	 */
 	public void tick(boolean allowed) {
-		int successor = (allowed && this.state.isPrimary()) ? this.handOver.candidate() : LeadershipTransfer.NOBODY;
-		if (successor == LeadershipTransfer.NOBODY || !this.handOver.keepsUp(successor)
+		int successor = (allowed && this.state.isPrimary()) ? this.leadershipTransfer.candidate()
+				: LeadershipTransfer.NONE;
+		if (successor == LeadershipTransfer.NONE || !this.leadershipTransfer.keepsUp(successor)
 				|| this.releases.compare(successor, this.state.self()) <= 0) {
-			this.nobodyNanos = this.state.nowNanos();
+			this.noSuccessorNanos = this.state.nowNanos();
 			return;
 		}
 		String release = this.releases.of(successor);
@@ -52,10 +53,10 @@ public final class UpgradeSuccession {
 			this.triedRelease = release;
 			this.attempts = 0;
 		}
-		long patienceNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.attempts, MAX_DOUBLINGS);
-		if (this.state.nowNanos() - this.nobodyNanos > patienceNanos) {
-			this.nobodyNanos = this.state.nowNanos();
-			this.attempts += (this.handOver.begin() == null) ? 1 : 0;
+		long delayNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.attempts, MAX_DOUBLINGS);
+		if (this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {
+			this.noSuccessorNanos = this.state.nowNanos();
+			this.attempts += (this.leadershipTransfer.start() == null) ? 1 : 0;
 		}
 	}
 

@@ -31,9 +31,9 @@ public final class ViewChange {
 
 	private final ReplicaState state;
 
-	private final FailureDetector liveness;
+	private final FailureDetector failureDetector;
 
-	private final StepDown abdication;
+	private final StepDown stepDown;
 
 	private final NormalCase normalCase;
 
@@ -58,24 +58,24 @@ public final class ViewChange {
 	/**
 	 * A view that this replica could not start as its primary, or -1 if there is none.
 	 */
-	private long viewGivenUp = -1;
+	private long abandonedView = -1;
 
 	/** Whether a lease is still delaying this replica's DoViewChange for its view. */
-	private boolean owesPromise;
+	private boolean doViewChangeDeferred;
 
 	/** When the primary's process was found to be down. */
-	private long goneNanos = NEVER;
+	private long primaryDownNanos = NEVER;
 
-	public ViewChange(ReplicaState state, Transitions transitions, FailureDetector liveness, NormalCase normalCase,
-			StateTransfer stateTransfer, Reads reads, LeaseGrant grant) {
+	public ViewChange(ReplicaState state, Transitions transitions, FailureDetector failureDetector,
+			NormalCase normalCase, StateTransfer stateTransfer, Reads reads, LeaseGrant grant) {
 		this.state = state;
-		this.liveness = liveness;
+		this.failureDetector = failureDetector;
 		this.normalCase = normalCase;
 		this.stateTransfer = stateTransfer;
 		this.transitions = transitions;
 		this.grant = grant;
 		this.votes = new Votes(state);
-		this.abdication = new StepDown(state, liveness, normalCase, reads, this.votes);
+		this.stepDown = new StepDown(state, failureDetector, normalCase, reads, this.votes);
 		this.doViewChanges = new DoViewChanges(state);
 	}
 
@@ -87,11 +87,11 @@ public final class ViewChange {
 		this.grant.becameNormal();
 		this.votes.clear();
 		this.failedViews = 0;
-		this.viewGivenUp = -1;
+		this.abandonedView = -1;
 		this.suspectsPrimary = false;
-		this.goneNanos = NEVER;
+		this.primaryDownNanos = NEVER;
 		this.doViewChanges.clear();
-		this.abdication.restart();
+		this.stepDown.restart();
 		if (this.state.isPrimary()) {
 			this.state.participants().broadcastToFollowers(startView());
 		}
@@ -102,8 +102,8 @@ public final class ViewChange {
 	 * have.
 	 */
 	public void resume() {
-		beginWaiting();
-		takePart();
+		startWaiting();
+		participate();
 	}
 
 	/**
@@ -136,17 +136,17 @@ public final class ViewChange {
 	 */
 	public void onGone(int memberId) {
 		if (this.state.isBackup() && memberId == this.state.primary()) {
-			this.goneNanos = this.state.nowNanos();
+			this.primaryDownNanos = this.state.nowNanos();
 		}
 	}
 
 	/**
 	 * Discard any suspicion that arose only because this replica was paused.
 	 */
-	public void restartSilence() {
+	public void resetTimeouts() {
 		this.votes.clear();
-		this.normalCase.restartSilence();
-		this.abdication.restart();
+		this.normalCase.resetTimeouts();
+		this.stepDown.restart();
 		extendDeadline();
 	}
 
@@ -214,7 +214,7 @@ public final class ViewChange {
 			extendDeadline();
 			// Entries that the primary has appended since are fetched afterwards
 			if (!this.stateTransfer.isActive()) {
-				this.stateTransfer.begin(new LogTarget(view, message.history(), message.commitNumber(),
+				this.stateTransfer.startFetch(new LogTarget(view, message.history(), message.commitNumber(),
 						message.header().from(), () -> this.state.view() == view, null));
 			}
 		}
@@ -233,7 +233,7 @@ public final class ViewChange {
 	 * Leave this primary's view for the next one in which the given backup is primary,
 	 * and move all members to that view.
 	 */
-	void handOverTo(int backup) {
+	void transferLeadershipTo(int backup) {
 		long next = this.state.view() + 1;
 		while (this.state.configuration().primary(next) != backup) {
 			next++;
@@ -246,12 +246,13 @@ public final class ViewChange {
 			tickStandby();
 		}
 		else if (this.state.isBackup()) {
-			boolean gone = this.goneNanos != NEVER && this.goneNanos >= this.normalCase.lastHeardPrimaryNanos();
-			if (gone || this.suspectsPrimary || this.normalCase.isPrimarySilent()) {
+			boolean primaryDown = this.primaryDownNanos != NEVER
+					&& this.primaryDownNanos >= this.normalCase.lastPrimaryContactNanos();
+			if (primaryDown || this.suspectsPrimary || this.normalCase.isPrimarySilent()) {
 				voteToLeave();
 			}
 		}
-		else if (this.state.isPrimary() && this.abdication.isDue()) {
+		else if (this.state.isPrimary() && this.stepDown.isDue()) {
 			voteToLeave();
 		}
 		else if (this.state.status() == Status.VIEW_CHANGE) {
@@ -272,11 +273,11 @@ public final class ViewChange {
 	}
 
 	private void tickViewChange() {
-		if (this.owesPromise && !this.grant.binds()) {
-			takePart();
+		if (this.doViewChangeDeferred && !this.grant.isBinding()) {
+			participate();
 		}
-		if (this.stateTransfer.isActive()
-				&& (this.state.primary() == this.state.self() || this.liveness.isInContact(this.state.primary()))) {
+		if (this.stateTransfer.isActive() && (this.state.primary() == this.state.self()
+				|| this.failureDetector.isInContact(this.state.primary()))) {
 			this.viewChangeDeadlineNanos = Math.max(this.viewChangeDeadlineNanos,
 					this.stateTransfer.lastProgressNanos() + this.state.timing().viewChangeTimeoutNanos());
 		}
@@ -293,8 +294,8 @@ public final class ViewChange {
 	 * primary. That would keep the group waiting longer than moving to the next primary,
 	 * which may already have the state.
 	 */
-	private void giveUp() {
-		this.viewGivenUp = this.state.view();
+	private void abandonView() {
+		this.abandonedView = this.state.view();
 		this.viewChangeDeadlineNanos = this.state.nowNanos();
 		voteToLeave();
 	}
@@ -308,24 +309,24 @@ public final class ViewChange {
 	}
 
 	private void considerVotes() {
-		if (this.votes.suffice()) {
+		if (this.votes.hasQuorum()) {
 			enterView(this.state.view() + 1);
 		}
 	}
 
 	private void enterView(long view) {
 		leaveFor(view);
-		takePart();
+		participate();
 	}
 
-	private void takePart() {
+	private void participate() {
 		this.state.check(this.state.status() == Status.VIEW_CHANGE, "DOVIEWCHANGE is sent only during a view change");
 		if (this.state.isStandby()) {
 			return;
 		}
-		this.owesPromise = this.grant.binds();
+		this.doViewChangeDeferred = this.grant.isBinding();
 		announce();
-		if (this.state.primary() == this.state.self() && !this.owesPromise) {
+		if (this.state.primary() == this.state.self() && !this.doViewChangeDeferred) {
 			this.doViewChanges.put(this.state.self(), this.doViewChanges.own());
 			considerDoViewChanges();
 		}
@@ -333,14 +334,14 @@ public final class ViewChange {
 
 	private void leaveFor(long view) {
 		this.transitions.enterView(view);
-		beginWaiting();
+		startWaiting();
 	}
 
-	private void beginWaiting() {
-		this.owesPromise = false;
+	private void startWaiting() {
+		this.doViewChangeDeferred = false;
 		this.votes.clear();
 		this.suspectsPrimary = false;
-		this.goneNanos = NEVER;
+		this.primaryDownNanos = NEVER;
 		this.doViewChanges.clear();
 		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.failedViews, MAX_DOUBLINGS);
 		this.viewChangeDeadlineNanos = this.state.nowNanos() + this.state.withJitter(timeoutNanos);
@@ -350,7 +351,7 @@ public final class ViewChange {
 	private void announce() {
 		this.lastSentNanos = this.state.nowNanos();
 		this.state.participants().broadcast(new StartViewChange(this.state.header(), true));
-		if (this.state.primary() != this.state.self() && !this.grant.binds()) {
+		if (this.state.primary() != this.state.self() && !this.grant.isBinding()) {
 			this.state.send(this.state.primary(), this.doViewChanges.own());
 		}
 	}
@@ -360,10 +361,10 @@ public final class ViewChange {
 	 */
 	private void considerDoViewChanges() {
 		if (this.state.status() != Status.VIEW_CHANGE || this.state.primary() != this.state.self()
-				|| this.viewGivenUp == this.state.view()) {
+				|| this.abandonedView == this.state.view()) {
 			return;
 		}
-		if (!this.doViewChanges.hasQuorumOfLiving()) {
+		if (!this.doViewChanges.hasLiveQuorum()) {
 			this.stateTransfer.cancel();
 			return;
 		}
@@ -372,8 +373,9 @@ public final class ViewChange {
 		}
 		DoViewChange best = this.doViewChanges.best();
 		if (best != null) {
-			this.stateTransfer.begin(new LogTarget(this.state.view(), best.history(), this.doViewChanges.commitNumber(),
-					best.header().from(), this.doViewChanges::hasQuorumOfLiving, this::giveUp));
+			this.stateTransfer
+				.startFetch(new LogTarget(this.state.view(), best.history(), this.doViewChanges.commitNumber(),
+						best.header().from(), this.doViewChanges::hasLiveQuorum, this::abandonView));
 		}
 	}
 

@@ -40,7 +40,7 @@ final class Votes {
 	/**
 	 * Return whether a quorum that includes this replica has voted.
 	 */
-	boolean suffice() {
+	boolean hasQuorum() {
 		long votes = this.state.configuration()
 			.members()
 			.stream()

@@ -22,26 +22,26 @@ class CheckpointScheduleTests {
 
 	@Test
 	void dueAfterEntries() {
-		CheckpointSchedule clock = clock(10, Long.MAX_VALUE, 0);
-		assertThat(due(clock, steadily(35, 1, 1), 0)).containsExactly(10L, 20L, 30L);
+		CheckpointSchedule schedule = schedule(10, Long.MAX_VALUE, 0);
+		assertThat(due(schedule, uniformEntries(35, 1, 1), 0)).containsExactly(10L, 20L, 30L);
 	}
 
 	@Test
 	void dueAfterBytes() {
-		CheckpointSchedule clock = clock(1000, 100, 0);
-		assertThat(due(clock, steadily(20, 30, 1), 0)).containsExactly(4L, 7L, 10L, 14L, 17L, 20L);
-		assertThat(clock.payloadBytes()).isEqualTo(600);
+		CheckpointSchedule schedule = schedule(1000, 100, 0);
+		assertThat(due(schedule, uniformEntries(20, 30, 1), 0)).containsExactly(4L, 7L, 10L, 14L, 17L, 20L);
+		assertThat(schedule.payloadBytes()).isEqualTo(600);
 	}
 
 	@Test
 	void notDueBeforeTimeHasPassed() {
-		CheckpointSchedule clock = clock(10, Long.MAX_VALUE, SECOND);
-		assertThat(due(clock, steadily(100, 1, SECOND / 25), 0)).containsExactly(25L, 50L, 75L, 100L);
+		CheckpointSchedule schedule = schedule(10, Long.MAX_VALUE, SECOND);
+		assertThat(due(schedule, uniformEntries(100, 1, SECOND / 25), 0)).containsExactly(25L, 50L, 75L, 100L);
 	}
 
 	@Test
-	void notDueBecauseTimeHasPassed() {
-		assertThat(due(clock(10, Long.MAX_VALUE, 1), steadily(25, 1, SECOND), 0)).containsExactly(10L, 20L);
+	void elapsedTimeAloneDoesNotMakeCheckpointDue() {
+		assertThat(due(schedule(10, Long.MAX_VALUE, 1), uniformEntries(25, 1, SECOND), 0)).containsExactly(10L, 20L);
 	}
 
 	/**
@@ -49,14 +49,14 @@ class CheckpointScheduleTests {
 	 * time catches up.
 	 */
 	@Test
-	void dueWhenTimeStandsStill() {
+	void dueWhenReplicatedTimeStalls() {
 		List<Entry> entries = new ArrayList<>();
 		for (long op = 1; op <= 1500; op++) {
 			entries.add(entry(op, SECOND + op, 1));
 		}
-		CheckpointSchedule clock = clock(10, Long.MAX_VALUE, SECOND);
-		assertThat(due(clock, entries, 0)).containsExactly(10L, 650L, 1290L);
-		assertThat(due(clock(10, Long.MAX_VALUE, SECOND), entries, 40)).containsExactly(650L, 1290L);
+		CheckpointSchedule schedule = schedule(10, Long.MAX_VALUE, SECOND);
+		assertThat(due(schedule, entries, 0)).containsExactly(10L, 650L, 1290L);
+		assertThat(due(schedule(10, Long.MAX_VALUE, SECOND), entries, 40)).containsExactly(650L, 1290L);
 	}
 
 	/**
@@ -64,22 +64,22 @@ class CheckpointScheduleTests {
 	 * large.
 	 */
 	@Test
-	void dueSoonerWithManyBytesWhenTimeStandsStill() {
+	void dueSoonerWithLargeEntriesWhenReplicatedTimeStalls() {
 		List<Entry> entries = new ArrayList<>();
 		for (long op = 1; op <= 100; op++) {
 			entries.add(entry(op, SECOND + op, 50));
 		}
-		assertThat(due(clock(1000, 100, SECOND), entries, 40)).containsExactly(10L, 18L, 26L, 34L, 42L, 50L, 58L, 66L,
-				74L, 82L, 90L, 98L);
+		assertThat(due(schedule(1000, 100, SECOND), entries, 40)).containsExactly(10L, 18L, 26L, 34L, 42L, 50L, 58L,
+				66L, 74L, 82L, 90L, 98L);
 	}
 
 	@Test
-	void whoGoesOnFromACheckpointFindsTheSameDue() {
+	void scheduleIsUnchangedAfterRestartFromCheckpoint() {
 		for (int seed = 0; seed < 200; seed++) {
 			List<Entry> entries = random(seed);
-			List<Long> expected = due(clock(10, 300, 50), entries, 0);
+			List<Long> expected = due(schedule(10, 300, 50), entries, 0);
 			long bytes = 0;
-			CheckpointSchedule late = clock(10, 300, 50);
+			CheckpointSchedule late = schedule(10, 300, 50);
 			int from = expected.get(seed % expected.size()).intValue();
 			for (Entry entry : entries.subList(0, from)) {
 				bytes += entry.payload().length;
@@ -91,12 +91,12 @@ class CheckpointScheduleTests {
 	}
 
 	@Test
-	void whoTakesFewTakesWhatOthersTake() {
+	void higherRankSelectsSubsetOfLowerRank() {
 		for (int seed = 0; seed < 200; seed++) {
 			List<Entry> entries = random(seed);
-			List<Long> all = due(clock(10, 300, 50), entries, 0);
+			List<Long> all = due(schedule(10, 300, 50), entries, 0);
 			for (int rank = 1; rank < 5; rank++) {
-				List<Long> fewer = due(clock(10, 300, 50), entries, rank);
+				List<Long> fewer = due(schedule(10, 300, 50), entries, rank);
 				assertThat(all).containsAll(fewer);
 				all = fewer;
 			}
@@ -104,35 +104,35 @@ class CheckpointScheduleTests {
 	}
 
 	@Test
-	void halfAsManyComeWithEachRank() {
-		List<Entry> entries = steadily(100_000, 1, SECOND / 100);
-		int all = due(clock(10, Long.MAX_VALUE, SECOND), entries, 0).size();
+	void eachRankHalvesCheckpointCount() {
+		List<Entry> entries = uniformEntries(100_000, 1, SECOND / 100);
+		int all = due(schedule(10, Long.MAX_VALUE, SECOND), entries, 0).size();
 		assertThat(all).isEqualTo(1000);
-		assertThat(due(clock(10, Long.MAX_VALUE, SECOND), entries, 1)).hasSize(500);
-		assertThat(due(clock(10, Long.MAX_VALUE, SECOND), entries, 3)).hasSize(125);
+		assertThat(due(schedule(10, Long.MAX_VALUE, SECOND), entries, 1)).hasSize(500);
+		assertThat(due(schedule(10, Long.MAX_VALUE, SECOND), entries, 3)).hasSize(125);
 	}
 
 	/**
 	 * The two members had different settings for a while.
 	 */
 	@Test
-	void settingsOfThePastDoNotMatter() {
-		List<Entry> entries = steadily(1000, 1, SECOND / 100);
-		CheckpointSchedule one = clock(10, Long.MAX_VALUE, SECOND);
-		CheckpointSchedule other = clock(10, Long.MAX_VALUE, SECOND);
+	void earlierSettingsDoNotAffectSchedule() {
+		List<Entry> entries = uniformEntries(1000, 1, SECOND / 100);
+		CheckpointSchedule one = schedule(10, Long.MAX_VALUE, SECOND);
+		CheckpointSchedule other = schedule(10, Long.MAX_VALUE, SECOND);
 		one.restart(14, 14 * SECOND / 100, 0);
 		other.restart(20, 20 * SECOND / 100, 0);
 		assertThat(due(one, entries.subList(20, 1000), 0)).isEqualTo(due(other, entries.subList(20, 1000), 0));
 	}
 
-	private static CheckpointSchedule clock(int ops, long bytes, long nanos) {
+	private static CheckpointSchedule schedule(int ops, long bytes, long nanos) {
 		return new CheckpointSchedule(new CheckpointOptions(ops, bytes, nanos, 0, 0, Long.MAX_VALUE, 0));
 	}
 
-	private static List<Long> due(CheckpointSchedule clock, List<Entry> entries, int rank) {
+	private static List<Long> due(CheckpointSchedule schedule, List<Entry> entries, int rank) {
 		List<Long> due = new ArrayList<>();
 		for (Entry entry : entries) {
-			int found = clock.executed(entry);
+			int found = schedule.onApplied(entry);
 			if (found != CheckpointSchedule.NOT_DUE && found >= rank) {
 				due.add(entry.opNumber());
 			}
@@ -140,7 +140,7 @@ class CheckpointScheduleTests {
 		return due;
 	}
 
-	private static List<Entry> steadily(int count, int bytes, long nanos) {
+	private static List<Entry> uniformEntries(int count, int bytes, long nanos) {
 		List<Entry> entries = new ArrayList<>();
 		for (long op = 1; op <= count; op++) {
 			entries.add(entry(op, op * nanos, bytes));

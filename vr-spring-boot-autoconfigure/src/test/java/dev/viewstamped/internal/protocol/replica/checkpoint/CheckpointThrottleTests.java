@@ -9,56 +9,56 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CheckpointThrottleTests {
 
-	private final CheckpointThrottle stride = new CheckpointThrottle(1000);
+	private final CheckpointThrottle throttle = new CheckpointThrottle(1000);
 
 	private long nanos;
 
 	@Test
-	void firstCheckpointTellsNothing() {
+	void firstCheckpointDoesNotChangeRank() {
 		take(1000, 900);
-		assertThat(this.stride.rank()).isZero();
+		assertThat(this.throttle.rank()).isZero();
 	}
 
 	@Test
-	void fewerAreTakenIfTheyCostTooMuch() {
+	void rankIncreasesWhenCheckpointsAreExpensive() {
 		take(1000, 100);
 		take(1000, 101);
-		assertThat(this.stride.rank()).isEqualTo(1);
+		assertThat(this.throttle.rank()).isEqualTo(1);
 		take(1000, 1000);
-		assertThat(this.stride.rank()).isEqualTo(2);
+		assertThat(this.throttle.rank()).isEqualTo(2);
 	}
 
 	@Test
-	void sameAreTakenIfTheyCostAFairShare() {
+	void rankIsUnchangedWhenCostIsModerate() {
 		take(1000, 100);
 		take(1000, 101);
 		take(1000, 100);
 		take(1000, 30);
-		assertThat(this.stride.rank()).isEqualTo(1);
+		assertThat(this.throttle.rank()).isEqualTo(1);
 	}
 
 	@Test
-	void moreAreTakenIfTheyCostLittle() {
+	void rankDecreasesWhenCheckpointsAreCheap() {
 		take(1000, 100);
 		take(1000, 500);
 		take(1000, 500);
 		take(1000, 25);
-		assertThat(this.stride.rank()).isEqualTo(1);
+		assertThat(this.throttle.rank()).isEqualTo(1);
 		take(1000, 0);
 		take(1000, 0);
-		assertThat(this.stride.rank()).isZero();
+		assertThat(this.throttle.rank()).isZero();
 	}
 
 	@Test
-	void memoryCountsMoreThanTime() {
+	void memoryLimitTakesPrecedenceOverTime() {
 		take(1000, 100);
 		take(1000, 900, 500);
 		take(1000, 900, 500);
-		assertThat(this.stride.rank()).isEqualTo(2);
+		assertThat(this.throttle.rank()).isEqualTo(2);
 		take(1000, 900, 501);
-		assertThat(this.stride.rank()).as("twice the amount would exceed the limit").isEqualTo(2);
+		assertThat(this.throttle.rank()).as("twice the amount would exceed the limit").isEqualTo(2);
 		take(1000, 900, 1001);
-		assertThat(this.stride.rank()).isEqualTo(1);
+		assertThat(this.throttle.rank()).isEqualTo(1);
 	}
 
 	private void take(long interval, long cost) {
@@ -66,8 +66,8 @@ class CheckpointThrottleTests {
 	}
 
 	private void take(long interval, long cost, long newBytes) {
-		this.stride.started(this.nanos);
-		this.stride.completed(this.nanos + cost, newBytes);
+		this.throttle.started(this.nanos);
+		this.throttle.completed(this.nanos + cost, newBytes);
 		this.nanos += interval;
 	}
 

@@ -29,8 +29,8 @@ class CheckpointsTests {
 	private final CheckpointedReplica replica = replica(1);
 
 	@Test
-	void checkpointIsThereWhenTheBackgroundIsDone() {
-		this.replica.executeTo(10);
+	void checkpointIsAvailableWhenBackgroundTaskCompletes() {
+		this.replica.applyTo(10);
 		assertThat(this.replica.checkpoints.latest()).isNull();
 		assertThat(this.replica.sent).isEmpty();
 		this.replica.work();
@@ -44,27 +44,27 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void checkpointHasTheStateOfTheEntryAtWhichItWasDue() {
+	void checkpointCapturesStateAtDueEntry() {
 		CheckpointedReplica other = replica(0);
-		this.replica.executeTo(15);
+		this.replica.applyTo(15);
 		this.replica.work();
 		other.runTo(10);
 		assertThat(this.replica.latest().digest()).isEqualTo(other.latest().digest());
 	}
 
 	@Test
-	void anotherStateHasAnotherDigest() {
+	void differentStatesHaveDifferentDigests() {
 		CheckpointedReplica other = replica(0);
 		this.replica.runTo(10);
-		other.executeTo(5);
+		other.applyTo(5);
 		other.apply(Viewstamp.ZERO, 0, Entries.bytes("k1"));
 		other.runTo(10);
 		assertThat(this.replica.latest().digest()).isNotEqualTo(other.latest().digest());
 	}
 
 	@Test
-	void oneIsTakenAtATime() {
-		this.replica.executeTo(35);
+	void onlyOneCheckpointRunsAtATime() {
+		this.replica.applyTo(35);
 		assertThat(this.replica.work).hasSize(1);
 		this.replica.work();
 		assertThat(this.replica.latest().opNumber()).isEqualTo(10);
@@ -77,42 +77,42 @@ class CheckpointsTests {
 	 * and more of them.
 	 */
 	@Test
-	void noneIsLeftOutWhileTheLogIsLarge() {
-		CheckpointedReplica patient = new CheckpointedReplica(1, 3, options(10, 1, 0));
+	void noCheckpointIsSkippedWhileLogIsLarge() {
+		CheckpointedReplica throttled = new CheckpointedReplica(1, 3, options(10, 1, 0));
 		CheckpointedReplica full = new CheckpointedReplica(1, 3, optionsWithLog(1));
 		for (int op = 10; op <= 640; op += 10) {
-			for (CheckpointedReplica slow : List.of(patient, full)) {
-				slow.executeTo(op);
+			for (CheckpointedReplica slow : List.of(throttled, full)) {
+				slow.applyTo(op);
 				slow.nanos += 1000;
 				slow.work();
 			}
 		}
-		assertThat(patient.checkpoints.report().taken()).isLessThan(20);
+		assertThat(throttled.checkpoints.report().taken()).isLessThan(20);
 		assertThat(full.checkpoints.report().taken()).isEqualTo(64);
 	}
 
 	@Test
 	void logIsFullUntilTheCheckpointIsDone() {
 		CheckpointedReplica full = new CheckpointedReplica(1, 3, optionsWithLog(1));
-		full.executeTo(9);
+		full.applyTo(9);
 		assertThat(full.checkpoints.isLogFull()).isFalse();
-		full.executeTo(10);
+		full.applyTo(10);
 		assertThat(full.checkpoints.isLogFull()).isTrue();
 		full.work();
 		assertThat(full.checkpoints.isLogFull()).isFalse();
 	}
 
 	@Test
-	void logIsFullWhileMuchIsNotExecuted() {
+	void logIsFullWhileApplyBacklogIsLarge() {
 		CheckpointedReplica full = new CheckpointedReplica(1, 3, optionsWithLog(1));
 		full.appendTo(5);
 		assertThat(full.checkpoints.isLogFull()).isTrue();
-		full.executeTo(5);
+		full.applyTo(5);
 		assertThat(full.checkpoints.isLogFull()).isFalse();
 	}
 
 	@Test
-	void logWithHalfOfItsBoundIsTruncatedAtTheLatestCheckpoint() {
+	void logAboveHalfItsLimitIsTruncatedAtLatestCheckpoint() {
 		// The 11 MB of payloads occupy 19 heap regions of 1 MB
 		assertThat(firstOpNumberAfterLargeCommands(40 << 20)).isEqualTo(11);
 		assertThat(firstOpNumberAfterLargeCommands(32 << 20)).isEqualTo(21);
@@ -135,7 +135,7 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void latestIsKept() {
+	void onlyLatestCheckpointIsRetained() {
 		this.replica.runTo(10);
 		Checkpoint first = this.replica.latest();
 		this.replica.runTo(19);
@@ -145,7 +145,7 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void logIsKeptFromTheEarlierCheckpointOn() {
+	void logIsRetainedSincePreviousCheckpoint() {
 		this.replica.runTo(19);
 		assertThat(this.replica.state.log().firstOpNumber()).isEqualTo(1);
 		this.replica.runTo(20);
@@ -155,14 +155,14 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void moreOfTheLogIsKeptForOthers() {
+	void extraEntriesAreRetainedForLaggingReplicas() {
 		CheckpointedReplica generous = new CheckpointedReplica(1, 3, options(10, 0, 13));
 		generous.runTo(47);
 		assertThat(generous.state.log().firstOpNumber()).isEqualTo(18);
 	}
 
 	@Test
-	void reportTellsOfTheLatest() {
+	void reportDescribesLatestCheckpoint() {
 		assertThat(this.replica.checkpoints.report()).isEqualTo(CheckpointReport.NONE);
 		this.replica.runTo(20);
 		this.replica.nanos += 50;
@@ -171,11 +171,11 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void replicaThatInstalledGoesOnAsTheOthers() {
+	void replicaMatchesOthersAfterInstallingCheckpoint() {
 		CheckpointedReplica other = replica(0);
 		other.runTo(27);
 		this.replica.checkpoints.install(other.latest());
-		assertThat(this.replica.execution.executedNumber()).isEqualTo(20);
+		assertThat(this.replica.applier.appliedNumber()).isEqualTo(20);
 		assertThat(this.replica.state.commitNumber()).isEqualTo(20);
 		assertThat(this.replica.state.log().base().viewstamp()).isEqualTo(new Viewstamp(0, 0, 20));
 		assertThat(this.replica.state.log().history()).isEqualTo(other.state.log().history().upTo(20));
@@ -189,27 +189,27 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void entriesAfterTheCheckpointStayIfTheyFollowIt() {
+	void installRetainsEntriesThatFollowCheckpoint() {
 		CheckpointedReplica other = replica(0);
 		other.runTo(10);
-		this.replica.executeTo(5);
+		this.replica.applyTo(5);
 		this.replica.appendTo(14);
 		this.replica.checkpoints.install(other.latest());
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(14);
 		assertThat(this.replica.state.log().firstOpNumber()).isEqualTo(11);
-		assertThat(this.replica.execution.inFlight().isKnown(1, 14)).isTrue();
+		assertThat(this.replica.applier.inFlight().isKnown(1, 14)).isTrue();
 		this.replica.runTo(20);
 		other.runTo(20);
 		assertThat(this.replica.latest().digest()).isEqualTo(other.latest().digest());
 	}
 
 	@Test
-	void entriesOfAnotherLogGo() {
+	void installDiscardsConflictingEntries() {
 		CheckpointedReplica other = replica(0);
-		other.executeTo(5);
+		other.applyTo(5);
 		other.appendTo(10, 1);
 		other.runTo(10);
-		this.replica.executeTo(5);
+		this.replica.applyTo(5);
 		this.replica.appendTo(14);
 		this.replica.checkpoints.install(other.latest());
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(10);
@@ -218,20 +218,20 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void nothingIsInstalledThatWasExecuted() {
+	void alreadyAppliedCheckpointIsNotInstalled() {
 		CheckpointedReplica other = replica(0);
 		other.runTo(10);
-		this.replica.executeTo(10);
+		this.replica.applyTo(10);
 		this.replica.checkpoints.install(other.latest());
 		assertThat(this.replica.checkpoints.latest()).isNull();
 		assertThat(this.replica.state.log().firstOpNumber()).isEqualTo(1);
 	}
 
 	@Test
-	void checkpointUnderWayIsDroppedWhenAnotherIsInstalled() {
+	void checkpointInProgressIsDiscardedWhenAnotherIsInstalled() {
 		CheckpointedReplica other = replica(0);
 		other.runTo(20);
-		this.replica.executeTo(12);
+		this.replica.applyTo(12);
 		this.replica.checkpoints.install(other.latest());
 		this.replica.work();
 		assertThat(this.replica.latest()).isSameAs(other.latest());
@@ -241,8 +241,8 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void checkpointUnderWayIsDroppedWhenTheReplicaStops() {
-		this.replica.executeTo(10);
+	void checkpointInProgressIsDiscardedWhenReplicaStops() {
+		this.replica.applyTo(10);
 		this.replica.state.stop(new Condition.Superseded(0));
 		this.replica.work();
 		assertThat(this.replica.checkpoints.latest()).isNull();
@@ -250,9 +250,9 @@ class CheckpointsTests {
 	}
 
 	@Test
-	void checkpointThatCannotBeMadeStopsTheReplica() {
+	void failedCheckpointStopsReplica() {
 		this.replica.broken = true;
-		this.replica.executeTo(10);
+		this.replica.applyTo(10);
 		this.replica.work();
 		Condition condition = Objects.requireNonNull(this.replica.state.stopCondition());
 		assertThat(condition.code()).isEqualTo(Code.HANDLER_ERROR);
@@ -268,7 +268,7 @@ class CheckpointsTests {
 		Condition condition = Objects.requireNonNull(this.replica.state.stopCondition());
 		assertThat(condition.code()).isEqualTo(Code.HANDLER_ERROR);
 		assertThat(ConditionMessages.of(condition)).contains("op 10").contains("format 9");
-		assertThat(this.replica.execution.executedNumber()).isZero();
+		assertThat(this.replica.applier.appliedNumber()).isZero();
 	}
 
 	/**
@@ -276,10 +276,10 @@ class CheckpointsTests {
 	 * slot.
 	 */
 	@Test
-	void slowReplicaTakesSomeOfThoseThatOthersTake() {
+	void slowReplicaTakesSubsetOfScheduledCheckpoints() {
 		CheckpointedReplica slow = new CheckpointedReplica(1, 3, options(10, 10, 0));
 		for (int op = 1; op <= 400; op++) {
-			slow.executeTo(op);
+			slow.applyTo(op);
 			slow.nanos += 1;
 			if (slow.nanos % 5 == 0) {
 				slow.work();

@@ -47,7 +47,7 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void replicaThatAgreesWithAQuorumGoesOn() {
+	void replicaThatAgreesWithQuorumKeepsRunning() {
 		Group group = new Group(3);
 		group.own(true, 10, MINE);
 		group.other(1, 10, THEIRS);
@@ -57,7 +57,7 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void threeStatesOfThreeMembersAreCountedAndStopNobody() {
+	void threeDifferentDigestsAreCountedWithoutStoppingReplica() {
 		Group group = new Group(3);
 		group.other(1, 10, THEIRS);
 		group.other(2, 10, THEIRS + 1);
@@ -67,7 +67,7 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void twoOfFiveAreNoQuorum() {
+	void twoOfFiveAreNotAQuorum() {
 		Group group = new Group(5);
 		group.own(true, 10, MINE);
 		group.other(1, 10, THEIRS);
@@ -80,7 +80,7 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void groupOfTwoCountsAndDoesNotStop() {
+	void groupOfTwoCountsDivergenceWithoutStopping() {
 		Group group = new Group(2);
 		group.own(true, 10, MINE);
 		group.other(1, 10, THEIRS);
@@ -89,7 +89,7 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void messageThatComesAgainCountsOnce() {
+	void duplicateMessageIsCountedOnce() {
 		Group group = new Group(5);
 		group.own(true, 10, MINE);
 		group.other(1, 10, THEIRS);
@@ -98,17 +98,17 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void statesAfterOtherEntriesAreNotCompared() {
+	void digestsAtDifferentViewstampsAreNotCompared() {
 		Group group = new Group(3);
 		group.own(true, 10, MINE);
 		group.other(1, 11, THEIRS);
 		group.other(2, 10, MINE);
-		group.divergence.reached(2, new CheckpointId(new Viewstamp(0, 1, 10), digest(THEIRS)));
+		group.divergence.onCheckpoint(2, new CheckpointId(new Viewstamp(0, 1, 10), digest(THEIRS)));
 		assertThat(group.divergence.count()).isZero();
 	}
 
 	@Test
-	void onlyTheLatestAreRemembered() {
+	void onlyRecentDigestsAreRetained() {
 		Group group = new Group(3);
 		for (long op = 1; op <= 1000; op++) {
 			group.other(1, op, THEIRS);
@@ -121,7 +121,7 @@ class DivergenceDetectorTests {
 	}
 
 	@Test
-	void stateThatWasTakenFromElsewhereIsComparedToo() {
+	void transferredStateIsAlsoCompared() {
 		Group group = new Group(3);
 		group.other(1, 10, THEIRS);
 		group.other(2, 10, THEIRS);
@@ -146,12 +146,12 @@ class DivergenceDetectorTests {
 
 		private void own(boolean now, long op, int digest) {
 			if (now) {
-				this.divergence.reached(new CheckpointId(new Viewstamp(0, 0, op), digest(digest)));
+				this.divergence.onCheckpoint(new CheckpointId(new Viewstamp(0, 0, op), digest(digest)));
 			}
 		}
 
 		private void other(int from, long op, int digest) {
-			this.divergence.reached(from, new CheckpointId(new Viewstamp(0, 0, op), digest(digest)));
+			this.divergence.onCheckpoint(from, new CheckpointId(new Viewstamp(0, 0, op), digest(digest)));
 		}
 
 	}

@@ -34,105 +34,105 @@ class StateServerTests {
 
 	@BeforeEach
 	void takeCheckpoints() {
-		this.group.formed().write(100, 100);
+		this.group.bootstrapped().write(100, 100);
 		this.group.run(TIMEOUT_NANOS);
 		this.group.delivered.clear();
 	}
 
 	@Test
-	void entriesThatAreGoneAreAnsweredWithTheLatestCheckpoint() {
-		long first = this.group.report(0).figures().firstOpNumber();
+	void requestForTruncatedEntriesReturnsLatestCheckpoint() {
+		long first = this.group.report(0).statistics().firstOpNumber();
 		assertThat(first).isGreaterThan(1);
 		this.group.replica(0).onMessage(new GetState(header(), first - 1));
-		assertThat(answers(NewState.class)).isEmpty();
-		assertThat(answers(NewCheckpoint.class)).singleElement()
-			.satisfies((answer) -> assertThat(answer.checkpoint()).isEqualTo(latest()));
+		assertThat(responses(NewState.class)).isEmpty();
+		assertThat(responses(NewCheckpoint.class)).singleElement()
+			.satisfies((response) -> assertThat(response.checkpoint()).isEqualTo(latest()));
 		this.group.replica(0).onMessage(new GetState(header(), first));
-		assertThat(answers(NewState.class)).singleElement()
-			.satisfies((answer) -> assertThat(answer.entries().get(0).opNumber()).isEqualTo(first));
+		assertThat(responses(NewState.class)).singleElement()
+			.satisfies((response) -> assertThat(response.entries().get(0).opNumber()).isEqualTo(first));
 	}
 
 	@Test
-	void checkpointThatIsNotHereIsAnsweredWithTheLatest() {
-		ask(new CheckpointId(latest().viewstamp(), new Digest(1, 2, 3, 4)), ROOT);
-		assertThat(answers(NewPages.class)).isEmpty();
-		assertThat(answers(NewCheckpoint.class)).singleElement()
-			.satisfies((answer) -> assertThat(answer.checkpoint()).isEqualTo(latest()));
+	void requestForUnknownCheckpointReturnsLatestCheckpoint() {
+		requestPages(new CheckpointId(latest().viewstamp(), new Digest(1, 2, 3, 4)), ROOT);
+		assertThat(responses(NewPages.class)).isEmpty();
+		assertThat(responses(NewCheckpoint.class)).singleElement()
+			.satisfies((response) -> assertThat(response.checkpoint()).isEqualTo(latest()));
 	}
 
 	@Test
-	void answerHasAsManyPagesAsFit() {
-		ask(latest(), Collections.nCopies(100, ROOT).toArray(PageRange[]::new));
-		NewPages answer = answers(NewPages.class).get(0);
-		assertThat(answer.pages()).hasSizeBetween(2, 99);
-		assertThat(answer.bytes()).isLessThanOrEqualTo(MAX_PAGE_BYTES)
-			.isGreaterThan(MAX_PAGE_BYTES - answer.pages().get(0).length);
-		assertThat(answer.rest()).isZero();
+	void responseContainsAsManyPagesAsFit() {
+		requestPages(latest(), Collections.nCopies(100, ROOT).toArray(PageRange[]::new));
+		NewPages response = responses(NewPages.class).get(0);
+		assertThat(response.pages()).hasSizeBetween(2, 99);
+		assertThat(response.bytes()).isLessThanOrEqualTo(MAX_PAGE_BYTES)
+			.isGreaterThan(MAX_PAGE_BYTES - response.pages().get(0).length);
+		assertThat(response.remainingBytes()).isZero();
 	}
 
 	@Test
-	void largePageComesInParts() {
+	void largePageIsSentInParts() {
 		PageRange page = new PageRange(List.of(0, 1), 0, 2);
-		ask(latest(), page);
-		NewPages first = answers(NewPages.class).get(0);
+		requestPages(latest(), page);
+		NewPages first = responses(NewPages.class).get(0);
 		assertThat(first.pages()).singleElement().satisfies((part) -> assertThat(part).hasSize(MAX_PAGE_BYTES));
-		assertThat(first.rest()).isPositive();
-		ask(latest(), MAX_PAGE_BYTES, page);
-		NewPages second = answers(NewPages.class).get(1);
-		assertThat(second.rest()).isEqualTo(Math.max(0, first.rest() - MAX_PAGE_BYTES));
+		assertThat(first.remainingBytes()).isPositive();
+		requestPages(latest(), MAX_PAGE_BYTES, page);
+		NewPages second = responses(NewPages.class).get(1);
+		assertThat(second.remainingBytes()).isEqualTo(Math.max(0, first.remainingBytes() - MAX_PAGE_BYTES));
 	}
 
 	@Test
-	void pageThatDoesNotExistGetsNoAnswer() {
-		ask(latest(), new PageRange(List.of(99), 0, 1));
-		ask(latest(), new PageRange(List.of(0), 99, 100));
-		ask(latest(), Integer.MAX_VALUE, ROOT);
-		assertThat(answers(NewPages.class)).isEmpty();
+	void requestForMissingPageIsIgnored() {
+		requestPages(latest(), new PageRange(List.of(99), 0, 1));
+		requestPages(latest(), new PageRange(List.of(0), 99, 100));
+		requestPages(latest(), Integer.MAX_VALUE, ROOT);
+		assertThat(responses(NewPages.class)).isEmpty();
 		assertThat(this.group.report(0).status()).isEqualTo(Status.NORMAL);
 	}
 
 	@Test
-	void logStaysWhileAMemberNeedsItAndNoLonger() {
+	void logIsRetainedOnlyWhileMemberNeedsIt() {
 		CheckpointId old = latest();
 		long next = old.viewstamp().opNumber() + 1;
-		this.group.letPass((from, to, message) -> !(message instanceof GetPages));
+		this.group.deliverOnly((from, to, message) -> !(message instanceof GetPages));
 		for (int i = 0; i < 10; i++) {
-			ask(old, ROOT);
+			requestPages(old, ROOT);
 			this.group.write(CheckpointedGroup.INTERVAL_OPS / 2, 100);
 		}
-		assertThat(this.group.report(0).figures().firstOpNumber()).isLessThanOrEqualTo(next);
+		assertThat(this.group.report(0).statistics().firstOpNumber()).isLessThanOrEqualTo(next);
 		this.group.run(5 * TIMEOUT_NANOS);
 		this.group.write(2 * CheckpointedGroup.INTERVAL_OPS, 100);
-		assertThat(this.group.report(0).figures().firstOpNumber()).isGreaterThan(next);
+		assertThat(this.group.report(0).statistics().firstOpNumber()).isGreaterThan(next);
 	}
 
 	@Test
-	void checkpointStaysWhileItIsAskedForAndNoLonger() {
+	void checkpointIsRetainedOnlyWhileRequested() {
 		CheckpointId old = latest();
-		this.group.letPass((from, to, message) -> !(message instanceof GetPages));
+		this.group.deliverOnly((from, to, message) -> !(message instanceof GetPages));
 		for (int i = 0; i < 10; i++) {
-			ask(old, ROOT);
+			requestPages(old, ROOT);
 			this.group.write(CheckpointedGroup.INTERVAL_OPS / 2, 100);
 		}
-		assertThat(answers(NewPages.class)).hasSize(10);
-		assertThat(answers(NewCheckpoint.class)).isEmpty();
+		assertThat(responses(NewPages.class)).hasSize(10);
+		assertThat(responses(NewCheckpoint.class)).isEmpty();
 		this.group.run(5 * TIMEOUT_NANOS);
-		ask(old, ROOT);
-		assertThat(answers(NewCheckpoint.class)).hasSize(1);
+		requestPages(old, ROOT);
+		assertThat(responses(NewCheckpoint.class)).hasSize(1);
 	}
 
-	private void ask(CheckpointId checkpoint, PageRange... pages) {
-		ask(checkpoint, 0, pages);
+	private void requestPages(CheckpointId checkpoint, PageRange... pages) {
+		requestPages(checkpoint, 0, pages);
 	}
 
-	private void ask(CheckpointId checkpoint, int offset, PageRange... pages) {
+	private void requestPages(CheckpointId checkpoint, int offset, PageRange... pages) {
 		this.group.replica(0).onMessage(new GetPages(header(), checkpoint, 7, offset, List.of(pages)));
 		this.group.runTick();
 		this.group.runTick();
 		this.group.runTick();
 	}
 
-	private <M> List<M> answers(Class<M> type) {
+	private <M> List<M> responses(Class<M> type) {
 		for (int i = 0; i < 3; i++) {
 			this.group.runTick();
 		}

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ClockBoundsTests {
 
-	private static final long RIGHT = 1_000_000;
+	private static final long TRUE_TIME = 1_000_000;
 
 	private static final long TOLERANCE = 100;
 
@@ -22,66 +22,66 @@ class ClockBoundsTests {
 	private final ClockBounds clocks = this.replica.state.clocks();
 
 	@Test
-	void ownClockCountsWhileItIsNearTheOthers() {
-		this.replica.wallClockNanos = RIGHT + 7;
-		answer(1, RIGHT);
-		answer(2, RIGHT - 7);
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT + 7);
+	void localClockIsUsedWhileWithinTolerance() {
+		this.replica.wallClockNanos = TRUE_TIME + 7;
+		receivePong(1, TRUE_TIME);
+		receivePong(2, TRUE_TIME - 7);
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME + 7);
 	}
 
 	@Test
-	void oneWrongClockTakesTheTimeNowhere() {
-		answer(1, RIGHT);
-		answer(2, RIGHT);
-		this.replica.wallClockNanos = 10 * RIGHT;
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT + TOLERANCE);
+	void singleWrongClockCannotSkewTime() {
+		receivePong(1, TRUE_TIME);
+		receivePong(2, TRUE_TIME);
+		this.replica.wallClockNanos = 10 * TRUE_TIME;
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME + TOLERANCE);
 		this.replica.wallClockNanos = 1;
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT - TOLERANCE);
-		this.replica.wallClockNanos = RIGHT;
-		answer(1, 1);
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT);
-		answer(1, 10 * RIGHT);
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT);
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME - TOLERANCE);
+		this.replica.wallClockNanos = TRUE_TIME;
+		receivePong(1, 1);
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME);
+		receivePong(1, 10 * TRUE_TIME);
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME);
 	}
 
 	@Test
-	void timersAreToldHowWrongTheOwnClockIs() {
+	void correctionReflectsLocalClockError() {
 		this.replica.wallClockNanos = 1;
 		assertThat(this.clocks.correctionNanos()).isZero();
-		answer(1, RIGHT);
-		answer(2, RIGHT);
-		assertThat(this.clocks.correctionNanos()).isEqualTo(RIGHT - TOLERANCE - 1);
-		this.replica.wallClockNanos = RIGHT + 7;
+		receivePong(1, TRUE_TIME);
+		receivePong(2, TRUE_TIME);
+		assertThat(this.clocks.correctionNanos()).isEqualTo(TRUE_TIME - TOLERANCE - 1);
+		this.replica.wallClockNanos = TRUE_TIME + 7;
 		assertThat(this.clocks.correctionNanos()).isZero();
 	}
 
 	@Test
-	void withoutAQuorumNoClockCounts() {
-		this.replica.wallClockNanos = RIGHT;
+	void wallClockIsZeroWithoutQuorum() {
+		this.replica.wallClockNanos = TRUE_TIME;
 		assertThat(this.clocks.wallClockNanos()).isZero();
-		answer(2, RIGHT);
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT);
+		receivePong(2, TRUE_TIME);
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME);
 	}
 
 	@Test
-	void consentBoundsTheFirstCommand() {
-		this.replica.wallClockNanos = 10 * RIGHT;
-		this.clocks.on(new Consent(header(1), RIGHT), 0);
-		assertThat(this.clocks.wallClockNanos()).isEqualTo(RIGHT + TOLERANCE);
+	void bootstrapConsentBoundsFirstTimestamp() {
+		this.replica.wallClockNanos = 10 * TRUE_TIME;
+		this.clocks.on(new Consent(header(1), TRUE_TIME), 0);
+		assertThat(this.clocks.wallClockNanos()).isEqualTo(TRUE_TIME + TOLERANCE);
 	}
 
 	@Test
-	void memberWithAWrongClockIsNamed() {
-		this.replica.wallClockNanos = RIGHT;
-		answer(1, 10 * RIGHT);
-		answer(2, RIGHT + TOLERANCE);
-		assertThat(this.clocks.aheadNanos(1)).isEqualTo(9 * RIGHT);
+	void memberWithWrongClockIsReported() {
+		this.replica.wallClockNanos = TRUE_TIME;
+		receivePong(1, 10 * TRUE_TIME);
+		receivePong(2, TRUE_TIME + TOLERANCE);
+		assertThat(this.clocks.aheadNanos(1)).isEqualTo(9 * TRUE_TIME);
 		assertThat(this.clocks.aheadNanos(2)).isZero();
-		answer(1, 1);
-		assertThat(this.clocks.aheadNanos(1)).isEqualTo(1 - RIGHT);
+		receivePong(1, 1);
+		assertThat(this.clocks.aheadNanos(1)).isEqualTo(1 - TRUE_TIME);
 	}
 
-	private void answer(int memberId, long wallClockNanos) {
+	private void receivePong(int memberId, long wallClockNanos) {
 		this.clocks.on(new Pong(header(memberId), 0, wallClockNanos));
 	}
 

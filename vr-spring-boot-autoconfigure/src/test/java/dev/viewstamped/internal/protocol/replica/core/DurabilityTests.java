@@ -59,18 +59,18 @@ class DurabilityTests {
 	}
 
 	@Test
-	void diskKnowsOfALaterVersionOfTheProtocolBeforeItsFirstEntry() {
+	void newProtocolVersionIsPersistedBeforeItsFirstEntry() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		Versions later = new Versions(Versions.NEWEST_PROTOCOL, 0);
 		backup.prepare(0, Viewstamp.ZERO, new Entry(0, 0, 1, 1, Operation.UPGRADE, MembershipPayload.PRIMARY, 0, 0, 0,
 				new MembershipPayload.NewVersions(later).encode()));
 		assertThat(backup.storage.calls).containsExactly("promise 0/0", "append 0.0.1", "flush");
 		backup.stored();
-		assertThat(backup.storage.promises().protocol()).isEqualTo(Versions.NEWEST_PROTOCOL);
+		assertThat(backup.storage.persistentState().protocol()).isEqualTo(Versions.NEWEST_PROTOCOL);
 	}
 
 	@Test
-	void backupAcknowledgesAtOnceWhatIsDurable() {
+	void backupAcknowledgesDurableEntriesImmediately() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0, FIRST);
 		backup.receive(new Commit(DurableReplica.header(0, 0), false, CrashVector.of(), 1, 0));
 		assertThat(backup.sent(PrepareOk.class)).extracting(PrepareOk::opNumber).containsExactly(1L);
@@ -78,7 +78,7 @@ class DurabilityTests {
 	}
 
 	@Test
-	void acknowledgementsGoAsTheFlushesTheyWaitForAreDone() {
+	void acknowledgementsAreSentAsTheirFlushesComplete() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.prepare(0, FIRST.viewstamp(), SECOND);
@@ -89,7 +89,7 @@ class DurabilityTests {
 	}
 
 	@Test
-	void ofAcknowledgementsThatBecomeDueTogetherOnlyTheLastGoes() {
+	void acknowledgementsDueTogetherAreCoalesced() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.prepare(0, FIRST.viewstamp(), SECOND);
@@ -111,18 +111,18 @@ class DurabilityTests {
 	}
 
 	@Test
-	void voteToLeaveAViewAndConfirmationOfOneWaitForNothing() {
+	void viewChangeVoteAndViewConfirmationDoNotWaitForDisk() {
 		DurableReplica backup = DurableReplica.restarted(2, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.receive(new ConfirmView(DurableReplica.header(0, 0), 4, 0));
-		backup.pass(2 * DurableReplica.TIMEOUT_NANOS);
+		backup.advance(2 * DurableReplica.TIMEOUT_NANOS);
 		assertThat(backup.sent(ConfirmViewOk.class)).hasSize(1);
 		assertThat(backup.sent(StartViewChange.class)).isNotEmpty()
 			.noneMatch((message) -> message.entered() || message.header().view() != 0);
 	}
 
 	@Test
-	void whoEntersAViewSaysSoWhenTheViewAndTheLogAreDurable() {
+	void newViewIsAnnouncedOnceViewAndLogAreDurable() {
 		DurableReplica member = DurableReplica.restarted(2, 3, 0, 0, 0);
 		member.prepare(0, Viewstamp.ZERO, FIRST);
 		member.startViewChange(1, 0);
@@ -135,11 +135,11 @@ class DurabilityTests {
 			assertThat(message.header().view()).isOne();
 			assertThat(message.history().opNumber()).isOne();
 		});
-		assertThat(member.storage.promises().view()).isOne();
+		assertThat(member.storage.persistentState().view()).isOne();
 	}
 
 	@Test
-	void entriesOfAViewThatWasLeftAreNotAcknowledged() {
+	void entriesOfPreviousViewAreNotAcknowledged() {
 		DurableReplica member = DurableReplica.restarted(2, 3, 0, 0, 0);
 		member.prepare(0, Viewstamp.ZERO, FIRST);
 		member.startViewChange(1, 0);
@@ -148,7 +148,7 @@ class DurabilityTests {
 	}
 
 	@Test
-	void primaryOfANewViewTellsItsLogWhenTheViewIsDurable() {
+	void newPrimarySendsItsLogOnceViewIsDurable() {
 		DurableReplica primary = startViewOne(DurableReplica.restarted(1, 3, 0, 0, 0, FIRST));
 		assertThat(primary.report().role()).isEqualTo(Role.PRIMARY);
 		primary.register(new UUID(9, 9));
@@ -176,7 +176,7 @@ class DurabilityTests {
 	}
 
 	@Test
-	void primaryCountsItselfOnlyForWhatIsDurable() {
+	void primaryCountsItselfOnlyForDurableEntries() {
 		DurableReplica primary = startViewOne(DurableReplica.restarted(1, 3, 0, 0, 0));
 		primary.storedAll();
 		primary.register(new UUID(9, 9));
@@ -189,7 +189,7 @@ class DurabilityTests {
 	}
 
 	@Test
-	void quorumOfOthersCommitsWithoutThePrimarysDisk() {
+	void quorumOfBackupsCommitsWithoutPrimaryDisk() {
 		DurableReplica primary = startViewOne(DurableReplica.restarted(1, 3, 0, 0, 0));
 		primary.storedAll();
 		primary.register(new UUID(9, 9));
@@ -234,34 +234,34 @@ class DurabilityTests {
 	}
 
 	@Test
-	void recoveryIsAnsweredWhenTheNewLifeCannotBeForgotten() {
+	void recoveryResponseIsSentOnceNewIncarnationIsDurable() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.receive(
 				new Recovery(new Header(DurableReplica.GROUP, 0, 0, 2, 1), new UUID(3, 3), CrashVector.of(0, 0, 1)));
 		assertThat(backup.sent(RecoveryResponse.class)).isEmpty();
 		backup.stored();
 		assertThat(backup.sent(RecoveryResponse.class)).hasSize(1);
-		assertThat(backup.storage.promises().crashVector()).isEqualTo(CrashVector.of(0, 0, 1));
+		assertThat(backup.storage.persistentState().crashVector()).isEqualTo(CrashVector.of(0, 0, 1));
 	}
 
 	@Test
-	void nothingThatWaitsIsSentAfterTheDiskHasFailed() {
+	void pendingMessagesAreNotSentAfterDiskFailure() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.sent.clear();
 		backup.replica.stop(new Condition.DiskFailed("The disk is full", null));
 		backup.stored();
-		backup.pass(DurableReplica.TIMEOUT_NANOS);
+		backup.advance(DurableReplica.TIMEOUT_NANOS);
 		assertThat(backup.sent).isEmpty();
 	}
 
 	@Test
-	void replicaWhoseDiskHangsStopsAndSaysWhatToDo() {
+	void hungDiskStopsReplicaWithRemedy() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
-		backup.pass(LIMIT_NANOS);
+		backup.advance(LIMIT_NANOS);
 		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
-		backup.pass(1);
+		backup.advance(1);
 		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(ConditionMessages.of(condition)).contains("30 s").contains("Fix the disk");
@@ -272,30 +272,30 @@ class DurabilityTests {
 	}
 
 	@Test
-	void diskThatIsSlowAndGoesOnIsWaitedFor() {
+	void slowDiskThatMakesProgressIsTolerated() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.prepare(0, FIRST.viewstamp(), SECOND);
-		backup.pass(LIMIT_NANOS);
+		backup.advance(LIMIT_NANOS);
 		backup.stored();
-		backup.pass(LIMIT_NANOS);
+		backup.advance(LIMIT_NANOS);
 		backup.stored();
-		backup.pass(2 * LIMIT_NANOS);
+		backup.advance(2 * LIMIT_NANOS);
 		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
 	}
 
 	@Test
-	void timeInWhichTheReplicaDidNotRunDoesNotCountForItsDisk() {
+	void processPauseDoesNotCountTowardsDiskTimeout() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.sleep(2 * LIMIT_NANOS);
 		backup.replica.onGap();
-		backup.pass(LIMIT_NANOS);
+		backup.advance(LIMIT_NANOS);
 		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
 	}
 
 	@Test
-	void replicaWhoseDiskIsTooSlowForTheGroupStopsBeforeMemoryIsFull() {
+	void replicaStopsBeforePendingWritesExhaustMemory() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		byte[] payload = new byte[1 << 20];
 		Viewstamp parent = Viewstamp.ZERO;
@@ -305,7 +305,7 @@ class DurabilityTests {
 			parent = entry.viewstamp();
 		}
 		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
-		backup.pass(1);
+		backup.advance(1);
 		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(ConditionMessages.of(condition)).contains("256 MB");
@@ -313,7 +313,7 @@ class DurabilityTests {
 	}
 
 	@Test
-	void primaryWhoseDiskHangsVotesToLeaveItsViewAndFallsSilent() {
+	void primaryWithHungDiskVotesForViewChangeAndStopsHeartbeats() {
 		DurableReplica primary = startViewOne(DurableReplica.restarted(1, 3, 0, 0, 0));
 		primary.storedAll();
 		primary.register(new UUID(9, 9));
@@ -321,21 +321,21 @@ class DurabilityTests {
 		primary.prepareOk(1, 2, 1);
 		assertThat(primary.report().commitNumber()).isOne();
 		for (int beat = 0; beat < 20; beat++) {
-			primary.pass(DurableReplica.TIMEOUT_NANOS / 10);
+			primary.advance(DurableReplica.TIMEOUT_NANOS / 10);
 			primary.receive(new Pong(DurableReplica.header(1, 0), 0, 0));
 			primary.receive(new Pong(DurableReplica.header(1, 2), 0, 0));
 		}
 		assertThat(primary.sent(StartViewChange.class)).noneMatch((message) -> !message.entered());
-		primary.pass(1);
+		primary.advance(1);
 		assertThat(primary.sent(StartViewChange.class))
 			.anyMatch((message) -> !message.entered() && message.header().view() == 1);
 		primary.sent.clear();
-		primary.pass(DurableReplica.TIMEOUT_NANOS / 5);
+		primary.advance(DurableReplica.TIMEOUT_NANOS / 5);
 		assertThat(primary.sent(Commit.class)).isEmpty();
 	}
 
 	@Test
-	void groupOfOneRepliesWhenItsDiskHasTheEntry() {
+	void singleMemberRepliesOnceEntryIsDurable() {
 		DurableReplica alone = new DurableReplica(0, 1, new ScriptedStorage());
 		alone.replica.flush();
 		assertThat(alone.storage.calls).containsExactly("promise 0/0", "flush");
@@ -347,16 +347,16 @@ class DurabilityTests {
 	}
 
 	@Test
-	void groupOfOneRepliesWhenItsDiskWasFasterThanItsFlush() {
+	void singleMemberRepliesWhenWriteCompletesBeforeFlush() {
 		DurableReplica alone = new DurableReplica(0, 1, new ScriptedStorage());
 		alone.storedAll();
-		alone.takeRegistration(new UUID(9, 9));
+		alone.registerWithoutFlush(new UUID(9, 9));
 		alone.storedAhead();
 		assertThat(alone.replies).singleElement().isInstanceOf(Reply.class);
 	}
 
 	@Test
-	void promiseGoesWhenTheDiskWasFasterThanItsFlush() {
+	void doViewChangeIsSentWhenWriteCompletesBeforeFlush() {
 		DurableReplica member = DurableReplica.restarted(2, 3, 0, 0, 0);
 		member.replica.onMessage(new StartViewChange(DurableReplica.header(1, 0), true));
 		member.storedAhead();
@@ -364,18 +364,18 @@ class DurabilityTests {
 	}
 
 	@Test
-	void memberThatIsAloneWaitsForItsDiskInItsView() {
+	void singleMemberWaitsForDiskWithoutViewChange() {
 		DurableReplica alone = new DurableReplica(0, 1, new ScriptedStorage());
 		alone.storedAll();
 		alone.register(new UUID(9, 9));
-		alone.pass(10 * DurableReplica.TIMEOUT_NANOS);
+		alone.advance(10 * DurableReplica.TIMEOUT_NANOS);
 		assertThat(alone.report().view()).isZero();
 		alone.storedAll();
 		assertThat(alone.replies).singleElement().isInstanceOf(Reply.class);
 	}
 
 	@Test
-	void commitNumberIsToldWithTheNextWrite() {
+	void commitNumberIsPersistedWithNextWrite() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0, FIRST);
 		backup.receive(new Commit(DurableReplica.header(0, 0), false, CrashVector.of(), 1, 1));
 		assertThat(backup.storage.calls).isEmpty();

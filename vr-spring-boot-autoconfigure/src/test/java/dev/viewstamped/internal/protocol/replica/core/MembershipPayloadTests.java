@@ -7,8 +7,8 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.core.MembershipPayload.Admission;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload.Change;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload.NewStandby;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload.NewVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,9 +29,9 @@ class MembershipPayloadTests {
 	@CsvSource({ "11, 010003663a3100000000000000030000000000000004ffffffff",
 			"12, 0c03663a3100000000000000030000000000000004ffffffff" })
 	void admissionUsesTheFormatOfTheAgreedProtocol(int protocol, String hex) {
-		Admission admission = new Admission("f:1", new UUID(3, 4), -1);
+		NewStandby admission = new NewStandby("f:1", new UUID(3, 4), -1);
 		assertThat(HEX.formatHex(admission.encode(protocol))).isEqualTo(hex);
-		assertThat(Admission.decode(HEX.parseHex(hex))).isEqualTo(admission);
+		assertThat(NewStandby.decode(HEX.parseHex(hex))).isEqualTo(admission);
 	}
 
 	@ParameterizedTest
@@ -55,8 +55,8 @@ class MembershipPayloadTests {
 
 	@Test
 	void payloadOfAnUnknownProtocolIsRejected() {
-		byte[] payload = new Admission("f:1", new UUID(3, 4), -1).encode(Versions.NEWEST_PROTOCOL + 1);
-		assertThatIllegalArgumentException().isThrownBy(() -> Admission.decode(payload))
+		byte[] payload = new NewStandby("f:1", new UUID(3, 4), -1).encode(Versions.NEWEST_PROTOCOL + 1);
+		assertThatIllegalArgumentException().isThrownBy(() -> NewStandby.decode(payload))
 			.withMessageContaining("cannot read format " + (Versions.NEWEST_PROTOCOL + 1));
 	}
 

@@ -23,14 +23,14 @@ class RequestNumbersTests {
 	 * to the backup without any acknowledgement.
 	 */
 	@Test
-	void backupHasRoomForRequestsThatAreFarFromEachOther() {
+	void backupTracksWidelySpacedRequestNumbers() {
 		LoneReplica backup = new LoneReplica(1);
-		backup.executeAll(register(1, A));
+		backup.applyAll(register(1, A));
 		backup.request(A, 1, 1, 0, "x");
 		long many = 1L << 40;
-		backup.executeAll(Entries.acknowledge(2, A, 1, many));
+		backup.applyAll(Entries.acknowledge(2, A, 1, many));
 		assertThatCode(() -> backup.request(A, 1, many + 1, 0, "y")).doesNotThrowAnyException();
-		assertThat(backup.execution.inFlight().isLeftToBackup(1, many + 1)).isTrue();
+		assertThat(backup.applier.inFlight().isReplyDelegated(1, many + 1)).isTrue();
 	}
 
 }

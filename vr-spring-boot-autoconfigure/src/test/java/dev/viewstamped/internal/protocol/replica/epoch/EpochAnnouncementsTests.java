@@ -25,7 +25,7 @@ class EpochAnnouncementsTests {
 	}
 
 	@Test
-	void membersThatCameIntoTheEpochLaterTellThoseOfBeforeIt() {
+	void recoveredMembersAnnounceEpochToMembersInEarlierEpoch() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.write(5);
 		group.warmStandbys(3, 4);

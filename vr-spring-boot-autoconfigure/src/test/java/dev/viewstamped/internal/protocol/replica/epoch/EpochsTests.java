@@ -24,8 +24,8 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.ChangingGroup;
-import dev.viewstamped.internal.protocol.replica.Inside;
 import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Test;
@@ -37,13 +37,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EpochsTests {
 
-	private static final long A_WHILE_NANOS = 20 * ChangingGroup.TIMEOUT_NANOS;
+	private static final long SETTLE_NANOS = 20 * ChangingGroup.TIMEOUT_NANOS;
 
-	private static final CheckpointOptions OFTEN = new CheckpointOptions(20, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE,
-			1 << 16);
+	private static final CheckpointOptions FREQUENT_CHECKPOINTS = new CheckpointOptions(20, Long.MAX_VALUE, 0, 0, 0,
+			Long.MAX_VALUE, 1 << 16);
 
 	@Test
-	void groupGrowsAndShrinksAndNothingIsLost() {
+	void groupGrowsAndShrinksWithoutDataLoss() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.write(20);
 		group.warmStandbys(3, 4);
@@ -58,7 +58,7 @@ class EpochsTests {
 	}
 
 	@Test
-	void allMembersAreSwappedAtOnce() {
+	void allMembersAreReplacedInOneChange() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.write(20);
 		group.warmStandbys(3, 4, 5);
@@ -74,11 +74,11 @@ class EpochsTests {
 	}
 
 	@Test
-	void changeTakesEffectWhenItIsExecutedAndNotBefore() {
+	void changeTakesEffectOnlyWhenApplied() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3);
-		group.letPass((from, to, message) -> !(message instanceof PrepareOk));
-		group.beginChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
+		group.deliverOnly((from, to, message) -> !(message instanceof PrepareOk));
+		group.submitChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
 		group.run(ChangingGroup.TIMEOUT_NANOS / 2);
 		assertThat(group.report(1).opNumber()).isEqualTo(group.report(0).opNumber());
 		for (int id = 0; id < 4; id++) {
@@ -94,31 +94,31 @@ class EpochsTests {
 		group.warmStandbys(3);
 		long before = group.report(0).opNumber();
 		group.isolate(0);
-		group.beginChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
+		group.submitChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
 		group.runTick();
 		assertThat(group.report(0).opNumber()).isEqualTo(before + 1);
 		group.runUntil(() -> group.primary() != 0);
 		group.heal();
 		group.write(5);
-		group.run(A_WHILE_NANOS);
+		group.run(SETTLE_NANOS);
 		assertThat(group.epoch(0)).isZero();
 		assertThat(group.report(0).opNumber()).isEqualTo(group.report(group.primary()).opNumber());
 	}
 
 	@Test
-	void pauseIsShorterThanAHeartbeat() {
+	void epochChangePauseIsShorterThanHeartbeat() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.write(20);
 		group.warmStandbys(3, 4, 5);
-		long asked = group.nowNanos();
-		group.beginChange(0, 0, ChangingGroup.addresses(3, 4, 5));
+		long startNanos = group.nowNanos();
+		group.submitChange(0, 0, ChangingGroup.addresses(3, 4, 5));
 		group.runUntil(() -> group.hasPrimaryIn(1));
 		group.write(1);
-		assertThat(group.nowNanos() - asked).isLessThan(ChangingGroup.TIMEOUT_NANOS / 4);
+		assertThat(group.nowNanos() - startNanos).isLessThan(ChangingGroup.TIMEOUT_NANOS / 4);
 	}
 
 	@Test
-	void replicaBehindTakesLogAndEpochInOneStep() {
+	void laggingReplicaInstallsLogAndEpochAtomically() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4);
 		group.isolate(2);
@@ -126,13 +126,13 @@ class EpochsTests {
 		change(group, 0, 0, 1, 2, 3, 4);
 		group.write(5);
 		long start = group.locate(0).location().membership().epochStart().opNumber();
-		long had = group.report(2).opNumber();
+		long previousOpNumber = group.report(2).opNumber();
 		List<Status> seen = new ArrayList<>();
-		group.letPass((from, to, message) -> !(message instanceof NewState) || to != 2);
+		group.deliverOnly((from, to, message) -> !(message instanceof NewState) || to != 2);
 		group.runUntil(() -> group.report(2).status() == Status.TRANSITIONING);
 		group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(group.epoch(2)).isZero();
-		assertThat(group.report(2).opNumber()).isEqualTo(had);
+		assertThat(group.report(2).opNumber()).isEqualTo(previousOpNumber);
 		assertThat(group.report(2).condition()).isNotNull();
 		group.heal();
 		group.runUntil(() -> {
@@ -145,8 +145,8 @@ class EpochsTests {
 	}
 
 	@Test
-	void replicaBehindTakesACheckpointWhereTheLogIsGone() {
-		ChangingGroup group = new ChangingGroup(3, OFTEN).formed();
+	void laggingReplicaFetchesCheckpointWhenLogIsTruncated() {
+		ChangingGroup group = new ChangingGroup(3, FREQUENT_CHECKPOINTS).bootstrapped();
 		group.warmStandbys(3, 4);
 		group.isolate(2);
 		group.write(60);
@@ -158,8 +158,8 @@ class EpochsTests {
 	}
 
 	@Test
-	void replicaBehindGetsToALaterViewOfTheEpoch() {
-		ChangingGroup group = new ChangingGroup(3, OFTEN).formed();
+	void laggingReplicaJoinsLaterViewOfNewEpoch() {
+		ChangingGroup group = new ChangingGroup(3, FREQUENT_CHECKPOINTS).bootstrapped();
 		group.warmStandbys(3, 4);
 		group.isolate(2);
 		group.write(30);
@@ -173,7 +173,7 @@ class EpochsTests {
 	}
 
 	@Test
-	void replicaThatMissedTwoEpochsGoesToTheLatest() {
+	void replicaThatMissedTwoEpochsAdvancesToLatest() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4);
 		group.isolate(2);
@@ -190,14 +190,14 @@ class EpochsTests {
 	void replacedReplicaStaysUntilAQuorumHasStartedAndTheEpochIsChecked() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4, 5);
-		group.letPass((from, to, message) -> !(message instanceof EpochStarted) || to != 2 || from == 3);
+		group.deliverOnly((from, to, message) -> !(message instanceof EpochStarted) || to != 2 || from == 3);
 		change(group, 0, 3, 4, 5);
 		group.runUntil(() -> complete(group) && retired(group, 0));
-		group.run(A_WHILE_NANOS);
+		group.run(SETTLE_NANOS);
 		assertThat(group.report(2).status()).isEqualTo(Status.TRANSITIONING);
-		group.letPass((from, to, message) -> !(message instanceof EpochStarted started) || to != 2
+		group.deliverOnly((from, to, message) -> !(message instanceof EpochStarted started) || to != 2
 				|| (from != 5 && !started.checked()));
-		group.run(A_WHILE_NANOS);
+		group.run(SETTLE_NANOS);
 		assertThat(group.report(2).status()).isEqualTo(Status.TRANSITIONING);
 		group.heal();
 		group.runUntil(() -> retired(group, 2));
@@ -208,10 +208,10 @@ class EpochsTests {
 	void epochIsNotCompleteBeforeAQuorumIsNormal() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4, 5);
-		group.letPass((from, to, message) -> !(to > 3 && message.header().epoch() > 0));
-		group.beginChange(0, 0, ChangingGroup.addresses(3, 4, 5));
+		group.deliverOnly((from, to, message) -> !(to > 3 && message.header().epoch() > 0));
+		group.submitChange(0, 0, ChangingGroup.addresses(3, 4, 5));
 		group.runUntil(() -> group.hasPrimaryIn(1));
-		group.run(A_WHILE_NANOS);
+		group.run(SETTLE_NANOS);
 		assertThat(group.report(3).membership().change().phase()).isEqualTo(Phase.TRANSITIONING);
 		assertThat(retired(group, 0) || retired(group, 1) || retired(group, 2)).isFalse();
 		group.heal();
@@ -220,7 +220,7 @@ class EpochsTests {
 	}
 
 	@Test
-	void replacedReplicaThatWasAwayLearnsAndRetires() {
+	void partitionedReplacedReplicaRetiresAfterReconnecting() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4, 5);
 		group.isolate(2);
@@ -235,7 +235,7 @@ class EpochsTests {
 	}
 
 	@Test
-	void replacedReplicaHandsRequestsOn() {
+	void replacedReplicaForwardsRequests() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4, 5);
 		change(group, 0, 3, 4, 5);
@@ -245,53 +245,53 @@ class EpochsTests {
 	}
 
 	@Test
-	void messageOfAnEarlierEpochIsAnsweredAndHasNoEffect() {
+	void messageFromEarlierEpochOnlyTriggersStartEpoch() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4);
 		change(group, 0, 0, 1, 2, 3, 4);
-		group.run(A_WHILE_NANOS);
+		group.run(SETTLE_NANOS);
 		Replica replica = group.replica(1);
-		List<Object> before = Inside.of(replica).variables();
+		List<Object> before = ReplicaInternals.of(replica).variables();
 		Header old = new Header(group.report(1).groupId(), 0, 7, 2, 0);
 		for (PeerMessage message : List.of(new Commit(old, false, CrashVector.of(), 1000, 1000),
 				new StartViewChange(old, true), new PrepareOk(old, 1),
 				new Prepare(old, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of()),
 				new DoViewChange(old, CrashVector.of(), 6, History.EMPTY, 0))) {
-			List<PeerMessage> answers = new ArrayList<>();
+			List<PeerMessage> responses = new ArrayList<>();
 			group.run(ChangingGroup.TIMEOUT_NANOS / 10);
-			group.letPass((from, to, sent) -> {
+			group.deliverOnly((from, to, sent) -> {
 				if (from == 1 && to == 2) {
-					answers.add(sent);
+					responses.add(sent);
 				}
 				return true;
 			});
 			replica.onMessage(message);
-			assertThat(answers).singleElement().isInstanceOf(StartEpoch.class);
+			assertThat(responses).singleElement().isInstanceOf(StartEpoch.class);
 			assertThat(group.report(1).view()).isZero();
 			assertThat(group.report(1).status()).isEqualTo(Status.NORMAL);
 		}
-		assertThat(Inside.of(replica).variables()).hasSameSizeAs(before);
+		assertThat(ReplicaInternals.of(replica).variables()).hasSameSizeAs(before);
 	}
 
 	@Test
-	void questionForStateIsAnsweredBetweenEpochs() {
+	void stateRequestIsServedAcrossEpochs() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4, 5);
 		change(group, 0, 3, 4, 5);
 		group.runUntil(() -> retired(group, 0));
-		List<PeerMessage> answers = new ArrayList<>();
-		group.letPass((from, to, sent) -> {
+		List<PeerMessage> responses = new ArrayList<>();
+		group.deliverOnly((from, to, sent) -> {
 			if (from == 0 && to == 5) {
-				answers.add(sent);
+				responses.add(sent);
 			}
 			return true;
 		});
 		group.replica(0).onMessage(new GetState(new Header(group.report(0).groupId(), 0, 0, 5, 0), 1));
-		assertThat(answers).anyMatch(NewState.class::isInstance);
+		assertThat(responses).anyMatch(NewState.class::isInstance);
 	}
 
 	@Test
-	void blankProcessOfAMemberIsToldWhereTheGroupIs() {
+	void memberRestartedWithoutStateLearnsGroupLocation() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4);
 		group.write(10);
@@ -304,7 +304,7 @@ class EpochsTests {
 		group.restartIn(location, 1);
 		group.runUntil(() -> group.isNormal(1) && group.hasCaughtUp(1));
 		assertThat(group.contents(1)).isEqualTo(group.contents(0));
-		assertThat(Inside.of(group.replica(1)).incarnation()).isEqualTo(1);
+		assertThat(ReplicaInternals.of(group.replica(1)).incarnation()).isEqualTo(1);
 	}
 
 	/**
@@ -312,38 +312,38 @@ class EpochsTests {
 	 * that epoch.
 	 */
 	@Test
-	void otherLifeThanTheOneThatTheEpochBeganWithRecovers() {
+	void incarnationNotListedInEpochMustRecover() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3);
-		group.letPass((from, to, message) -> !(message instanceof PrepareOk));
-		group.beginChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
+		group.deliverOnly((from, to, message) -> !(message instanceof PrepareOk));
+		group.submitChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
 		group.runUntil(() -> group.report(1).opNumber() == group.report(0).opNumber());
 		group.crash(1);
 		group.restart(1);
 		group.runUntil(() -> group.isNormal(1));
-		assertThat(Inside.of(group.replica(1)).incarnation()).isEqualTo(1);
+		assertThat(ReplicaInternals.of(group.replica(1)).incarnation()).isEqualTo(1);
 		group.heal();
 		GroupLocation location = awaitRelocation(group, 1);
 		assertThat(location.membership().incarnations()).containsExactly(0L, 0L, 0L, 0L);
 		assertThat(group.isNormal(1)).isFalse();
 		group.restartIn(location, 1);
 		group.runUntil(() -> group.isNormal(1) && group.hasCaughtUp(1));
-		assertThat(Inside.of(group.replica(1)).incarnation()).isEqualTo(2);
+		assertThat(ReplicaInternals.of(group.replica(1)).incarnation()).isEqualTo(2);
 	}
 
 	@Test
-	void otherLifeKeepsItsCopyUntilOthersHaveTheState() {
+	void unlistedIncarnationRetainsStateUntilOthersHaveIt() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3);
-		group.letPass((from, to, message) -> !(message instanceof PrepareOk));
-		group.beginChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
+		group.deliverOnly((from, to, message) -> !(message instanceof PrepareOk));
+		group.submitChange(0, 0, ChangingGroup.addresses(0, 1, 2, 3));
 		group.runUntil(() -> group.report(1).opNumber() == group.report(0).opNumber());
 		group.crash(1);
 		group.restart(1);
 		group.runUntil(() -> group.isNormal(1));
-		group.letPass((from, to, message) -> !(message instanceof EpochStarted));
+		group.deliverOnly((from, to, message) -> !(message instanceof EpochStarted));
 		group.runUntil(() -> group.epoch(1) == 1);
-		group.run(A_WHILE_NANOS);
+		group.run(SETTLE_NANOS);
 		assertThat(group.replica(1).relocation()).isNull();
 		assertThat(group.report(1).status()).isEqualTo(Status.TRANSITIONING);
 		group.heal();
@@ -351,21 +351,21 @@ class EpochsTests {
 	}
 
 	@Test
-	void strangerIsToldOfTheEpoch() {
+	void unknownPeerIsNotifiedOfEpoch() {
 		ChangingGroup group = ChangingGroup.ofThree();
 		group.warmStandbys(3, 4);
 		change(group, 0, 0, 1, 2, 3, 4);
-		List<PeerMessage> told = new ArrayList<>();
-		group.letPass((from, to, sent) -> {
+		List<PeerMessage> received = new ArrayList<>();
+		group.deliverOnly((from, to, sent) -> {
 			if (to == 77) {
-				told.add(sent);
+				received.add(sent);
 			}
 			return true;
 		});
-		group.replica(0).onStranger(new Member(77, "member77:8080"));
-		assertThat(told).hasSize(2);
-		assertThat(told.get(0)).isInstanceOf(StartEpoch.class);
-		assertThat(told.get(1)).isInstanceOf(EpochStarted.class);
+		group.replica(0).onUnknownPeer(new Member(77, "member77:8080"));
+		assertThat(received).hasSize(2);
+		assertThat(received.get(0)).isInstanceOf(StartEpoch.class);
+		assertThat(received.get(1)).isInstanceOf(EpochStarted.class);
 	}
 
 	private static void change(ChangingGroup group, long expectedEpoch, int... ids) {

@@ -31,7 +31,7 @@ class ReconfigurationTests {
 	private final ChangingGroup group = ChangingGroup.ofThree();
 
 	@Test
-	void groupOfThreeBecomesOneOfFive() {
+	void groupGrowsFromThreeToFiveMembers() {
 		this.group.warmStandbys(3, 4);
 		this.group.write(10);
 		OperatorReply reply = this.group.change(0, 0, FIVE);
@@ -51,11 +51,11 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void requestDuringALeadershipTransferIsToBeRetried() {
+	void requestDuringLeadershipTransferMustBeRetried() {
 		this.group.warmStandbys(3, 4);
-		this.group.letPass((from, to, message) -> !(message instanceof PrepareOk));
+		this.group.deliverOnly((from, to, message) -> !(message instanceof PrepareOk));
 		this.group.begin(0);
-		this.group.replica(0).handOver();
+		this.group.replica(0).transferLeadership();
 		assertThat(this.group.change(0, 0, FIVE).outcome()).isEqualTo(Outcome.NO_PRIMARY);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.report(0).role() == Role.BACKUP);
@@ -81,18 +81,18 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void nobodyWaitsForATimeout() {
+	void changeCompletesWithoutWaitingForTimeout() {
 		this.group.warmStandbys(3, 4);
 		this.group.write(5);
-		long begun = this.group.nowNanos();
-		this.group.beginChange(0, 0, addresses(1, 3, 4));
+		long startNanos = this.group.nowNanos();
+		this.group.submitChange(0, 0, addresses(1, 3, 4));
 		this.group.runUntil(() -> this.group.hasPrimaryIn(1));
 		this.group.write(1);
-		assertThat(this.group.nowNanos() - begun).isLessThan(ChangingGroup.TIMEOUT_NANOS / 4);
+		assertThat(this.group.nowNanos() - startNanos).isLessThan(ChangingGroup.TIMEOUT_NANOS / 4);
 	}
 
 	@Test
-	void standbyThatIsNotNamedFollowsIntoTheNextEpoch() {
+	void unpromotedStandbyFollowsIntoNextEpoch() {
 		this.group.warmStandbys(3, 4);
 		this.group.complete(0, addresses(0, 1, 2, 3));
 		this.group.write(5);
@@ -104,7 +104,7 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void standbyThatMissedTheEndOfAnEpochFollowsLater() {
+	void standbyThatMissedEpochChangeCatchesUp() {
 		this.group.warmStandbys(3, 4);
 		this.group.isolate(4);
 		this.group.complete(0, addresses(0, 1, 2, 3));
@@ -115,10 +115,10 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void memberToBeThatRestartsMeanwhileRecovers() {
+	void newMemberThatRestartsDuringChangeRecovers() {
 		this.group.warmStandbys(3);
-		this.group.letPass((from, to, message) -> to != 0 || !(message instanceof PrepareOk));
-		this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
+		this.group.deliverOnly((from, to, message) -> to != 0 || !(message instanceof PrepareOk));
+		this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
 		this.group.run(5_000_000);
 		this.group.crash(3);
 		this.group.heal();
@@ -129,7 +129,7 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void idsAreNeverUsedAgain() {
+	void memberIdsAreNeverReused() {
 		this.group.warmStandbys(3, 4);
 		this.group.complete(0, FIVE);
 		this.group.complete(1, addresses(2, 3, 4));
@@ -143,7 +143,7 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void requestAtABackupOrStandbyIsHandedOn() {
+	void requestToBackupOrStandbyIsForwarded() {
 		this.group.warmStandbys(3);
 		assertThat(this.group.change(1, 7, FIVE).outcome()).isEqualTo(Outcome.CONFLICT);
 		assertThat(this.group.change(3, 7, FIVE).outcome()).isEqualTo(Outcome.CONFLICT);
@@ -161,11 +161,11 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void memberToBeIsWarmedBeforeTheGroupStops() {
+	void newMemberWarmsUpBeforeGroupPauses() {
 		this.group.warmStandbys(3);
-		this.group.letPass((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
+		this.group.deliverOnly((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
 		this.group.write(ChangingGroup.MAX_IN_FLIGHT + 10);
-		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
+		long number = this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
 		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
 		GroupChange change = this.group.report(0).membership().change();
 		assertThat(change.phase()).isEqualTo(Phase.WARMING);
@@ -179,11 +179,11 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void nothingIsTakenNorReadOnceTheChangeIsInTheLog() {
+	void commandsAndQueriesAreRejectedOnceChangeIsLogged() {
 		this.group.warmStandbys(3, 4);
 		this.group.query(0);
-		this.group.letPass((from, to, message) -> to != 0 || !(message instanceof PrepareOk));
-		long number = this.group.beginChange(0, 0, FIVE);
+		this.group.deliverOnly((from, to, message) -> to != 0 || !(message instanceof PrepareOk));
+		long number = this.group.submitChange(0, 0, FIVE);
 		this.group.run(3_000_000);
 		long end = this.group.report(0).opNumber();
 		assertThat(this.group.report(0).membership().change().phase()).isEqualTo(Phase.COMMITTING);
@@ -204,9 +204,9 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void readThatWaitsForItsViewIsRefusedWhenTheChangeIsInTheLog() {
+	void readAwaitingViewConfirmationIsRejectedOnceChangeIsLogged() {
 		this.group.warmStandbys(3, 4);
-		this.group.letPass((from, to, message) -> to != 0 || !(message instanceof ConfirmViewOk));
+		this.group.deliverOnly((from, to, message) -> to != 0 || !(message instanceof ConfirmViewOk));
 		this.group.query(0);
 		this.group.run(5_000_000);
 		assertThat(this.group.change(0, 0, FIVE).outcome()).isEqualTo(Outcome.ACCEPTED);
@@ -215,15 +215,15 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void newPrimaryFinishesTheChangeInItsLogAndTakesNothingElse() {
+	void newPrimaryCompletesInheritedChangeFirst() {
 		this.group.warmStandbys(3, 4);
-		this.group.letPass((from, to, message) -> to != 0 || !(message instanceof PrepareOk));
-		this.group.beginChange(0, 0, FIVE);
+		this.group.deliverOnly((from, to, message) -> to != 0 || !(message instanceof PrepareOk));
+		this.group.submitChange(0, 0, FIVE);
 		this.group.run(5_000_000);
 		this.group.crash(0);
 		this.group.runUntil(() -> this.group.report(1).role() == Role.PRIMARY || this.group.epoch(1) == 1);
 		this.group.heal();
-		long number = this.group.beginChange(1, 0, FIVE);
+		long number = this.group.submitChange(1, 0, FIVE);
 		assertThat(this.group.await(number).outcome()).isIn(Outcome.ACCEPTED, Outcome.NO_PRIMARY);
 		this.group.runUntil(() -> allIn(1, 1, 2, 3, 4));
 		this.group.runUntil(() -> this.group.hasPrimaryIn(1));
@@ -232,12 +232,12 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void waitingOperatorIsToldWhenThePrimaryIsNoMore() {
+	void waitingOperatorIsNotifiedWhenPrimaryStepsDown() {
 		this.group.warmStandbys(3);
-		this.group.letPass((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
+		this.group.deliverOnly((from, to, message) -> from != 3 || !(message instanceof PrepareOk));
 		this.group.write(ChangingGroup.MAX_IN_FLIGHT + 10);
-		long number = this.group.beginChange(0, 0, addresses(0, 1, 2, 3));
-		assertThat(this.group.command(0, OperatorCommand.HAND_OVER).outcome()).isEqualTo(Outcome.ACCEPTED);
+		long number = this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
+		assertThat(this.group.command(0, OperatorCommand.TRANSFER_LEADERSHIP).outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(this.group.await(number).outcome()).isEqualTo(Outcome.NO_PRIMARY);
 	}
 
@@ -257,7 +257,7 @@ class ReconfigurationTests {
 	void nextChangeWaitsUntilTheLastOneIsComplete() {
 		this.group.warmStandbys(3, 4);
 		// No entry of the new epoch can commit
-		this.group.letPass((from, to, message) -> !(message instanceof PrepareOk) || message.header().epoch() == 0);
+		this.group.deliverOnly((from, to, message) -> !(message instanceof PrepareOk) || message.header().epoch() == 0);
 		this.group.change(0, 0, FIVE);
 		this.group.runUntil(() -> allIn(1, 0, 1, 2, 3, 4));
 		OperatorReply reply = this.group.change(0, 1, addresses(0, 1, 2));
@@ -271,7 +271,7 @@ class ReconfigurationTests {
 	}
 
 	@Test
-	void reportChangesNothing() {
+	void reportCommandHasNoSideEffects() {
 		OperatorReply reply = this.group.command(1, OperatorCommand.REPORT);
 		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(reply.change().phase()).isEqualTo(Phase.NONE);

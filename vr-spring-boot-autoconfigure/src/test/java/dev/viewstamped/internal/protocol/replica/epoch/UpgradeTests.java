@@ -28,36 +28,37 @@ class UpgradeTests {
 	private final ChangingGroup group = ChangingGroup.ofThree();
 
 	@Test
-	void operatorLearnsWhoKeepsTheGroupFromGoingOn() {
+	void reportNamesMemberThatBlocksUpgrade() {
 		replace(UpgradeOptions.NEVER, 1, 2);
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(upgrade(0).waitingFor()).isEqualTo("member 0 at h0:1 runs a release that only supports up to "
 				+ "protocol 9. Other replicas support protocol 12 and application level 1");
-		assertThat(ask(0).message()).isEqualTo("The group remains on protocol 9: member 0 at h0:1 runs a release "
-				+ "that only supports up to protocol 9. Other replicas support protocol 12 and application level 1. "
-				+ "Upgrade the outdated replicas and retry the request.");
-		OperatorReply reply = ask(1);
+		assertThat(requestUpgrade(0).message())
+			.isEqualTo("The group remains on protocol 9: member 0 at h0:1 runs a release "
+					+ "that only supports up to protocol 9. Other replicas support protocol 12 and application level 1. "
+					+ "Upgrade the outdated replicas and retry the request.");
+		OperatorReply reply = requestUpgrade(1);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).isEqualTo("The group remains on protocol 9 because its primary, member 0, runs "
 				+ "a release that supports nothing newer. Upgrade that member and retry the request.");
 	}
 
 	@Test
-	void groupWaitsForAnOperator() {
+	void manualUpgradeWaitsForOperator() {
 		replace(UpgradeOptions.NEVER, 1, 2, 0);
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
 		int primary = this.group.primary();
 		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER,
 				"an operator to upgrade the group to protocol 12 and application level 1 (finalize the upgrade)"));
-		OperatorReply reply = ask(0);
+		OperatorReply reply = requestUpgrade(0);
 		assertThat(reply.outcome()).isEqualTo(Outcome.ACCEPTED);
 		assertThat(reply.message()).isEqualTo("The group has agreed on protocol 12 and application level 1.");
 		assertThat(upgrade(primary)).isEqualTo(new UpgradeReport(new Build(NEWER, ""), NEWER, null));
-		assertThat(ask(0).message()).isEqualTo(reply.message());
+		assertThat(requestUpgrade(0).message()).isEqualTo(reply.message());
 	}
 
 	@Test
-	void operatorLearnsHowLongTheGroupWaits() {
+	void reportShowsRemainingSoakTime() {
 		replace(600_000_000_000L, 1, 2, 0);
 		this.group.run(30_000_000_000L);
 		assertThat(upgrade(this.group.primary()).waitingFor()).isEqualTo("9 min to pass before the group upgrades "
@@ -66,11 +67,11 @@ class UpgradeTests {
 	}
 
 	@Test
-	void silentMemberIsNamed() {
+	void rejectionNamesUnreachableMember() {
 		replace(UpgradeOptions.NEVER, 1, 2, 0);
 		this.group.isolate(0);
 		this.group.run(2 * ChangingGroup.TIMEOUT_NANOS);
-		OperatorReply reply = ask(1);
+		OperatorReply reply = requestUpgrade(1);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).isEqualTo("There is no contact with member 0 at h0:1. "
 				+ "After the upgrade, a replica with an older release cannot rejoin. "
@@ -78,7 +79,7 @@ class UpgradeTests {
 	}
 
 	@Test
-	void memberThatIsAboutToStopIsWaitedFor() {
+	void upgradeWaitsForStoppingMember() {
 		replace(3 * ChangingGroup.TIMEOUT_NANOS, 1, 2, 0);
 		this.group.replica(0).stopping();
 		this.group.run(10 * ChangingGroup.TIMEOUT_NANOS);
@@ -88,7 +89,7 @@ class UpgradeTests {
 	}
 
 	@Test
-	void timeBeginsAnewWithAMemberThatStartsAnew() {
+	void memberRestartResetsSoakTime() {
 		long soakNanos = 10 * ChangingGroup.TIMEOUT_NANOS;
 		replace(soakNanos, 1, 2, 0);
 		for (int i = 0; i < 5; i++) {
@@ -100,7 +101,7 @@ class UpgradeTests {
 	}
 
 	@Test
-	void processWithALowerLevelStopsAndSaysWhy() {
+	void processWithLowerApplicationLevelStopsAsOutdated() {
 		replace(0, 1, 2, 0);
 		this.group.runUntil(() -> this.group.report(0).membership().versions().equals(NEWER));
 		this.group.write(3);
@@ -123,7 +124,7 @@ class UpgradeTests {
 		return this.group.report(member).membership().upgrade();
 	}
 
-	private OperatorReply ask(int via) {
+	private OperatorReply requestUpgrade(int via) {
 		return this.group.command(via, OperatorCommand.UPGRADE);
 	}
 

@@ -29,14 +29,14 @@ class LogBaseTests {
 	private final Log log = new Log();
 
 	@Test
-	void logIsAListWithoutItsBeginning() {
+	void logBehavesLikeListWithoutItsPrefix() {
 		for (int seed = 0; seed < 100; seed++) {
 			new Model(seed).run();
 		}
 	}
 
 	@Test
-	void baseTellsOfTheLastEntryThatWasDropped() {
+	void baseDescribesLastTruncatedEntry() {
 		append(0, 3);
 		append(2, 4);
 		this.log.truncate(5);
@@ -52,7 +52,7 @@ class LogBaseTests {
 	}
 
 	@Test
-	void emptyLogGoesOnAfterItsBase() {
+	void emptyLogContinuesAfterItsBase() {
 		append(1, 3);
 		this.log.truncate(3);
 		assertThat(this.log.lastViewstamp()).isEqualTo(new Viewstamp(0, 1, 3));
@@ -81,7 +81,7 @@ class LogBaseTests {
 	}
 
 	@Test
-	void someEntriesAreKept() {
+	void truncateRetainsEntriesWithinLimits() {
 		append(0, 5000);
 		this.log.truncate(4000, 1500, Long.MAX_VALUE);
 		assertThat(this.log.firstOpNumber()).isEqualTo(2501);

@@ -39,7 +39,7 @@ class LogChunksTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
-	void entriesAreTheSameWhereverTheyAreKept(long seed) {
+	void entriesAreIdenticalWhetherPackedOrNot(long seed) {
 		Random random = new Random(seed);
 		int largest = (seed == 1) ? 20_000 : 200;
 		for (int step = 0; step < STEPS; step++) {
@@ -54,7 +54,7 @@ class LogChunksTests {
 	}
 
 	@Test
-	void chunkThatWasUnpackedAfterItsBeginningWasGoneIsNotPackedAgain() {
+	void partlyTruncatedChunkIsNotRepackedAfterUnpacking() {
 		Random random = new Random(1);
 		add(random, 10, 4097);
 		removeFirst(100);

@@ -24,7 +24,7 @@ class LogTests {
 	private final Log log = new Log();
 
 	@Test
-	void historyTellsWhatEachViewAdded() {
+	void historyRecordsEntriesOfEachView() {
 		assertThat(this.log.history()).isEqualTo(History.EMPTY);
 		append(0, 3);
 		append(1, 2);
@@ -66,7 +66,7 @@ class LogTests {
 	}
 
 	@Test
-	void logIsReplacedWhole() {
+	void entireLogIsReplaced() {
 		append(0, 3);
 		append(1, 3);
 		this.log.replaceAfter(0, List.of());
@@ -80,7 +80,7 @@ class LogTests {
 	}
 
 	@Test
-	void logOfSeveralChunksIsCutAndGoesOn() {
+	void multiChunkLogAcceptsAppendsAfterCut() {
 		append(0, 3 * MORE_THAN_A_CHUNK);
 		long bytes = this.log.bytes();
 		for (int keep : new int[] { 2 * MORE_THAN_A_CHUNK, 2048, 1024, 1023 }) {
@@ -96,7 +96,7 @@ class LogTests {
 	}
 
 	@Test
-	void entryThatIsCutCannotBeSeenAnyMore() {
+	void removedEntryCannotBeRead() {
 		append(0, 3);
 		this.log.replaceAfter(2, List.of());
 		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> this.log.get(3));
@@ -104,7 +104,7 @@ class LogTests {
 	}
 
 	@Test
-	void onlyWhatFollowsIsAppended() {
+	void appendRejectsEntryThatDoesNotFollow() {
 		append(1, 2);
 		List<Entry> wrong = new ArrayList<>(List.of(inView(1, 2), inView(1, 4), inView(0, 3)));
 		Entry next = inView(1, 3);
@@ -119,7 +119,7 @@ class LogTests {
 	}
 
 	@Test
-	void sliceEndsWithTheLogOrItsBounds() {
+	void sliceStopsAtEndOfLogOrAtLimits() {
 		append(0, 5);
 		assertThat(opNumbers(this.log.slice(1, 100, 1000))).containsExactly(1L, 2L, 3L, 4L, 5L);
 		assertThat(opNumbers(this.log.slice(5, 100, 1000))).containsExactly(5L);

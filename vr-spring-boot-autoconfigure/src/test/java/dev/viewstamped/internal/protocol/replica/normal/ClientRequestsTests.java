@@ -34,12 +34,12 @@ class ClientRequestsTests {
 	private final LoneReplica replica = new LoneReplica(0);
 
 	ClientRequestsTests() {
-		this.replica.executeAll(register(1, A));
+		this.replica.applyAll(register(1, A));
 		this.replica.replies.clear();
 	}
 
 	@Test
-	void requestGetsAPlaceAndNoAnswerYet() {
+	void requestIsAppendedWithoutImmediateReply() {
 		this.replica.request(A, 1, 1, 0, "x");
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(2);
 		assertThat(this.replica.state.log().get(2)).usingRecursiveComparison().isEqualTo(command(2, A, 1, 1, 0, "x"));
@@ -47,13 +47,13 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void whatARequestAcknowledgesIsInItsEntry() {
+	void entryCarriesAcknowledgementOfRequest() {
 		this.replica.request(A, 1, 4, 3, "x");
 		assertThat(this.replica.state.log().get(2).acknowledged()).isEqualTo(3);
 	}
 
 	@Test
-	void requestThatIsInTheLogGetsNoOtherPlaceAndNoRefusal() {
+	void retryOfLoggedRequestIsNeitherAppendedNorRejected() {
 		this.replica.request(A, 1, 1, 0, "x");
 		this.replica.request(A, 1, 1, 0, "x");
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(2);
@@ -61,9 +61,9 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void requestThatIsExecutedGetsItsReplyAgain() {
+	void retryOfAppliedRequestReturnsCachedReply() {
 		this.replica.request(A, 1, 1, 0, "x");
-		this.replica.executeAll();
+		this.replica.applyAll();
 		this.replica.replies.clear();
 		this.replica.request(A, 1, 1, 0, "x");
 		Reply reply = this.replica.onlyReply(Reply.class);
@@ -74,7 +74,7 @@ class ClientRequestsTests {
 
 	@Test
 	void requestThatIsFinishedIsIgnored() {
-		this.replica.executeAll(command(2, A, 1, 2, 1, "x"));
+		this.replica.applyAll(command(2, A, 1, 2, 1, "x"));
 		this.replica.replies.clear();
 		this.replica.request(A, 1, 1, 0, "x");
 		assertThat(this.replica.replies).isEmpty();
@@ -109,8 +109,8 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void busyPrimaryStillAnswersWhatItHas() {
-		this.replica.executeAll(command(2, A, 1, 1, 0, "x"));
+	void busyPrimaryStillReturnsCachedReplies() {
+		this.replica.applyAll(command(2, A, 1, 1, 0, "x"));
 		for (int op = 3; op < 3 + Entries.MAX_IN_FLIGHT; op++) {
 			this.replica.append(command(op, A, 1, op - 1, op - 2, "x"));
 		}
@@ -127,7 +127,7 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void requestThatTakesTheLastPlaceIsNotRefused() {
+	void requestThatFillsLastInFlightSlotIsAccepted() {
 		for (int n = 1; n <= Entries.MAX_IN_FLIGHT; n++) {
 			this.replica.request(A, 1, n, n - 1, "x");
 		}
@@ -136,7 +136,7 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void registerIsTakenOnceAndAnsweredAgain() {
+	void repeatedRegistrationIsAppendedOnceAndRepliedToAgain() {
 		Request request = new Request(Header.NO_GROUP, B, 0, 0, 0, 1, Operation.REGISTER, new byte[0]);
 		this.replica.request(request);
 		this.replica.request(request);
@@ -144,7 +144,7 @@ class ClientRequestsTests {
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(2);
 		assertThat(SessionLimits.decode(this.replica.state.log().get(2).payload()))
 			.isEqualTo(new SessionLimits(Entries.MAX_SESSIONS, Entries.MAX_COMMAND_BYTES));
-		this.replica.executeAll();
+		this.replica.applyAll();
 		this.replica.replies.clear();
 		this.replica.request(request);
 		assertThat(this.replica.onlyReply(Reply.class).viewstamp().opNumber()).isEqualTo(2);
@@ -159,8 +159,8 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void sessionThatIsGoneIsEvictedAndOneThatMayComeIsNot() {
-		this.replica.executeAll(register(2, A));
+	void unknownSessionIsReportedEvictedOnlyIfAlreadyApplied() {
+		this.replica.applyAll(register(2, A));
 		this.replica.replies.clear();
 		this.replica.request(B, 2, 1, 0, "x");
 		assertThat(this.replica.onlyReply(Evicted.class).session()).isEqualTo(2);
@@ -171,15 +171,15 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void primaryThatIsSilentTakesNothing() {
-		this.replica.normalCase.fallSilent();
+	void silencedPrimaryRejectsRequests() {
+		this.replica.normalCase.suspendHeartbeats();
 		this.replica.request(A, 1, 1, 0, "x");
 		assertRefused(1, Reason.NO_PRIMARY);
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(1);
 	}
 
 	@Test
-	void timeInTheLogGrowsWhenTheClockGoesBack() {
+	void timestampsIncreaseWhenClockMovesBackwards() {
 		this.replica.wallClockNanos = 100;
 		this.replica.state.clocks().on(new Pong(new Header(LoneReplica.GROUP, 0, 0, 1, 0), 0, 100));
 		this.replica.request(A, 1, 1, 0, "x");
@@ -192,7 +192,7 @@ class ClientRequestsTests {
 	}
 
 	@Test
-	void backupHandsOnWhatComesFromAClientOnly() {
+	void backupForwardsOnlyDirectClientRequests() {
 		LoneReplica backup = new LoneReplica(1);
 		backup.request(A, 1, 1, 0, "x");
 		assertThat(backup.sent).singleElement().isInstanceOf(Forward.class);

@@ -48,11 +48,11 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 
 	private final List<ClientMessage> replies = new ArrayList<>();
 
-	private final Deque<Runnable> ends = new ArrayDeque<>();
+	private final Deque<Runnable> completions = new ArrayDeque<>();
 
 	private long nowNanos = MILLI;
 
-	private int givenUp;
+	private int abortCount;
 
 	private final Replica replica = new Replica(new ReplicaOptions(0, new UUID(0, 9),
 			new Configuration(0, List.of(new Member(0, "a"))), true,
@@ -83,13 +83,13 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	 * limit. The event loop must keep sending and receiving while it drains the queue.
 	 */
 	@Test
-	void loopIsNotHeldUpByAllThatHasWaited() {
+	void queuedCommandsDoNotBlockEventLoop() {
 		request(1, "slow");
 		for (int n = 2; n <= 3001; n++) {
 			request(n, "quick");
 		}
 		this.nowNanos += 900 * MILLI;
-		this.ends.remove().run();
+		this.completions.remove().run();
 		long before = this.nowNanos;
 		this.replica.flush();
 		assertThat(this.nowNanos - before).isLessThan(VIEW_CHANGE_TIMEOUT / 2);
@@ -99,21 +99,21 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	 * A stopped replica aborts the command that is still running.
 	 */
 	@Test
-	void commandOfAStoppedReplicaIsGivenUp() {
+	void runningCommandIsAbortedWhenReplicaStops() {
 		request(1, "slow");
 		this.replica.stop(new Condition.LogMismatch(0, 1));
 		tick(1000, 5 * MILLI);
-		assertThat(this.givenUp).isEqualTo(1);
+		assertThat(this.abortCount).isEqualTo(1);
 	}
 
 	@Test
-	void pauseOfTheProcessDoesNotCountAgainstACommand() {
+	void processPauseDoesNotCountTowardsCommandTimeout() {
 		request(1, "slow");
 		tick(8, 5 * MILLI);
 		tick(3, 3000 * MILLI);
 		tick(8, 5 * MILLI);
-		assertThat(this.givenUp).isZero();
-		this.ends.remove().run();
+		assertThat(this.abortCount).isZero();
+		this.completions.remove().run();
 		this.replica.flush();
 		assertThat(((Reply) this.replies.get(this.replies.size() - 1)).result()).isEqualTo(Entries.bytes("slow"));
 	}
@@ -122,9 +122,9 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	void commandTimesOutWhenTheProcessHasRunForTheLimit() {
 		request(1, "slow");
 		tick(400, 5 * MILLI);
-		assertThat(this.givenUp).isZero();
+		assertThat(this.abortCount).isZero();
 		tick(1, 5 * MILLI);
-		assertThat(this.givenUp).isEqualTo(1);
+		assertThat(this.abortCount).isEqualTo(1);
 	}
 
 	private void tick(int times, long intervalNanos) {
@@ -142,21 +142,21 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 
 	@Override
 	public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-		this.ends.add(() -> done.accept(work.get()));
+		this.completions.add(() -> done.accept(work.get()));
 	}
 
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		if (Entries.text(command).equals("slow")) {
-			return HandlerResult.by(() -> command);
+			return HandlerResult.deferred(() -> command);
 		}
 		this.nowNanos += MILLI / 2;
 		return HandlerResult.of(command);
 	}
 
 	@Override
-	public byte[] giveUp() {
-		this.givenUp++;
+	public byte[] abort() {
+		this.abortCount++;
 		return new byte[0];
 	}
 

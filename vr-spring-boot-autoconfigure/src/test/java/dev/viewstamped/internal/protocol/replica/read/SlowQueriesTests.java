@@ -45,11 +45,11 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 
 	private final List<ClientMessage> replies = new ArrayList<>();
 
-	private final Deque<Runnable> underWay = new ArrayDeque<>();
+	private final Deque<Runnable> inProgress = new ArrayDeque<>();
 
 	private long nowNanos = MILLI;
 
-	private int workedOut;
+	private int evaluations;
 
 	private long lastOrigin;
 
@@ -61,25 +61,25 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 
 	SlowQueriesTests() {
 		this.replica.start();
-		pass(10);
+		advance(10);
 	}
 
 	@Test
-	void queryThatIsSentAgainIsWorkedOutOnce() {
+	void retriedQueryIsEvaluatedOnce() {
 		query(5, 1, 5000);
 		query(5, 1, 4750);
 		query(5, 2, 5000);
 		query(5, 2, 4750);
 		work(10);
-		assertThat(this.workedOut).isEqualTo(2);
+		assertThat(this.evaluations).isEqualTo(2);
 		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).containsExactly(1L, 2L);
 		query(5, 2, 4500);
 		work(1);
-		assertThat(this.workedOut).as("its response may be lost").isEqualTo(3);
+		assertThat(this.evaluations).as("its response may be lost").isEqualTo(3);
 	}
 
 	@Test
-	void queryWhoseClientHasGoneCostsNothing() {
+	void queryIsSkippedWhenClientDisconnects() {
 		query(5, 1, 5000);
 		for (int number = 2; number <= 50; number++) {
 			query(6, number, 5000);
@@ -87,21 +87,21 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 		query(5, 51, 5000);
 		this.replica.onClientClosed(6);
 		work(60);
-		assertThat(this.workedOut).isLessThan(5);
+		assertThat(this.evaluations).isLessThan(5);
 		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).startsWith(1L).endsWith(51L);
 	}
 
 	@Test
-	void queryThatNobodyWaitsForAnyMoreCostsNothing() {
+	void expiredQueryIsSkipped() {
 		for (int number = 1; number <= 50; number++) {
 			query(5, number, 100);
 		}
 		work(50);
-		assertThat(this.workedOut).isLessThan(10);
+		assertThat(this.evaluations).isLessThan(10);
 	}
 
 	@Test
-	void queriesThatCannotHaveTheirTurnInTimeAreRefusedEarly() {
+	void queriesThatWouldMissDeadlineAreRejectedEarly() {
 		for (int number = 1; number <= 200; number++) {
 			query(5, number, 1000);
 		}
@@ -110,7 +110,7 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 		assertThat(refused).hasSizeBetween(120, 180)
 			.allSatisfy((refusal) -> assertThat(refusal.reason()).isEqualTo(Reason.BUSY));
 		work(200);
-		assertThat(replies(QueryReply.class)).hasSize(this.workedOut)
+		assertThat(replies(QueryReply.class)).hasSize(this.evaluations)
 			.hasSizeBetween(200 - 20 - refused.size(), 200 - refused.size());
 		this.replies.clear();
 		query(5, 201, 1000);
@@ -119,50 +119,50 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 	}
 
 	@Test
-	void clientIsToldThatItsQueryIsUnderWay() {
+	void clientIsNotifiedThatQueryIsInProgress() {
 		for (int number = 1; number <= 5; number++) {
 			query(5, number, 5000);
 		}
-		pass(30);
+		advance(30);
 		assertThat(replies(QueryInProgress.class)).extracting(QueryInProgress::queryNumber)
 			.contains(1L, 2L, 3L, 4L, 5L)
 			.hasSizeBetween(5, 10);
 	}
 
 	@Test
-	void answerGoesWhereItsClientHasAskedLast() {
+	void replyIsSentOnLatestClientConnection() {
 		query(5, 1, 5000);
 		this.replica.onClientClosed(5);
 		query(6, 1, 4500);
 		work(1);
 		assertThat(replies(QueryReply.class)).hasSize(1);
 		assertThat(this.lastOrigin).isEqualTo(6);
-		assertThat(this.workedOut).isEqualTo(1);
+		assertThat(this.evaluations).isEqualTo(1);
 	}
 
 	@Test
-	void slowQueriesAfterQuickOnesAreNotAllBegunAtOnce() {
+	void slowQueriesAfterQuickOnesAreNotAllStartedTogether() {
 		for (int number = 1; number <= 500; number++) {
 			query(5, number, 5000);
 		}
-		while (!this.underWay.isEmpty()) {
-			this.underWay.remove().run();
+		while (!this.inProgress.isEmpty()) {
+			this.inProgress.remove().run();
 		}
-		pass(200);
+		advance(200);
 		for (int number = 501; number <= 700; number++) {
 			query(5, number, 5000);
 		}
-		assertThat(this.underWay).hasSizeLessThan(5);
+		assertThat(this.inProgress).hasSizeLessThan(5);
 	}
 
 	@Test
-	void clientIsNotKeptWaitingWhereNothingGetsOn() {
+	void progressNotificationsStopWhenQueueIsStalled() {
 		for (int number = 1; number <= 5; number++) {
 			query(5, number, 10_000);
 		}
-		pass(250);
+		advance(250);
 		this.replies.clear();
-		pass(30);
+		advance(30);
 		assertThat(replies(QueryInProgress.class)).extracting(QueryInProgress::queryNumber)
 			.contains(1L)
 			.doesNotContain(5L);
@@ -181,15 +181,15 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 	/** Let enough time pass for the given number of queries to run. */
 	private void work(int queries) {
 		for (int i = 0; i < queries; i++) {
-			pass(4);
-			Runnable end = this.underWay.poll();
+			advance(4);
+			Runnable end = this.inProgress.poll();
 			if (end != null) {
 				end.run();
 			}
 		}
 	}
 
-	private void pass(int ticks) {
+	private void advance(int ticks) {
 		for (int i = 0; i < ticks; i++) {
 			this.nowNanos += 5 * MILLI;
 			this.replica.tick();
@@ -199,15 +199,15 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 
 	@Override
 	public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-		this.underWay.add(() -> {
-			this.workedOut++;
+		this.inProgress.add(() -> {
+			this.evaluations++;
 			done.accept(work.get());
 		});
 	}
 
 	@Override
 	public HandlerResult answer(byte[] query) {
-		return HandlerResult.by(() -> query);
+		return HandlerResult.deferred(() -> query);
 	}
 
 	@Override

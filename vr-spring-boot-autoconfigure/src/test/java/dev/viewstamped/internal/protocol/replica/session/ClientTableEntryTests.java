@@ -16,12 +16,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ClientTableEntryTests {
 
-	private static final int MORE_THAN_ITS_FIRST_SLOTS = 40;
+	private static final int MORE_THAN_INITIAL_CAPACITY = 40;
 
 	private final ClientTableEntry session = new ClientTableEntry(Entries.register(1, new UUID(0, 1)), 12);
 
 	@Test
-	void requestIsFinishedFromItsAcknowledgementOn() {
+	void requestIsFinishedOnceAcknowledged() {
 		assertThat(this.session.isFinished(1)).isFalse();
 		this.session.acknowledge(3);
 		assertThat(this.session.isFinished(3)).isTrue();
@@ -36,7 +36,7 @@ class ClientTableEntryTests {
 	}
 
 	@Test
-	void windowBeginsAfterWhatIsAcknowledged() {
+	void windowStartsAfterLastAcknowledgedRequest() {
 		assertThat(this.session.isBeyondWindow(4, 4, 0)).isFalse();
 		assertThat(this.session.isBeyondWindow(4, 5, 0)).isTrue();
 		assertThat(this.session.isBeyondWindow(4, 6, 2)).isFalse();
@@ -47,7 +47,7 @@ class ClientTableEntryTests {
 	}
 
 	@Test
-	void acknowledgementThatIsLateForgetsNothing() {
+	void staleAcknowledgementIsIgnored() {
 		store(4, 5);
 		this.session.acknowledge(3);
 		assertThat(this.session.acknowledge(1)).isZero();
@@ -59,25 +59,25 @@ class ClientTableEntryTests {
 	@Test
 	void replyToOneRequestIsNotFoundForAnother() {
 		store(1, 1);
-		for (long other = 2; other <= MORE_THAN_ITS_FIRST_SLOTS; other++) {
+		for (long other = 2; other <= MORE_THAN_INITIAL_CAPACITY; other++) {
 			assertThat(this.session.find(other)).isNull();
 		}
 	}
 
 	@Test
-	void repliesAreKeptUntilTheyAreAcknowledgedHoweverManyThereAre() {
-		for (long n = 1; n <= MORE_THAN_ITS_FIRST_SLOTS; n++) {
+	void allRepliesAreCachedUntilAcknowledged() {
+		for (long n = 1; n <= MORE_THAN_INITIAL_CAPACITY; n++) {
 			store(n, 1);
 		}
-		for (long n = 1; n <= MORE_THAN_ITS_FIRST_SLOTS; n++) {
+		for (long n = 1; n <= MORE_THAN_INITIAL_CAPACITY; n++) {
 			CachedReply reply = Objects.requireNonNull(this.session.find(n));
 			assertThat(reply.viewstamp().opNumber()).isEqualTo(100 + n);
 		}
-		assertThat(this.session.replyBytes()).isEqualTo(MORE_THAN_ITS_FIRST_SLOTS);
+		assertThat(this.session.replyBytes()).isEqualTo(MORE_THAN_INITIAL_CAPACITY);
 	}
 
 	@Test
-	void acknowledgementFreesWhatItNames() {
+	void acknowledgementFreesCoveredReplies() {
 		store(1, 3);
 		store(2, 4);
 		store(3, 5);

@@ -54,7 +54,7 @@ class ClientTableSnapshotTests {
 	 * the longest-idle session and on the size of the replies.
 	 */
 	@Test
-	void restoredTableGoesOnAsTheOther() {
+	void restoredTableBehavesLikeOriginal() {
 		for (int seed = 0; seed < 300; seed++) {
 			Random random = new Random(seed);
 			List<Long> evicted = new ArrayList<>();
@@ -77,7 +77,7 @@ class ClientTableSnapshotTests {
 	}
 
 	@Test
-	void snapshotStaysAsItWas() {
+	void snapshotIsUnaffectedByLaterChanges() {
 		for (int seed = 0; seed < 100; seed++) {
 			Random random = new Random(seed);
 			ClientTable table = new ClientTable(Entries.options(0), (client) -> {
@@ -96,7 +96,7 @@ class ClientTableSnapshotTests {
 	}
 
 	@Test
-	void sectionIsReadBack() {
+	void sectionSurvivesRoundTrip() {
 		ClientTable table = new ClientTable(Entries.options(0), (client) -> {
 		});
 		ProtocolSection section = decoded(table);
@@ -105,7 +105,7 @@ class ClientTableSnapshotTests {
 	}
 
 	@Test
-	void sectionOfTheFirstVersionsIsThatOfTheOldestBuild() {
+	void firstVersionSectionMatchesOldestBuildFormat() {
 		ClientTable table = new ClientTable(Entries.options(0), (client) -> {
 		});
 		UUID client = new UUID(0, 1);
@@ -136,7 +136,7 @@ class ClientTableSnapshotTests {
 	}
 
 	@Test
-	void sectionOfLaterVersionsHasThem() {
+	void sectionRecordsLaterVersions() {
 		Membership later = MEMBERSHIP.withVersions(new Versions(Versions.NEWEST_PROTOCOL, 7));
 		ClientTableSnapshot nothing = new ClientTable(Entries.options(0), (client) -> {
 		}).snapshot();
@@ -149,7 +149,7 @@ class ClientTableSnapshotTests {
 	}
 
 	@Test
-	void sectionThatIsCutIsRefused() {
+	void truncatedSectionIsRejected() {
 		ClientTable table = new ClientTable(Entries.options(0), (client) -> {
 		});
 		for (long op = 1; op < 10; op++) {

@@ -39,7 +39,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void sessionHasANumberToBeAskedForBy() {
+	void findRequiresMatchingSessionNumber() {
 		ClientTableEntry session = open(4, A);
 		assertThat(this.table.find(A, 4)).isSameAs(session);
 		assertThat(this.table.find(A, 3)).isNull();
@@ -48,7 +48,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void nobodyGivesWayBeforeItHasBeenIdle() {
+	void sessionIsNotEvictedBeforeMinimumIdleTime() {
 		open(1, A);
 		open(2, B);
 		assertThat(this.table.register(Entries.register(5, C))).isNull();
@@ -57,7 +57,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void sessionThatWasIdleForLongestGivesWay() {
+	void longestIdleSessionIsEvicted() {
 		open(1, A);
 		open(2, B);
 		open(6, C);
@@ -68,7 +68,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void sessionThatWasUsedStays() {
+	void recentlyUsedSessionIsRetained() {
 		ClientTableEntry a = open(1, A);
 		open(2, B);
 		this.table.acknowledge(a, Entries.acknowledge(3, A, 1, 0));
@@ -80,7 +80,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void sessionThatRegisteredAgainStays() {
+	void reregisteredSessionIsRetained() {
 		open(1, A);
 		open(2, B);
 		open(3, A);
@@ -112,7 +112,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void bytesOfAnAcknowledgedResultAreFree() {
+	void acknowledgementReleasesResultBytes() {
 		ClientTableEntry a = open(1, A);
 		open(2, B);
 		store(a, 3, 1, 6);
@@ -122,7 +122,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void bytesOfAnEvictedSessionAreFree() {
+	void evictionReleasesResultBytes() {
 		store(open(1, A), 2, 1, 6);
 		open(3, B);
 		ClientTableEntry c = open(9, C);
@@ -132,7 +132,7 @@ class ClientTableTests {
 	}
 
 	@Test
-	void resultThatIsTooLargeIsNotKept() {
+	void oversizedResultIsNotCached() {
 		ClientTableEntry a = open(1, A);
 		open(2, B);
 		CachedReply reply = this.table.store(a, Entries.command(3, A, 1, 1, 0, ""),

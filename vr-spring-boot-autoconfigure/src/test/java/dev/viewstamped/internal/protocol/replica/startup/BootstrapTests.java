@@ -29,37 +29,37 @@ class BootstrapTests {
 
 	private static final long DELAY_NANOS = HEARTBEATS * HEARTBEAT_NANOS;
 
-	private final DurableReplica founder = new DurableReplica(0, 1, new ScriptedStorage(), DELAY_NANOS);
+	private final DurableReplica member = new DurableReplica(0, 1, new ScriptedStorage(), DELAY_NANOS);
 
 	@Test
-	void loneFounderFormsAGroupWhenItHasListened() {
-		assertThat(this.founder.report().condition()).isNotNull()
+	void singleMemberBootstrapsAfterListeningPeriod() {
+		assertThat(this.member.report().condition()).isNotNull()
 			.satisfies((condition) -> assertThat(ConditionMessages.of(condition))
 				.startsWith("Checking whether other members joined"));
 		run(HEARTBEATS - 1);
-		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		assertThat(this.member.report().status()).isEqualTo(Status.RECOVERING);
 		run(1);
-		assertThat(this.founder.report().status()).isEqualTo(Status.NORMAL);
+		assertThat(this.member.report().status()).isEqualTo(Status.NORMAL);
 	}
 
 	@Test
-	void founderThatDoesNotRunDoesNotListen() {
-		this.founder.pass(10 * DELAY_NANOS);
-		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+	void processPauseDoesNotCountTowardsListeningPeriod() {
+		this.member.advance(10 * DELAY_NANOS);
+		assertThat(this.member.report().status()).isEqualTo(Status.RECOVERING);
 		run(HEARTBEATS - 2);
-		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		assertThat(this.member.report().status()).isEqualTo(Status.RECOVERING);
 		run(1);
-		assertThat(this.founder.report().status()).isEqualTo(Status.NORMAL);
+		assertThat(this.member.report().status()).isEqualTo(Status.NORMAL);
 	}
 
 	@Test
-	void strangerGetsAsLongToSayWhereTheGroupIs() {
+	void unknownPeerRestartsListeningPeriod() {
 		run(HEARTBEATS - 1);
-		this.founder.replica.onStranger(new Member(4, "member4"));
+		this.member.replica.onUnknownPeer(new Member(4, "member4"));
 		run(HEARTBEATS - 1);
-		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		assertThat(this.member.report().status()).isEqualTo(Status.RECOVERING);
 		run(1);
-		assertThat(this.founder.report().status()).isEqualTo(Status.NORMAL);
+		assertThat(this.member.report().status()).isEqualTo(Status.NORMAL);
 	}
 
 	/**
@@ -67,20 +67,20 @@ class BootstrapTests {
 	 * epoch.
 	 */
 	@Test
-	void founderThatWasReplacedFormsNothing() {
+	void replacedInitialMemberDoesNotBootstrap() {
 		Configuration next = new Configuration(1, List.of(new Member(4, "member4")));
 		Viewstamp start = new Viewstamp(0, 0, 2);
-		this.founder.receive(new StartEpoch(new Header(DurableReplica.GROUP, 1, 0, 4, 0),
+		this.member.receive(new StartEpoch(new Header(DurableReplica.GROUP, 1, 0, 4, 0),
 				new Membership(next, List.of(0L), null, start, List.of(), 5, 0, Versions.FIRST),
 				new History(start, List.of())));
-		assertThat(this.founder.replica.relocation()).isNotNull();
+		assertThat(this.member.replica.relocation()).isNotNull();
 		run(10 * HEARTBEATS);
-		assertThat(this.founder.report().status()).isEqualTo(Status.RECOVERING);
+		assertThat(this.member.report().status()).isEqualTo(Status.RECOVERING);
 	}
 
 	private void run(int heartbeats) {
 		for (int i = 0; i < heartbeats; i++) {
-			this.founder.pass(HEARTBEAT_NANOS);
+			this.member.advance(HEARTBEAT_NANOS);
 		}
 	}
 

@@ -23,13 +23,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GroupFenceTests {
 
-	private static final int OLD_BOOT = 3;
+	private static final int OLD_PROCESS = 3;
 
 	private final DirectGroup group = new DirectGroup();
 
 	@Test
-	void processOfAnEarlierGroupThatComesBackStops() {
-		Replica old = formTwoGroups();
+	void processOfEarlierGroupStopsWhenItResumes() {
+		Replica old = bootstrapTwoGroups();
 		UUID first = old.report().groupId();
 		Replica replacement = this.group.at(2);
 		UUID second = replacement.report().groupId();
@@ -52,12 +52,12 @@ class GroupFenceTests {
 	}
 
 	@Test
-	void membersOfAFormedGroupGoOnWhenAnAddressLeadsToTheEarlierGroup() {
-		Replica old = formTwoGroups();
+	void groupStaysAvailableWhenAddressRoutesToEarlierGroup() {
+		Replica old = bootstrapTwoGroups();
 		UUID second = this.group.at(0).report().groupId();
 
 		this.group.pause(this.group.at(2));
-		this.group.leadTo(2, OLD_BOOT);
+		this.group.routeTo(2, OLD_PROCESS);
 		this.group.resume(old);
 		this.group.run(5 * TIMEOUT_NANOS);
 
@@ -68,53 +68,53 @@ class GroupFenceTests {
 	}
 
 	@Test
-	void memberThatReachesAQuorumGoesOnWhileItHearsAnotherGroup() {
-		Replica replica = formGroup();
+	void memberWithQuorumIgnoresForeignGroup() {
+		Replica replica = bootstrapGroup();
 		this.group.pause(this.group.at(2));
 
-		hearForeign(replica, 5 * TIMEOUT_NANOS);
+		receiveForeignPings(replica, 5 * TIMEOUT_NANOS);
 
 		assertThat(replica.report().available()).isTrue();
 	}
 
 	@Test
-	void memberWithoutAQuorumGoesOnUntilItHasHeardAnotherGroupForTheTimeout() {
-		Replica replica = formGroup();
+	void memberWithoutQuorumToleratesForeignGroupUntilTimeout() {
+		Replica replica = bootstrapGroup();
 		this.group.pause(this.group.at(1));
 		this.group.pause(this.group.at(2));
 		this.group.run(2 * TIMEOUT_NANOS);
 
-		hearForeign(replica, TIMEOUT_NANOS / 2);
+		receiveForeignPings(replica, TIMEOUT_NANOS / 2);
 		assertThat(replica.report().condition())
 			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.NO_QUORUM));
 
-		hearForeign(replica, TIMEOUT_NANOS);
+		receiveForeignPings(replica, TIMEOUT_NANOS);
 		assertThat(replica.report().condition())
 			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.GROUP_MISMATCH));
 	}
 
 	@Test
-	void timeBeforeAQuorumWasReachedDoesNotCount() {
-		Replica replica = formGroup();
+	void regainingQuorumResetsForeignGroupTimer() {
+		Replica replica = bootstrapGroup();
 		Replica one = this.group.at(1);
 		this.group.pause(one);
 		this.group.pause(this.group.at(2));
 		this.group.run(2 * TIMEOUT_NANOS);
-		hearForeign(replica, TIMEOUT_NANOS / 2);
+		receiveForeignPings(replica, TIMEOUT_NANOS / 2);
 		this.group.resume(one);
 		this.group.run(TIMEOUT_NANOS);
 		this.group.pause(one);
 		this.group.run(2 * TIMEOUT_NANOS);
 
-		hearForeign(replica, TIMEOUT_NANOS / 2);
+		receiveForeignPings(replica, TIMEOUT_NANOS / 2);
 
 		assertThat(replica.report().condition())
 			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.NO_QUORUM));
 	}
 
 	@Test
-	void memberThatSaysThatItHasNoStateIsNotReachedAnyMore() {
-		Replica replica = formGroup();
+	void memberWithoutStateIsNotCountedAsReachable() {
+		Replica replica = bootstrapGroup();
 		assertThat(replica.report().quorum().reachable()).isEqualTo(3);
 
 		this.group.pause(this.group.at(2));
@@ -124,38 +124,39 @@ class GroupFenceTests {
 	}
 
 	@Test
-	void stoppingAtOnceIsCaught() {
+	void stoppingImmediatelyIsCaught() {
 		NaiveRule
 			.replace("this.state.nowNanos() - this.foreignSinceNanos >= this.state.timing().viewChangeTimeoutNanos()",
 					"true")
-			.isCaughtBy(getClass(), "memberWithoutAQuorumGoesOnUntilItHasHeardAnotherGroupForTheTimeout", "OtherGroup");
+			.isCaughtBy(getClass(), "memberWithoutQuorumToleratesForeignGroupUntilTimeout", "OtherGroup");
 	}
 
 	@Test
 	void stoppingWhileAQuorumIsReachedIsCaught() {
 		NaiveRule.replace(
-				"if (this.liveness.reachable() >= this.state.quorums().needed()) { this.foreignSinceNanos = NEVER; } "
+				"if (this.failureDetector.reachable() >= this.state.quorums().needed()) { this.foreignSinceNanos = NEVER; } "
 						+ "else if (this.foreignSinceNanos == NEVER)",
 				"if (this.foreignSinceNanos == NEVER)")
-			.and("if (this.foreignSinceNanos != NEVER && this.liveness", "if (false && this.liveness")
-			.isCaughtBy(getClass(), "memberThatReachesAQuorumGoesOnWhileItHearsAnotherGroup", "true");
+			.and("if (this.foreignSinceNanos != NEVER && this.failureDetector", "if (false && this.failureDetector")
+			.isCaughtBy(getClass(), "memberWithQuorumIgnoresForeignGroup", "true");
 	}
 
 	@Test
 	void countingTheTimeBeforeAQuorumWasReachedIsCaught() {
-		NaiveRule.replace("if (this.foreignSinceNanos != NEVER && this.liveness", "if (false && this.liveness")
-			.isCaughtBy(getClass(), "timeBeforeAQuorumWasReachedDoesNotCount", "OtherGroup");
+		NaiveRule
+			.replace("if (this.foreignSinceNanos != NEVER && this.failureDetector", "if (false && this.failureDetector")
+			.isCaughtBy(getClass(), "regainingQuorumResetsForeignGroupTimer", "OtherGroup");
 	}
 
 	@Test
-	void reachingMembersWithoutStateIsCaught() {
+	void countingMembersWithoutStateAsReachableIsCaught() {
 		NaiveRule
-			.replace("peer.blankNanos = this.state.nowNanos(); peer.heardNanos = NEVER;",
+			.replace("peer.blankNanos = this.state.nowNanos(); peer.lastContactNanos = NEVER;",
 					"peer.blankNanos = this.state.nowNanos();")
-			.isCaughtBy(getClass(), "memberThatSaysThatItHasNoStateIsNotReachedAnyMore", "3");
+			.isCaughtBy(getClass(), "memberWithoutStateIsNotCountedAsReachable", "3");
 	}
 
-	private Replica formGroup() {
+	private Replica bootstrapGroup() {
 		Replica replica = this.group.start(0);
 		this.group.start(1);
 		this.group.start(2);
@@ -167,7 +168,7 @@ class GroupFenceTests {
 	/**
 	 * Simulate a process of another group at the address of member 2.
 	 */
-	private void hearForeign(Replica replica, long durationNanos) {
+	private void receiveForeignPings(Replica replica, long durationNanos) {
 		for (long passed = 0; passed < durationNanos; passed += TIMEOUT_NANOS / 10) {
 			replica.onMessage(
 					new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, false, Build.OLDEST, Long.MAX_VALUE, 0));
@@ -177,10 +178,9 @@ class GroupFenceTests {
 
 	/**
 	 * Bootstrap a group, pause it, and bootstrap a second group at the same addresses.
-	 *
 	 * @return member 2 of the first group, which is still paused
 	 */
-	private Replica formTwoGroups() {
+	private Replica bootstrapTwoGroups() {
 		this.group.start(0);
 		this.group.start(1);
 		Replica old = this.group.start(2);

@@ -38,7 +38,7 @@ class RestartTests {
 	private static final Entry SECOND = DurableReplica.entry(0, 2);
 
 	@Test
-	void backupGoesOnInItsView() {
+	void backupResumesInItsView() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 3, 3, 1, FIRST, SECOND);
 		backup.replica.flush();
 		ReplicaReport report = backup.report();
@@ -46,23 +46,23 @@ class RestartTests {
 		assertThat(report.view()).isEqualTo(3);
 		assertThat(report.groupId()).isEqualTo(DurableReplica.GROUP);
 		assertThat(report.opNumber()).isEqualTo(2);
-		assertThat(report.executedNumber()).isOne();
+		assertThat(report.appliedNumber()).isOne();
 		assertThat(backup.sent(PrepareOk.class)).extracting(PrepareOk::opNumber).containsExactly(2L);
 		assertThat(backup.storage.calls).isEmpty();
 	}
 
 	@Test
-	void memberIsNotTakenForANewOne() {
+	void restartedMemberIsNotMistakenForNewMember() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		assertThat(backup.sent(Hello.class)).isEmpty();
 		backup.receive(new Hello(DurableReplica.header(0, 2), new UUID(2, 2), new UUID(3, 3)));
 		assertThat(backup.sent(HelloResponse.class)).singleElement()
-			.extracting(HelloResponse::standing)
+			.extracting(HelloResponse::status)
 			.isEqualTo(BootstrapStatus.FORMED);
 	}
 
 	@Test
-	void formerPrimaryEndsItsView() {
+	void formerPrimaryStartsViewChange() {
 		DurableReplica primary = DurableReplica.restarted(0, 3, 3, 3, 1, FIRST, SECOND);
 		primary.replica.flush();
 		assertThat(primary.report().status()).isEqualTo(Status.VIEW_CHANGE);
@@ -79,14 +79,14 @@ class RestartTests {
 	}
 
 	@Test
-	void formerPrimaryServesItsOldViewNoMoreThoughOthersAreInIt() {
+	void formerPrimaryDoesNotServeOldViewEvenIfOthersRemainInIt() {
 		DurableReplica primary = DurableReplica.restarted(0, 3, 3, 3, 0);
 		primary.storedAll();
 		primary.prepareOk(3, 1, 0);
 		primary.receive(new ConfirmViewOk(DurableReplica.header(3, 1), 1, false));
 		primary.startViewChange(3, 1);
 		primary.register(new UUID(9, 9));
-		primary.pass(DurableReplica.TIMEOUT_NANOS / 2);
+		primary.advance(DurableReplica.TIMEOUT_NANOS / 2);
 		primary.storedAll();
 		assertThat(primary.sent(Prepare.class)).isEmpty();
 		assertThat(primary.sent(Commit.class)).isEmpty();
@@ -95,13 +95,13 @@ class RestartTests {
 	}
 
 	@Test
-	void formerPrimaryThatRestartsAgainBeforeItsDiskKnowsEndsTheSameView() {
+	void formerPrimaryEntersSameViewAfterCrashBeforePersistingIt() {
 		DurableReplica again = DurableReplica.restarted(0, 3, 3, 3, 0).crash();
 		assertThat(again.report().view()).isEqualTo(4);
 	}
 
 	@Test
-	void viewChangeGoesOnWithTheSameDoViewChange() {
+	void viewChangeResumesWithSameDoViewChange() {
 		DurableReplica member = DurableReplica.restarted(2, 3, 0, 0, 1, FIRST);
 		member.prepare(0, FIRST.viewstamp(), SECOND);
 		member.startViewChange(1, 0);
@@ -123,7 +123,7 @@ class RestartTests {
 	}
 
 	@Test
-	void primaryOfAViewThatItHadNotStartedMayStartIt() {
+	void primaryOfUnstartedViewMayStartItAfterRestart() {
 		DurableReplica primary = DurableReplica.restarted(1, 3, 1, 0, 0, FIRST);
 		assertThat(primary.report().status()).isEqualTo(Status.VIEW_CHANGE);
 		assertThat(primary.report().view()).isOne();
@@ -134,7 +134,7 @@ class RestartTests {
 	}
 
 	@Test
-	void viewThatWasStartedInMemoryOnlyIsToldToNobody() {
+	void viewIsNotAnnouncedBeforeItIsDurable() {
 		DurableReplica primary = DurableReplica.restarted(1, 3, 0, 0, 0, FIRST);
 		primary.doViewChange(1, 2, 0, History.EMPTY);
 		primary.register(new UUID(9, 9));
@@ -157,7 +157,7 @@ class RestartTests {
 		assertThat(alone.replies).isEmpty();
 		alone.storedAll();
 		assertThat(alone.report().commitNumber()).isEqualTo(2);
-		assertThat(alone.report().executedNumber()).isEqualTo(2);
+		assertThat(alone.report().appliedNumber()).isEqualTo(2);
 		alone.register(SECOND.client());
 		assertThat(alone.report().opNumber()).isEqualTo(2);
 		assertThat(alone.replies).isNotEmpty();
@@ -183,12 +183,12 @@ class RestartTests {
 	}
 
 	@Test
-	void timeDoesNotGoBackWithTheClock() {
+	void replicatedTimeIsMonotonicAcrossRestart() {
 		Entry late = new Entry(0, 0, 1, 1_000_000, FIRST.operation(), FIRST.client(), 0, 0, 0, FIRST.payload());
 		DurableReplica alone = DurableReplica.restarted(0, 1, 0, 0, 0, late);
 		alone.register(new UUID(9, 9));
 		alone.storedAll();
-		assertThat(alone.report().executedNumber()).isEqualTo(2);
+		assertThat(alone.report().appliedNumber()).isEqualTo(2);
 	}
 
 	@Test
@@ -200,10 +200,10 @@ class RestartTests {
 	}
 
 	@Test
-	void diskOfAnotherSetOfMembersIsNotUsed() {
-		PersistentState promises = DurableReplica.promises(5, 0, 0, 0);
+	void diskWithDifferentMembersIsRejected() {
+		PersistentState persistentState = DurableReplica.persistentState(5, 0, 0, 0);
 		DurableReplica member = new DurableReplica(1, 3,
-				new ScriptedStorage(new StoredState(promises, null, List.of())));
+				new ScriptedStorage(new StoredState(persistentState, null, List.of())));
 		assertThat(member.report().status()).isEqualTo(Status.STOPPED);
 		assertThat(member.report().condition()).isNotNull()
 			.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("[0, 1, 2, 3, 4]",
@@ -211,7 +211,7 @@ class RestartTests {
 	}
 
 	@Test
-	void viewstampOfASilentlyLostEntryIsNotGivenTwice() {
+	void viewstampOfLostEntryIsNotReused() {
 		DurableReplica primary = DurableReplica.restarted(1, 3, 0, 0, 0);
 		primary.doViewChange(1, 2, 0, History.EMPTY);
 		primary.storedAll();

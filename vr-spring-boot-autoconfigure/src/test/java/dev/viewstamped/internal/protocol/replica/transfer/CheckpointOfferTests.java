@@ -36,7 +36,7 @@ class CheckpointOfferTests {
 
 	private final LoneReplica replica = new LoneReplica(0);
 
-	private int gaveUp;
+	private int abortCount;
 
 	@BeforeEach
 	void fillLog() {
@@ -49,17 +49,17 @@ class CheckpointOfferTests {
 	void checkpointOfTheTargetsHistoryIsFetched() {
 		offer(2, new Viewstamp(0, 2, 20));
 		assertThat(this.replica.sent.get(0)).isInstanceOf(GetState.class);
-		assertThat(asked()).containsExactly(new Viewstamp(0, 2, 20));
+		assertThat(requested()).containsExactly(new Viewstamp(0, 2, 20));
 	}
 
 	@Test
 	void checkpointOfAnotherHistoryIsRefused() {
 		offer(2, new Viewstamp(0, 1, 20));
-		assertThat(asked()).as("fetched").isEmpty();
+		assertThat(requested()).as("fetched").isEmpty();
 	}
 
 	@Test
-	void checkpointOfAnotherHistoryThatIsFetchedIsCaught() {
+	void fetchingCheckpointOfAnotherHistoryIsCaught() {
 		NaiveRule
 			.replace("return opNumber() < history.begin().opNumber() || history.contains(this.id.viewstamp());",
 					"return true;")
@@ -69,43 +69,43 @@ class CheckpointOfferTests {
 	@Test
 	void laterCheckpointOfTheSameViewsLogIsFetched() {
 		offer(2, new Viewstamp(0, 2, 40));
-		assertThat(asked()).containsExactly(new Viewstamp(0, 2, 40));
+		assertThat(requested()).containsExactly(new Viewstamp(0, 2, 40));
 	}
 
 	@Test
 	void laterCheckpointOfAnotherViewsLogIsRefused() {
 		offer(1, new Viewstamp(0, 1, 40));
-		assertThat(asked()).as("fetched").isEmpty();
+		assertThat(requested()).as("fetched").isEmpty();
 	}
 
 	@Test
-	void laterCheckpointOfALaterViewMakesTheReplicaAskForThatView() {
+	void checkpointOfLaterViewTriggersGetView() {
 		offer(4, new Viewstamp(0, 4, 40));
-		assertThat(asked()).as("fetched").isEmpty();
+		assertThat(requested()).as("fetched").isEmpty();
 		assertThat(this.replica.sent).anyMatch(GetView.class::isInstance);
 	}
 
 	@Test
-	void laterCheckpointThatIsFetchedWhateverItsViewIsCaught() {
+	void fetchingLaterCheckpointOfAnyViewIsCaught() {
 		NaiveRule.replace("return this.view == target.view();", "return true;")
 			.isCaughtBy(getClass(), "laterCheckpointOfAnotherViewsLogIsRefused", "fetched");
 	}
 
 	@Test
-	void checkpointOfWhatIsHereIsNotFetched() {
+	void checkpointCoveredByLocalLogIsNotFetched() {
 		offer(2, new Viewstamp(0, 0, 10));
-		assertThat(asked()).isEmpty();
+		assertThat(requested()).isEmpty();
 	}
 
 	@Test
-	void targetMovesUpwardOnly() {
+	void targetCheckpointOnlyAdvances() {
 		offer(2, new Viewstamp(0, 2, 20));
 		transfer().checkpoint().on(message(2, 2, new Viewstamp(0, 2, 15)));
 		transfer().checkpoint().on(message(2, 2, new Viewstamp(0, 2, 25)));
 		transfer().checkpoint().on(message(2, source(), new Viewstamp(0, 2, 15)));
-		assertThat(asked()).containsOnly(new Viewstamp(0, 2, 20));
+		assertThat(requested()).containsOnly(new Viewstamp(0, 2, 20));
 		transfer().checkpoint().on(message(2, source(), new Viewstamp(0, 2, 25)));
-		assertThat(asked()).endsWith(new Viewstamp(0, 2, 25));
+		assertThat(requested()).endsWith(new Viewstamp(0, 2, 25));
 	}
 
 	/**
@@ -114,45 +114,46 @@ class CheckpointOfferTests {
 	 * history.
 	 */
 	@Test
-	void checkpointOfALaterViewOfTheNextEpochReplacesOneThatIsGone() {
+	void checkpointFromLaterViewOfNextEpochReplacesDiscardedCheckpoint() {
 		this.replica.transitions.enterView(2);
 		Configuration members = this.replica.state.configuration();
-		transfer().begin(new LogTarget(0, HISTORY, 20, 1, () -> true, null,
+		transfer().startFetch(new LogTarget(0, HISTORY, 20, 1, () -> true, null,
 				Membership.first(new Configuration(1, members.members()))));
 		transfer().checkpoint().on(message(1, 0, 1, new Viewstamp(1, 0, 40)));
-		assertThat(asked()).containsOnly(new Viewstamp(1, 0, 40));
+		assertThat(requested()).containsOnly(new Viewstamp(1, 0, 40));
 		transfer().checkpoint().on(message(1, 2, source(), new Viewstamp(1, 2, 50)));
 		assertThat(transfer().checkpoint().isActive()).as("fetching a discarded checkpoint").isFalse();
 		transfer().checkpoint().on(message(1, 2, 1, new Viewstamp(1, 2, 50)));
-		assertThat(asked()).endsWith(new Viewstamp(1, 2, 50));
+		assertThat(requested()).endsWith(new Viewstamp(1, 2, 50));
 	}
 
 	@Test
-	void goingOnWithWhatIsGoneIsCaught() {
-		NaiveRule.replace("this.wanted = null; this.pages.suspend(); this.transfer.begin", "this.transfer.begin")
-			.isCaughtBy(getClass(), "checkpointOfALaterViewOfTheNextEpochReplacesOneThatIsGone",
+	void continuingToFetchDiscardedCheckpointIsCaught() {
+		NaiveRule
+			.replace("this.wanted = null; this.pages.suspend(); this.transfer.startFetch", "this.transfer.startFetch")
+			.isCaughtBy(getClass(), "checkpointFromLaterViewOfNextEpochReplacesDiscardedCheckpoint",
 					"a discarded checkpoint");
 	}
 
 	@Test
-	void targetThatMayNotBeFetchedIsGivenUp() {
-		begin(() -> this.gaveUp++);
+	void transferIsAbortedWhenTargetForbidsCheckpoint() {
+		begin(() -> this.abortCount++);
 		transfer().checkpoint().on(message(2, 1, new Viewstamp(0, 2, 20)));
-		assertThat(asked()).isEmpty();
-		assertThat(this.gaveUp).isEqualTo(1);
+		assertThat(requested()).isEmpty();
+		assertThat(this.abortCount).isEqualTo(1);
 		assertThat(transfer().isActive()).isFalse();
 	}
 
 	@Test
-	void backupTakesNoCheckpointOfAnotherView() {
+	void backupIgnoresCheckpointFromAnotherView() {
 		transfer().checkpoint().on(message(1, 1, new Viewstamp(0, 1, 20)));
-		assertThat(asked()).as("fetched").isEmpty();
+		assertThat(requested()).as("fetched").isEmpty();
 		transfer().checkpoint().on(message(0, 1, new Viewstamp(0, 0, 20)));
-		assertThat(asked()).isEmpty();
+		assertThat(requested()).isEmpty();
 		this.replica.transitions.enterView(1);
-		this.replica.transitions.becomeNormal(1, this.replica.state.durability()::promise);
+		this.replica.transitions.becomeNormal(1, this.replica.state.durability()::persist);
 		transfer().checkpoint().on(message(1, 2, new Viewstamp(0, 0, 20)));
-		assertThat(asked()).containsExactly(new Viewstamp(0, 0, 20));
+		assertThat(requested()).containsExactly(new Viewstamp(0, 0, 20));
 	}
 
 	private StateTransfer transfer() {
@@ -168,12 +169,12 @@ class CheckpointOfferTests {
 		transfer().checkpoint().on(message(view, 1, viewstamp));
 	}
 
-	private void begin(@Nullable Runnable whenFarBehind) {
+	private void begin(@Nullable Runnable onFarBehind) {
 		this.replica.transitions.enterView(2);
-		transfer().begin(new LogTarget(2, HISTORY, 20, 1, () -> true, whenFarBehind));
+		transfer().startFetch(new LogTarget(2, HISTORY, 20, 1, () -> true, onFarBehind));
 	}
 
-	private List<Viewstamp> asked() {
+	private List<Viewstamp> requested() {
 		return this.replica.sent.stream()
 			.filter(GetPages.class::isInstance)
 			.map((message) -> ((GetPages) message).checkpoint().viewstamp())

@@ -25,13 +25,13 @@ class CheckpointTransferTests {
 	/** The time to send a request, receive the response and verify its pages. */
 	private static final long ROUND_TRIP_NANOS = 15_000_000;
 
-	private CheckpointedGroup group = new CheckpointedGroup(3, 4096).formed();
+	private CheckpointedGroup group = new CheckpointedGroup(3, 4096).bootstrapped();
 
 	@Test
-	void backupBeyondTheLogTakesACheckpointAndWhatFollows() {
+	void backupBehindTruncatedLogFetchesCheckpointAndSuffix() {
 		this.group.isolate(2);
 		this.group.write(205, KEYS);
-		assertThat(this.group.report(0).figures().firstOpNumber()).as("the start of the log was truncated")
+		assertThat(this.group.report(0).statistics().firstOpNumber()).as("the start of the log was truncated")
 			.isGreaterThan(100);
 		this.group.heal();
 
@@ -41,10 +41,11 @@ class CheckpointTransferTests {
 		assertThat(this.group.report(2).view()).isZero();
 		assertThat(this.group.service(2).restored()).isEqualTo(1);
 		assertThat(this.group.sources()).as("avoids load on the primary").containsExactly(1);
-		assertThat(this.group.report(2).figures().transfer()).isNull();
-		assertThat(this.group.report(2).figures().transferredBytes()).isEqualTo(this.group.pageBytesTo(2)).isPositive();
-		assertThat(this.group.report(2).figures().transferredPages()).isPositive();
-		assertThat(this.group.report(0).figures().transferredBytes()).isZero();
+		assertThat(this.group.report(2).statistics().transfer()).isNull();
+		assertThat(this.group.report(2).statistics().transferredBytes()).isEqualTo(this.group.pageBytesTo(2))
+			.isPositive();
+		assertThat(this.group.report(2).statistics().transferredPages()).isPositive();
+		assertThat(this.group.report(0).statistics().transferredBytes()).isZero();
 		this.group.write(50, KEYS);
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
 		this.group.assertSameState(2, 0);
@@ -79,33 +80,33 @@ class CheckpointTransferTests {
 	}
 
 	@Test
-	void replicaRecoversWhileTheGroupGoesOn() {
-		this.group = new CheckpointedGroup(3, 2048).formed();
-		assertThat(recoverWhileTheGroupGoesOn()).as("checkpoints: the log after them was retained").isEqualTo(1);
+	void replicaRecoversUnderLoad() {
+		this.group = new CheckpointedGroup(3, 2048).bootstrapped();
+		assertThat(recoverUnderLoad()).as("checkpoints: the log after them was retained").isEqualTo(1);
 	}
 
 	@Test
-	void replicaRecoversAlsoIfTheLogThatFollowsCannotStay() {
-		this.group = new CheckpointedGroup(3, 2048, 0, 10_000).formed();
-		assertThat(recoverWhileTheGroupGoesOn()).isGreaterThan(1);
+	void replicaRecoversWhenLogSuffixCannotBeRetained() {
+		this.group = new CheckpointedGroup(3, 2048, 0, 10_000).bootstrapped();
+		assertThat(recoverUnderLoad()).isGreaterThan(1);
 		assertThat(this.group.pageBytesTo(2)).as("bytes").isLessThan(2 * KEYS * 150);
 	}
 
-	private long recoverWhileTheGroupGoesOn() {
+	private long recoverUnderLoad() {
 		this.group.write(KEYS, KEYS);
 		this.group.crash(2);
 		this.group.start(2);
-		int meanwhile = 0;
-		while (!this.group.isNormal(2) && meanwhile < 5000) {
+		int concurrentWrites = 0;
+		while (!this.group.isNormal(2) && concurrentWrites < 5000) {
 			this.group.write(1, KEYS);
-			meanwhile++;
+			concurrentWrites++;
 		}
 		assertThat(this.group.isNormal(2)).isTrue();
-		assertThat(meanwhile).as("commands in the meantime").isGreaterThan(3 * CheckpointedGroup.INTERVAL_OPS);
-		long asked = checkpointsAskedFor(2);
+		assertThat(concurrentWrites).as("commands in the meantime").isGreaterThan(3 * CheckpointedGroup.INTERVAL_OPS);
+		long requested = checkpointsRequestedBy(2);
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
 		this.group.assertSameState(2, 0);
-		return asked;
+		return requested;
 	}
 
 	@Test
@@ -114,7 +115,7 @@ class CheckpointTransferTests {
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
-		assertThat(questions()).isGreaterThan(20);
+		assertThat(pageRequests()).isGreaterThan(20);
 		assertThat(this.group.pageBytesTo(2)).isEqualTo(distinctPageBytesTo(2));
 	}
 
@@ -123,8 +124,8 @@ class CheckpointTransferTests {
 	 * another source, and eventually both respond.
 	 */
 	@Test
-	void answersThatComeLateAreNotFollowedByMoreQuestions() {
-		slowly();
+	void lateResponsesDoNotTriggerExtraRequests() {
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
@@ -137,33 +138,33 @@ class CheckpointTransferTests {
 
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
 
-		assertThat(questions()).isLessThanOrEqualTo(2 + (this.group.nowNanos() - begin) / ROUND_TRIP_NANOS);
+		assertThat(pageRequests()).isLessThanOrEqualTo(2 + (this.group.nowNanos() - begin) / ROUND_TRIP_NANOS);
 		this.group.assertSameState(2, 0);
 	}
 
 	@Test
-	void primaryKeepsForOneThatLagsWhatFollowsTheCheckpointOfAnother() {
-		slowly();
+	void primaryRetainsLogWhileBackupFetchesCheckpointElsewhere() {
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.pageBytesTo(2) > 0);
 
-		int meanwhile = 0;
+		int concurrentWrites = 0;
 		while (this.group.service(2).restored() == 0) {
 			this.group.write(1, KEYS);
 			this.group.run(ROUND_TRIP_NANOS / 2);
-			meanwhile++;
+			concurrentWrites++;
 		}
 
 		assertThat(this.group.sources()).as("avoids load on the primary").containsExactly(1);
-		assertThat(meanwhile).as("commands in the meantime").isGreaterThan(3 * CheckpointedGroup.INTERVAL_OPS);
+		assertThat(concurrentWrites).as("commands in the meantime").isGreaterThan(3 * CheckpointedGroup.INTERVAL_OPS);
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
-		assertThat(checkpointsAskedFor(2)).isEqualTo(1);
+		assertThat(checkpointsRequestedBy(2)).isEqualTo(1);
 		this.group.assertSameState(2, 0);
 	}
 
-	private long questions() {
+	private long pageRequests() {
 		return this.group.delivered.stream().filter((sent) -> sent.message() instanceof GetPages).count();
 	}
 
@@ -178,13 +179,13 @@ class CheckpointTransferTests {
 	}
 
 	@Test
-	void sourceThatLosesAnAnswerIsAskedAgain() {
-		slowly();
+	void lostResponseIsRetriedWithSameSource() {
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.pageBytesTo(2) > KEYS * 30);
-		this.group.letPass((from, to, message) -> !(message instanceof NewPages));
+		this.group.deliverOnly((from, to, message) -> !(message instanceof NewPages));
 		this.group.run(ROUND_TRIP_NANOS);
 		this.group.heal();
 
@@ -197,7 +198,7 @@ class CheckpointTransferTests {
 
 	@Test
 	void sourceThatFailsIsReplaced() {
-		slowly();
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
@@ -218,8 +219,8 @@ class CheckpointTransferTests {
 	}
 
 	@Test
-	void checkpointThatIsGoneIsReplacedByALaterOne() {
-		slowly();
+	void discardedCheckpointIsReplacedByLaterOne() {
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
@@ -234,29 +235,29 @@ class CheckpointTransferTests {
 
 		this.group.assertSameState(2, 0);
 		assertThat(this.group.service(2).restored()).isEqualTo(1);
-		assertThat(checkpointsAskedFor(2)).isEqualTo(2);
+		assertThat(checkpointsRequestedBy(2)).isEqualTo(2);
 		assertThat(this.group.pageBytesTo(2)).as("pages already received are reused").isLessThan(KEYS * 180);
 	}
 
 	@Test
-	void checkpointThatIsAskedForStays() {
-		slowly();
+	void checkpointIsRetainedDuringTransfer() {
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.pageBytesTo(2) > KEYS * 30);
-		this.group.letPass((from, to, message) -> !(message instanceof NewCheckpoint));
+		this.group.deliverOnly((from, to, message) -> !(message instanceof NewCheckpoint));
 		this.group.write(6 * CheckpointedGroup.INTERVAL_OPS, KEYS);
 		this.group.runUntil(() -> this.group.service(2).restored() == 1);
-		assertThat(checkpointsAskedFor(2)).isEqualTo(1);
+		assertThat(checkpointsRequestedBy(2)).isEqualTo(1);
 		this.group.heal();
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
 		this.group.assertSameState(2, 0);
 	}
 
 	@Test
-	void pagesAreKeptOverAViewChange() {
-		slowly();
+	void fetchedPagesSurviveViewChange() {
+		useSmallResponses();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
@@ -272,8 +273,8 @@ class CheckpointTransferTests {
 	}
 
 	@Test
-	void wouldBePrimaryThatIsFarBehindGivesUp() {
-		slowly();
+	void primaryCandidateThatIsFarBehindStepsDown() {
+		useSmallResponses();
 		this.group.isolate(1);
 		this.group.write(KEYS, KEYS);
 		this.group.crash(0);
@@ -303,12 +304,12 @@ class CheckpointTransferTests {
 		this.group.assertSameState(2, 0);
 	}
 
-	private void slowly() {
-		this.group = new CheckpointedGroup(3, 2048).formed();
+	private void useSmallResponses() {
+		this.group = new CheckpointedGroup(3, 2048).bootstrapped();
 	}
 
-	private long checkpointsAskedFor(int member) {
-		List<Object> asked = this.group.delivered.stream()
+	private long checkpointsRequestedBy(int member) {
+		List<Object> requested = this.group.delivered.stream()
 			.filter((sent) -> sent.from() == member && sent.message() instanceof GetPages)
 			.map((sent) -> (Object) ((GetPages) sent.message()).checkpoint())
 			.distinct()
@@ -317,8 +318,8 @@ class CheckpointTransferTests {
 			.filter((sent) -> sent.to() == member && sent.message() instanceof NewPages)
 			.map((sent) -> (Object) ((NewPages) sent.message()).checkpoint())
 			.distinct()
-			.toList()).isEqualTo(asked);
-		return asked.size();
+			.toList()).isEqualTo(requested);
+		return requested.size();
 	}
 
 }

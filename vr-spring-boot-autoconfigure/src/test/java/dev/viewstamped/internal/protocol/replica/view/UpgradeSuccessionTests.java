@@ -29,11 +29,14 @@ class UpgradeSuccessionTests {
 	private final ChangingGroup group = group("1.9");
 
 	private static ChangingGroup group(String release) {
-		return new ChangingGroup(3, Checkpointing.never()).with(0, release).with(1, release).with(2, release).formed();
+		return new ChangingGroup(3, Checkpointing.never()).with(0, release)
+			.with(1, release)
+			.with(2, release)
+			.bootstrapped();
 	}
 
 	@Test
-	void roleMovesOnceAndToTheFirstOfTheNewRelease() {
+	void leadershipMovesOnceToFirstUpgradedMember() {
 		this.group.write(3);
 		replace(2, "1.10");
 		this.group.runUntil(() -> this.group.report(2).role() == Role.PRIMARY);
@@ -49,8 +52,8 @@ class UpgradeSuccessionTests {
 	@ParameterizedTest
 	@CsvSource({ "1.9, 1.9", "1.9, 1.8", "1.9, ''", "'', 1.9", "3f2a, 9c0d", "1.9, 1.9-SNAPSHOT", "1.9, 1.9-",
 			"1.9, 1.9+2026-12-22T09:30:00Z", "1.9+2026-12-22T09:30:00Z, 1.9-SNAPSHOT+2026-12-23T09:30:00Z" })
-	void roleStaysWhereNothingIsNewer(String present, String other) {
-		ChangingGroup mixed = group(present);
+	void leadershipStaysWhenNoReleaseIsNewer(String current, String other) {
+		ChangingGroup mixed = group(current);
 		mixed.with(2, other).restart(2);
 		mixed.run(20 * TIMEOUT_NANOS);
 		assertThat(mixed.report(0).role()).isEqualTo(Role.PRIMARY);
@@ -61,8 +64,8 @@ class UpgradeSuccessionTests {
 	@CsvSource({ "1.9-SNAPSHOT+2026-12-22T09:30:00Z, 1.9-SNAPSHOT+2026-12-22T10:00:00Z",
 			"1.9-SNAPSHOT+2026-12-22T09:30:00Z, 1.9+2026-12-22T09:30:00Z", "20261222-1, 20261222-12", "1.9-RC1, 1.9",
 			"1.9.20261231093000, 1.9.20270101093000" })
-	void roleMovesWhereSomethingIsNewer(String present, String other) {
-		ChangingGroup mixed = group(present);
+	void leadershipMovesToNewerRelease(String current, String other) {
+		ChangingGroup mixed = group(current);
 		mixed.with(1, other).restart(1);
 		mixed.runUntil(() -> mixed.report(1).role() == Role.PRIMARY);
 	}
@@ -71,7 +74,7 @@ class UpgradeSuccessionTests {
 	 * For example, the member runs a library version that does not report its release.
 	 */
 	@Test
-	void roleMovesAlsoWhereNothingIsKnownOfAnotherMember() {
+	void leadershipMovesWhenReleaseOfAnotherMemberIsUnknown() {
 		replace(1, "");
 		replace(2, "1.10");
 		this.group.runUntil(() -> this.group.report(2).role() == Role.PRIMARY);
@@ -82,23 +85,23 @@ class UpgradeSuccessionTests {
 		replace(2, "1.8");
 		this.group.write(1);
 		this.group.replica(0).stopping();
-		this.group.replica(0).handOver();
+		this.group.replica(0).transferLeadership();
 		this.group.runUntil(() -> this.group.report(1).role() == Role.PRIMARY);
 		this.group.run(10 * TIMEOUT_NANOS);
 		assertThat(this.group.report(1).role()).isEqualTo(Role.PRIMARY);
 	}
 
 	@Test
-	void releaseIsRolledBackWithOneMove() {
+	void rollbackNeedsOnlyOneLeadershipTransfer() {
 		replace(1, "1.8");
 		replace(2, "1.8");
-		OperatorReply reply = this.group.command(0, OperatorCommand.HAND_OVER);
+		OperatorReply reply = this.group.command(0, OperatorCommand.TRANSFER_LEADERSHIP);
 		assertThat(reply.outcome()).isNotEqualTo(Outcome.ACCEPTED);
 		assertThat(reply.message()).isEqualTo("The other members run an older release than member 0 and would "
 				+ "transfer the leadership back to it. To roll that member back, stop it. "
 				+ "Another member will then become the primary and remain so.");
 		this.group.replica(0).stopping();
-		this.group.replica(0).handOver();
+		this.group.replica(0).transferLeadership();
 		this.group.run(10 * TIMEOUT_NANOS);
 		assertThat(this.group.report(0).role()).isEqualTo(Role.BACKUP);
 		replace(0, "1.8");
@@ -107,43 +110,43 @@ class UpgradeSuccessionTests {
 
 	/** The new release crashes each time it becomes the primary. */
 	@Test
-	void releaseThatDoesNotKeepTheRoleGetsItLessAndLessOften() {
+	void transfersToCrashingReleaseBackOff() {
 		this.group.with(2, "1.10");
 		long previousNanos = 0;
 		for (int i = 0; i < 4; i++) {
 			this.group.restart(2);
-			long begunNanos = this.group.nowNanos();
+			long startNanos = this.group.nowNanos();
 			this.group.runUntil(() -> this.group.report(2).role() == Role.PRIMARY);
-			long tookNanos = this.group.nowNanos() - begunNanos;
-			assertThat(tookNanos).isGreaterThan(previousNanos * 3 / 2);
-			previousNanos = tookNanos;
+			long elapsedNanos = this.group.nowNanos() - startNanos;
+			assertThat(elapsedNanos).isGreaterThan(previousNanos * 3 / 2);
+			previousNanos = elapsedNanos;
 			this.group.crash(2);
 			this.group.runUntil(() -> this.group.hasPrimaryIn(0));
-			moveTo0();
+			makeMemberZeroPrimary();
 		}
 	}
 
 	/** Move leadership back to member 0, so that the same member makes every attempt. */
-	private void moveTo0() {
+	private void makeMemberZeroPrimary() {
 		if (this.group.primary() != 0) {
-			this.group.replica(1).handOver();
+			this.group.replica(1).transferLeadership();
 			this.group.runUntil(() -> this.group.report(0).role() == Role.PRIMARY);
 		}
 	}
 
 	@Test
-	void commandThatOnlyTheNewReleaseKnowsIsRefusedUntilThatIsThePrimary() {
-		assertThat(reasonFor(this.group.beginNew(0))).isEqualTo(Reason.UNKNOWN_COMMAND);
+	void newCommandIsRejectedUntilPrimaryRunsNewRelease() {
+		assertThat(reasonFor(this.group.submitNewCommand(0))).isEqualTo(Reason.UNKNOWN_COMMAND);
 		this.group.with(2, "1.10").restart(2);
-		this.group.runUntil(() -> reasonFor(this.group.beginNew(0)) == Reason.NO_PRIMARY);
+		this.group.runUntil(() -> reasonFor(this.group.submitNewCommand(0)) == Reason.NO_PRIMARY);
 		this.group.query(0, "new");
 		this.group.runUntil(() -> this.group.latest(QueryRefused.class) != null);
 		assertThat(this.group.latest(QueryReply.class)).isNull();
 		while (this.group.report(2).role() != Role.PRIMARY) {
-			assertThat(reasonFor(this.group.beginNew(0))).isEqualTo(Reason.NO_PRIMARY);
+			assertThat(reasonFor(this.group.submitNewCommand(0))).isEqualTo(Reason.NO_PRIMARY);
 			this.group.runTick();
 		}
-		long known = this.group.beginNew(2);
+		long known = this.group.submitNewCommand(2);
 		this.group.runUntil(() -> this.group.replied(known));
 	}
 

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class LogBenchmark {
 
-	private static final int KEPT = 100_000;
+	private static final int RETAINED = 100_000;
 
 	private static final int STRIDE = 1000;
 
@@ -39,7 +39,7 @@ public class LogBenchmark {
 		long op = this.log.opNumber() + 1;
 		this.log.append(new Entry(0, 3, op, op, Operation.COMMAND, this.client, 1, op, op - 1, this.payload));
 		if (op % STRIDE == 0) {
-			this.log.truncate(op - 1, KEPT, Long.MAX_VALUE);
+			this.log.truncate(op - 1, RETAINED, Long.MAX_VALUE);
 		}
 		return op;
 	}

@@ -1,0 +1,14 @@
+package dev.viewstamped.internal.io.transport;
+
+/**
+ * Runs the inherited tests against the web server's own WebSocket support, which is the
+ * fallback when connections cannot be taken over.
+ */
+class WebServerHostileConnectionTests extends HostileConnectionTests {
+
+	@Override
+	boolean takesOver() {
+		return false;
+	}
+
+}
