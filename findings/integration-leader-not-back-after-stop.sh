@@ -81,7 +81,7 @@ public class Leader {
 
 	}
 
-	/** Has no connection to give while somebody else synchronizes on it. */
+	/** Has no connection to give while another thread synchronizes on it. */
 	static class Pool extends DelegatingDataSource {
 
 		Pool(DataSource database) {

@@ -17,12 +17,12 @@ public interface GroupMonitor {
 	GroupStatus status();
 
 	/**
-	 * Register a listener for all later changes of the status.
+	 * Register a listener for all subsequent status changes.
 	 * <p>
-	 * Each listener is called in order on a thread of its own, so it may block and may
-	 * execute commands. Exceptions that it throws are logged. If it falls more than 256
-	 * changes behind, further changes are merged, so it always ends up with the latest
-	 * status.
+	 * Each listener receives its events in order on a dedicated thread, so it may block
+	 * and may execute commands. Exceptions that it throws are logged. If it falls more
+	 * than 256 changes behind, further changes are merged, so it always ends up with the
+	 * latest status.
 	 * @param listener the listener
 	 */
 	void addListener(Consumer<GroupEvent> listener);

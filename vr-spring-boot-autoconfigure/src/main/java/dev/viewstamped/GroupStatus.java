@@ -87,7 +87,7 @@ public record GroupStatus(String group, boolean available, @Nullable GroupCondit
 		/** Applies the log entries of the primary. */
 		BACKUP,
 
-		/** Neither, for example during a view change or recovery. */
+		/** Neither primary nor backup, for example during a view change or recovery. */
 		NONE
 
 	}

@@ -52,7 +52,7 @@ class ArchitectureTests {
 
 	private static final String PROTOCOL = ROOT + ".internal.protocol";
 
-	/** The only classes of the auto-configuration that the Spring support may read. */
+	/** The only auto-configuration classes that the Spring support may access. */
 	private static final DescribedPredicate<HasName> PROPERTIES = nameMatching(
 			ROOT + "\\.autoconfigure\\.Vr(\\w*Properties(\\$.+)?|ConnectionDetails)");
 

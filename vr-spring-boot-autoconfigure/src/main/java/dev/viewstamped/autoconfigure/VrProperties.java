@@ -14,37 +14,40 @@ import org.springframework.util.unit.DataSize;
  * Configuration properties for Viewstamped Replication.
  *
  * @param enabled Whether this application takes part in a replica group.
- * @param mode Whether this application runs a replica of its own or is only a client of
- * the group.
- * @param group Name of the replica group; peers of another group are refused. Name of the
- * application when not set.
- * @param members Comma-separated list of the members of the first configuration, in
- * member-id order, each as host:port or as ws[s]://host:port[/path]. Group of one when
- * not set.
- * @param address Address, as host:port, that peers dial to reach this application. Entry
- * of the member list for this member, or else host name and server port, when not set.
- * @param memberId Id of this replica in the first configuration: the position of its
- * entry in the member list, from 0. Found by address, or by the ordinal of the pod on
- * Kubernetes, when not set.
- * @param join Comma-separated list of members of a running group that warm up this new
- * replica, each as host:port; instead of the member list. None when not set.
- * @param bootstrap What members do when all of them start without state: form a new,
- * empty group or wait for the operator.
- * @param embedded Replicas that run together in one JVM.
- * @param storage Where the replica keeps its promises.
- * @param timing Intervals and time-outs.
- * @param pipeline Bounds of what the primary has under way.
- * @param client Clients of the group.
- * @param checkpoint Checkpoints of the state.
- * @param log Bounds of the log.
- * @param limits Limits of single messages.
- * @param handlers Threads that run command and query handlers.
- * @param reads How queries are answered.
- * @param transport Links between members.
- * @param drain What this application does for the group before it stops.
- * @param upgrade When the group goes on to what only newer releases can do.
- * @param application Which release of the application this is.
- * @param locks Distributed locks.
+ * @param mode Whether this application runs its own replica or is only a client of the
+ * group.
+ * @param group Name of the replica group. Peers from another group are refused. Defaults
+ * to the application name.
+ * @param members Comma-separated list of the members of the initial configuration, in
+ * member ID order, each as host:port or ws[s]://host:port[/path]. Defaults to a
+ * single-member group.
+ * @param address Address, as host:port, at which peers connect to this application.
+ * Defaults to this member's entry in the member list, or else to the host name and server
+ * port.
+ * @param memberId ID of this replica in the initial configuration, which is its
+ * zero-based position in the member list. By default, it is derived from the address or,
+ * on Kubernetes, from the pod ordinal.
+ * @param join Comma-separated list of members of a running group, each as host:port, from
+ * which this new replica fetches its state. Use instead of the member list. Empty by
+ * default.
+ * @param bootstrap Whether members bootstrap a new, empty group or wait for the operator
+ * when all of them start without state.
+ * @param embedded Settings for replicas that run together in one JVM.
+ * @param storage Storage settings for the replica's persistent state.
+ * @param timing Intervals and timeouts.
+ * @param pipeline Limits on the primary's in-flight requests.
+ * @param client Client settings.
+ * @param checkpoint Checkpoint settings.
+ * @param log Log size limits.
+ * @param limits Limits on individual messages.
+ * @param handlers Threading settings for command and query handlers.
+ * @param reads Settings for serving queries.
+ * @param transport Settings for connections between members.
+ * @param drain Settings for draining the replica on shutdown.
+ * @param upgrade Settings that control when the group enables features that only newer
+ * releases support.
+ * @param application Settings that identify the release of the application.
+ * @param locks Distributed lock settings.
  */
 @ConfigurationProperties("vr")
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
@@ -224,7 +227,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * Threads that run command and query handlers.
+	 * Threading settings for command and query handlers.
 	 *
 	 * @param inline Whether handlers that have been fast so far may run on the replica's
 	 * event loop. When disabled, they always run on pooled threads, where a slow handler
@@ -258,18 +261,18 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * Links between members.
+	 * Settings for connections between members.
 	 *
-	 * @param path Path of the WebSocket endpoints on the port of the application, below
+	 * @param path Path of the WebSocket endpoints on the application's port, relative to
 	 * the context path.
-	 * @param secret Shared secret that both ends of every link between members prove to
-	 * each other. Not needed when all members are on this machine, from which alone links
-	 * are accepted then.
-	 * @param trustedNetwork Whether nobody but members and clients can reach this
-	 * application, so that links from other machines need no secret. Whoever does reach
-	 * it can read and change everything, and take the place of members.
-	 * @param sslBundle Name of the SSL bundle for outgoing links, which are encrypted
-	 * then; a replica whose port has an SSL bundle uses that one when not set.
+	 * @param secret Shared secret with which both ends of a connection between members
+	 * authenticate each other. Not required if all members run on this machine, in which
+	 * case only local connections are accepted.
+	 * @param trustedNetwork Whether only members and clients can reach this application,
+	 * so that connections from other machines need no secret. Anyone who can reach it can
+	 * then read and modify all data, and impersonate members.
+	 * @param sslBundle Name of the SSL bundle used to encrypt outbound connections. On a
+	 * replica, defaults to the SSL bundle of its port, if there is one.
 	 * @param customizeTomcat Whether the library may change the application's embedded
 	 * Tomcat: replace its default protocol handler, close its port early during a
 	 * graceful shutdown, and take over the sockets of the group's own connections.

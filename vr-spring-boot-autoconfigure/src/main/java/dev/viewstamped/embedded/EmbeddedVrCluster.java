@@ -110,8 +110,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return the status of the group, as one member sees it.
-	 * @param memberId the member
+	 * Return the status of the group, as seen by the given member.
+	 * @param memberId the member ID
 	 * @return the status
 	 * @throws IllegalStateException if the member is not running
 	 */

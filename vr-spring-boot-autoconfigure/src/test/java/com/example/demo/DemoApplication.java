@@ -4,7 +4,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /**
- * The application around the examples of the README.
+ * The application in which the examples of the README run.
  */
 @SpringBootApplication
 class DemoApplication {

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of the README and of other pages are the files beside this one, which are
- * compiled and run.
+ * Verifies that the examples in the README and other pages match the source files in this
+ * package.
  */
 class ReadmeTests {
 

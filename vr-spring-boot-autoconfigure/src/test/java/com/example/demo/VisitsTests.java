@@ -18,7 +18,7 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the example of the page about sessions.
+ * Runs the example in {@code docs/sessions.md}.
  */
 @SpringBootTest
 @EmbeddedVr

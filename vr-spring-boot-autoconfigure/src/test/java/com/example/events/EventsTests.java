@@ -21,8 +21,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/events.md} and {@code docs/timers.md} are the files beside
- * this one, and work.
+ * Runs the examples in {@code docs/events.md} and {@code docs/timers.md}, and verifies
+ * that they match their source files.
  */
 @SpringBootTest(properties = "logging.level.com.example.events=info")
 @EmbeddedVr

@@ -25,7 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * The examples of {@code docs/locks.md} are the files beside this one, and work.
+ * Runs the examples in {@code docs/locks.md}, and verifies that they match their source
+ * files.
  */
 @SpringBootTest
 @EmbeddedVr

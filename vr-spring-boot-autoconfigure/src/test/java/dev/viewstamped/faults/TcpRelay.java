@@ -41,12 +41,12 @@ final class TcpRelay implements AutoCloseable {
 	 * @param ports the port on 127.0.0.1 on which each process listens
 	 */
 	TcpRelay(int processes, List<Integer> ports) throws IOException {
-		for (int dialer = 0; dialer < processes; dialer++) {
+		for (int source = 0; source < processes; source++) {
 			for (int target = 0; target < ports.size(); target++) {
 				ServerSocket server = new ServerSocket(ports.get(target), BACKLOG,
-						InetAddress.getByName(localhost(dialer)));
+						InetAddress.getByName(localhost(source)));
 				this.sockets.add(server);
-				Route route = new Route(dialer, target, ports.get(target));
+				Route route = new Route(source, target, ports.get(target));
 				this.threads.execute(() -> accept(server, route));
 			}
 		}
@@ -69,7 +69,7 @@ final class TcpRelay implements AutoCloseable {
 	}
 
 	private synchronized void await(Route route) throws InterruptedException {
-		while (this.cutOff != null && (this.cutOff == route.dialer || this.cutOff == route.target)) {
+		while (this.cutOff != null && (this.cutOff == route.source || this.cutOff == route.target)) {
 			wait();
 		}
 	}
@@ -143,7 +143,7 @@ final class TcpRelay implements AutoCloseable {
 		this.sockets.forEach(this::close);
 	}
 
-	private record Route(int dialer, int target, int port) {
+	private record Route(int source, int target, int port) {
 
 	}
 

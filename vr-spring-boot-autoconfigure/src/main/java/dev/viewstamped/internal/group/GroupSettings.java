@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * The settings with which this process takes part in a group, as a replica or as a
  * client.
  *
- * @param client the options of the client, which a replica has as well
- * @param transport the settings of the connections
- * @param addresses the addresses of the members of the first configuration
- * @param requestTimeout how long a call waits before its outcome is unknown
+ * @param client the client options, which also apply to a replica
+ * @param transport the connection settings
+ * @param addresses the member addresses of the initial configuration
+ * @param requestTimeout how long a call waits before it fails with an unknown outcome
  * @param viewChangeTimeout how long the primary may be silent before it is suspected
- * @param shares the parts of the state quota that features may use
- * @param heap the part of the heap that this group may use
+ * @param shares the shares of the state quota that features may use
+ * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
@@ -30,13 +30,13 @@ public record GroupSettings(ClientOptions client, TransportSettings transport, M
 		@Nullable LocalReplica replica) {
 
 	/**
-	 * The settings that only a replica has.
+	 * The settings that apply only to a replica.
 	 *
-	 * @param options the options of the protocol
-	 * @param storage the settings of the disk, or {@code null} in memory mode
+	 * @param options the protocol options
+	 * @param storage the storage settings, or {@code null} in memory mode
 	 * @param join how the replica joins a running group, or {@code null} if it never does
-	 * @param drainTimeout how long a stop waits until the other members no longer need
-	 * this replica
+	 * @param drainTimeout how long to wait on shutdown until the other members no longer
+	 * need this replica
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 */
 	public record LocalReplica(ReplicaOptions options, @Nullable StorageSettings storage, @Nullable JoinSettings join,

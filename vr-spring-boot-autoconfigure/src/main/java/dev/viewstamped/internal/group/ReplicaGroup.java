@@ -192,7 +192,8 @@ public final class ReplicaGroup implements AutoCloseable {
 		}
 		if (stage == Stage.SERVICE) {
 			this.runtime.stop(STOP_TIMEOUT);
-			// The watch stops last, because the runtime waits for a running command
+			// Stop the command watchdog last, because the runtime waits for a running
+			// command
 			if (this.commandWatch != null) {
 				this.commandWatch.cancel(false);
 			}
@@ -200,8 +201,8 @@ public final class ReplicaGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Stop as a crash would. The group sends no further message, so it neither transfers
-	 * the primary role nor releases locks.
+	 * Stop abruptly, as in a crash. The group sends no further messages, so it neither
+	 * transfers leadership nor releases locks.
 	 */
 	public void kill() {
 		this.killed = true;

@@ -52,7 +52,7 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
-	 * Set the guards that may forbid the replica to bootstrap a new group.
+	 * Set the guards that can prevent the replica from bootstrapping a new group.
 	 * @param guards the guards, which {@link #build()} consults
 	 * @return this builder
 	 */

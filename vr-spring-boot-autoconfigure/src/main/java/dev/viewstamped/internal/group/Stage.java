@@ -7,7 +7,9 @@ package dev.viewstamped.internal.group;
  */
 public enum Stage {
 
-	/** The replica or client runs, along with the features that callers depend on. */
+	/**
+	 * The replica or client is running, along with the features that callers depend on.
+	 */
 	SERVICE,
 
 	/**
@@ -16,7 +18,7 @@ public enum Stage {
 	 */
 	TRAFFIC,
 
-	/** The whole application runs, so extensions may act on its behalf. */
+	/** The whole application is running, so extensions may act on its behalf. */
 	APPLICATION
 
 }

@@ -28,20 +28,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * A rule of the protocol as somebody would write it who has read only the paper, or has
- * made a mistake: some code of main and what stands there instead. A test that passes
- * with our rule is run again in a world with the naive one, and has to fail there by the
- * check that is named.
- *
+ * A mutation that replaces a protocol rule with a naive or faulty version, such as one
+ * based on the paper alone. It consists of a snippet of the main sources and its
+ * replacement. A test that passes with the real rule is run again against the mutated
+ * code, where it must fail the named check.
  * <p>
- * A rule does not say which class the code is in, so classes can be renamed, moved and
- * split. Whoever renames something that a rule mentions replaces its name in the tests'
- * texts too; a rule that fits nowhere, or in two places, fails. With {@code -Dquick=true}
- * nothing more is tried.
- *
+ * A rule does not name the class that contains the snippet, so classes can be renamed,
+ * moved and split. If you rename an identifier that a rule mentions, update the snippets
+ * in the tests too. A rule fails if its snippet matches nowhere or more than once. With
+ * {@code -Dquick=true}, only this match is checked.
  * <p>
- * The replica's own invariant checks are disabled in that world, so that they cannot hide
- * a weakness of the named check. {@link #withInvariants()} enables them.
+ * The replica's own invariant checks are disabled in the mutated code, so that they
+ * cannot hide a weakness of the named check. {@link #withInvariants()} enables them.
  *
  * <pre class="code">
  * NaiveRule.replace("our code", "naive code")

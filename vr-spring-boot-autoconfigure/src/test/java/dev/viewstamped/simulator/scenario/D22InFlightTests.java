@@ -59,7 +59,7 @@ class D22InFlightTests {
 	}
 
 	/**
-	 * The client gets no reply and times out. No simulator check can tell that the
+	 * The client gets no reply and times out. No simulator check can detect that the
 	 * timeout was unnecessary.
 	 */
 	@Test

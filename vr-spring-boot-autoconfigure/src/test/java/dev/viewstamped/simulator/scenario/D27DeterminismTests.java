@@ -157,15 +157,15 @@ class D27DeterminismTests {
 				this.acknowledgementDue = this.state.isBackup();
 				if (this.state.isPrimary()) {
 					Log log = this.state.log();
-					List<Entry> anew = new java.util.ArrayList<>();
+					List<Entry> restamped = new java.util.ArrayList<>();
 					long time = this.state.time().wallClockNanos();
 					for (long op = this.state.commitNumber() + 1; op <= log.opNumber(); op++) {
 						Entry entry = log.get(op);
-						anew.add(new Entry(entry.epoch(), entry.view(), op, ++time, entry.operation(),
+						restamped.add(new Entry(entry.epoch(), entry.view(), op, ++time, entry.operation(),
 								entry.client(), entry.session(), entry.requestNumber(), entry.acknowledged(),
 								entry.payload()));
 					}
-					log.replaceAfter(this.state.commitNumber(), anew);
+					log.replaceAfter(this.state.commitNumber(), restamped);
 				}
 				advanceCommit();
 				""").isCaughtBy(getClass(), "inheritedEntryKeepsItsTime", "AGREEMENT");

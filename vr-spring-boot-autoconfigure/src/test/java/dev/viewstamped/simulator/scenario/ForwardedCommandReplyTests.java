@@ -177,13 +177,14 @@ class ForwardedCommandReplyTests {
 			.writeAt(B)
 			.later(0.05)
 			.readAt(A, Consistency.LEASE)
-			.succeeds()
+			.later(0.05)
+			.hasSucceeded()
 			.pass()
 			.converges();
 	}
 
 	@Test
-	void replyingBeforeLeaseHolderLearnsOfCommitIsCaught() {
+	void earlyCommitThatDelaysLeaseReadsIsCaught() {
 		NaiveRule.replace("&& state.timing().leaseNanos() == 0", "")
 			.isCaughtBy(getClass(), "backupWaitsForAPrimaryWithALease", "STORY");
 	}

@@ -52,7 +52,7 @@ class SearchTests {
 
 	@Test
 	void replayMatchesSearchDuringBootstrap() {
-		Search search = new Search("genesis", BOOTSTRAP);
+		Search search = new Search("bootstrap", BOOTSTRAP);
 		search.fromStart();
 		walk(search, BOOTSTRAP);
 	}

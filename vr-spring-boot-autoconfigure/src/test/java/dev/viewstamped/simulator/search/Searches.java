@@ -38,7 +38,7 @@ final class Searches {
 	}
 
 	static SearchResult bootstrap() {
-		return fromStart("genesis", Bounds.of(10_000));
+		return fromStart("bootstrap", Bounds.of(10_000));
 	}
 
 	static SearchResult bootstrapWithRestarts() {

@@ -25,7 +25,7 @@ final class EchoConnection implements Kv {
 
 	EchoConnection(String path) throws Exception {
 		URI uri = URI.create("ws://" + Settings.address(0) + path);
-		this.socket = EchoSocket.dial(uri, EchoConfiguration.MAX_MESSAGE_BYTES,
+		this.socket = EchoSocket.connect(uri, EchoConfiguration.MAX_MESSAGE_BYTES,
 				(from, message) -> this.waiting.remove(message.getInt()).complete(0L));
 	}
 

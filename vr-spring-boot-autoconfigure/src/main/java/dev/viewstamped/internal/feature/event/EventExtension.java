@@ -38,7 +38,7 @@ public final class EventExtension implements GroupExtension {
 	 * Create the extension.
 	 * @param group the group
 	 * @param locks prevents two replicas from delivering to the same outbox listener
-	 * @param stopTimeout how long a stop waits for outbox listeners that are running
+	 * @param stopTimeout how long to wait for running outbox listeners on shutdown
 	 */
 	public EventExtension(ReplicaGroup group, ReplicatedLocks locks, Duration stopTimeout) {
 		ChangeFeed changes = group.service().changes();

@@ -41,8 +41,8 @@ final class ListenerThreads {
 	private volatile boolean stopped;
 
 	/**
-	 * Create it without running anything.
-	 * @param ring has what they are told of
+	 * Create an instance without starting any threads.
+	 * @param ring the buffer of changes to deliver to the subscribers
 	 * @param threads creates the threads
 	 */
 	ListenerThreads(List<Subscriber> subscribers, ChangeRing ring, GroupThreads threads) {

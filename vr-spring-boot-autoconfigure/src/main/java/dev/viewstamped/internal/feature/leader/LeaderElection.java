@@ -47,10 +47,10 @@ public final class LeaderElection implements GroupExtension {
 	 * Create an election. The suppliers are called when it starts, because their results
 	 * depend on the group.
 	 * @param locks supplies the locks that grant leadership
-	 * @param beans supplies the beans that a leader starts, in that order
+	 * @param beans supplies the beans that a leader starts, in start order
 	 * @param lease how long the locks of a process last unless it renews them
-	 * @param stopTimeout how long a stop waits for the beans
-	 * @param threads creates the threads of the candidates and of the beans
+	 * @param stopTimeout how long to wait for the beans on shutdown
+	 * @param threads creates the threads for the candidates and the beans
 	 * @param killed whether the group was killed, after which no bean is started or
 	 * stopped
 	 */

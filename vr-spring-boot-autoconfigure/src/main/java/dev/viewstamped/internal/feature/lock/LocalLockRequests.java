@@ -69,14 +69,15 @@ public final class LocalLockRequests {
 	private long rounds;
 
 	/**
-	 * Create the claims of a process. Nothing happens before the first one is made.
-	 * @param operations the group
-	 * @param lease how long the group keeps the locks of a process that it does not hear
-	 * of
-	 * @param process names the process, for operators
+	 * Create the registry of this process's lock requests. It stays idle until the first
+	 * request.
+	 * @param operations sends commands and queries to the group
+	 * @param lease how long the group retains the locks of a process that does not renew
+	 * them
+	 * @param process supplies the name under which operators see this process
 	 * @param time the clocks
-	 * @param idGenerator gives identities that nobody else has
-	 * @param background a single thread, for what must not wait
+	 * @param idGenerator generates unique IDs
+	 * @param background a single-threaded executor for tasks that must not be delayed
 	 * @param lossCallbacks runs the application's callbacks for lost locks, which may
 	 * block
 	 */

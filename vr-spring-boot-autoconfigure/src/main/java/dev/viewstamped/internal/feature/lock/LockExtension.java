@@ -27,10 +27,10 @@ public final class LockExtension implements GroupExtension {
 	/**
 	 * Create the extension.
 	 * @param group the group
-	 * @param lease how long the group keeps the locks of a process that does not renew
+	 * @param lease how long the group retains the locks of a process that does not renew
 	 * them
 	 * @param process supplies the name under which operators see this process
-	 * @param stopTimeout how long a stop waits for locks that are in use
+	 * @param stopTimeout how long to wait on shutdown for locks that are in use
 	 */
 	public LockExtension(ReplicaGroup group, Duration lease, Supplier<String> process, Duration stopTimeout) {
 		ScheduledExecutorService scheduler = group.threads().scheduler();

@@ -39,7 +39,7 @@ public final class TimerExtension implements GroupExtension {
 				catch (RuntimeException ex) {
 					logger.error("Failed to dispatch due timers. Retrying", ex);
 				}
-				// Limits how often frequent changes of the timers wake this thread
+				// Throttle this thread when the timers change frequently
 				Thread.sleep(1);
 			}
 		}

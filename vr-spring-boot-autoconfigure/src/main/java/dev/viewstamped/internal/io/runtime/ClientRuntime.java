@@ -45,13 +45,14 @@ public final class ClientRuntime implements NodeRuntime {
 
 	/**
 	 * Create a runtime that has not been started.
-	 * @param clientOptions settings of the client
-	 * @param transportSettings settings of the links
-	 * @param addresses where the members are
-	 * @param gapNanos time without the loop running after which links are made anew
+	 * @param clientOptions the client options
+	 * @param transportSettings the connection settings
+	 * @param addresses the member addresses
+	 * @param gapNanos how long the loop may pause before the connections are
+	 * re-established
 	 * @param time the clocks
-	 * @param random random source for identities and challenges: unpredictable, and safe
-	 * for use by several threads
+	 * @param random the source of IDs and challenges, which must be unpredictable and
+	 * thread-safe
 	 * @param threads creates the threads
 	 */
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,

@@ -48,13 +48,13 @@ final class ConditionWatch {
 	}
 
 	/**
-	 * Compare the condition with the one before.
-	 * @param node the node, as operators know it
-	 * @param report its report
-	 * @param progress how far it is with it; a line is worth writing whenever this
-	 * changes, but not more than one per second
-	 * @param stopped whether the node has stopped because of it
-	 * @param now the time
+	 * Compare the current condition with the previous one, and log any change.
+	 * @param node the name under which operators see the node
+	 * @param report the node's report
+	 * @param progress a value that changes when the node makes progress. Changes are
+	 * logged at most once per second
+	 * @param stopped whether the condition has stopped the node
+	 * @param now the current time
 	 */
 	void accept(String node, NodeReport report, List<?> progress, boolean stopped, long now) {
 		Diagnosis condition = report.diagnosis();

@@ -34,12 +34,12 @@ final class JoiningMember implements EventLoop.Handler {
 	private final GroupThreads threads;
 
 	/**
-	 * Create a process that has not begun to ask.
-	 * @param publisher shows what is found
-	 * @param transport links to members, not started yet
-	 * @param joiner finds the group and asks it for a place
-	 * @param address where this process is reached
-	 * @param onJoined has the incarnation begin that follows
+	 * Create a joining member that has not contacted the group yet.
+	 * @param publisher publishes the status of the join
+	 * @param transport the connections to the members, not started yet
+	 * @param joiner locates the group and requests a member ID
+	 * @param address the address at which peers connect to this process
+	 * @param onJoined starts the next incarnation once this process has joined
 	 * @param threads creates the thread that closes the connections
 	 */
 	JoiningMember(NodePublisher publisher, ClientTransport transport, Joiner joiner, String address,

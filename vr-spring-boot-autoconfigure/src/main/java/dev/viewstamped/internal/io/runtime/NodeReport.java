@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Status snapshot of the local node, a replica or a client: whether it is available,
- * which replica it takes for the primary, and the state of its connections and storage.
+ * which replica it considers the primary, and the state of its connections and storage.
  *
- * @param group the group's name
- * @param replica the replica; {@code null} in an application that is only a client
- * @param primary member id of the primary, -1 while unknown
+ * @param group the name of the group
+ * @param replica the report of the replica, or {@code null} in client mode
+ * @param primary the member ID of the primary, or -1 if it is unknown
  * @param diagnosis the reason why the node cannot serve, if any
- * @param connections the links to other members, in the order of the configuration
- * @param counters what the transport has counted
- * @param storage what the replica keeps on disk; {@code null} in memory mode and in an
- * application that is only a client
+ * @param connections the connections to other members, in configuration order
+ * @param counters the transport statistics
+ * @param storage the report of the replica's storage, or {@code null} in memory mode and
+ * in client mode
  */
 public record NodeReport(String group, @Nullable ReplicaReport replica, int primary, @Nullable Diagnosis diagnosis,
 		List<ConnectionReport> connections, TransportCounters counters, @Nullable StorageReport storage) {

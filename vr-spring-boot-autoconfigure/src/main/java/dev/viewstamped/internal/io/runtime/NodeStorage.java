@@ -37,13 +37,14 @@ final class NodeStorage implements AutoCloseable {
 	private volatile @Nullable DurableStorage durable;
 
 	/**
-	 * Lock the directory, and see that it is not that of another replica.
-	 * @param settings where it is; {@code null} in memory mode
-	 * @param memberId the member that this process is, {@link MemberLookup#NONE} if it is
-	 * not known yet
-	 * @param mailbox where the events of the storage go
+	 * Lock the directory, and verify that it does not belong to another replica.
+	 * @param settings the storage settings, or {@code null} in memory mode
+	 * @param memberId the member ID of this process, or {@link MemberLookup#NONE} if it
+	 * is not known yet
+	 * @param mailbox receives the storage events
 	 * @param threads creates the threads
-	 * @throws StorageException if it cannot be used; it is not locked then
+	 * @throws StorageException if the directory cannot be used, in which case it is left
+	 * unlocked
 	 */
 	NodeStorage(@Nullable StorageSettings settings, int memberId, Mailbox mailbox, GroupThreads threads) {
 		this.settings = settings;

@@ -77,8 +77,9 @@ final class NodeWatch {
 	}
 
 	/**
-	 * Return a value that changes whenever the node makes progress. A growing silence is
-	 * not progress. For a client, a different connection failure is.
+	 * Return a value that changes whenever the node makes progress. A peer that stays
+	 * silent for longer does not count as progress. For a client, a different connection
+	 * failure does.
 	 */
 	private static List<?> progress(NodeReport report) {
 		Diagnosis diagnosis = report.diagnosis();

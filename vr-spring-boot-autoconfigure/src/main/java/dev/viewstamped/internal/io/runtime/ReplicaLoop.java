@@ -53,16 +53,16 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	/**
 	 * Create a handler for a loop that has not been started.
-	 * @param context what the incarnations share
-	 * @param memberId the member id that this process is given by its settings,
-	 * {@link MemberLookup#NONE} if it has to find its group first
-	 * @param options settings of the replica
-	 * @param clientOptions settings of the client in the same process
+	 * @param context the resources that the incarnations share
+	 * @param memberId the configured member ID, or {@link MemberLookup#NONE} if this
+	 * process must locate its group first
+	 * @param options the replica options
+	 * @param clientOptions the options of the client in the same process
 	 * @param stateMachine the service
-	 * @param threads complete the calls of this application
-	 * @param address where this process is reached
-	 * @param joinTransport makes links to find the group; {@code null} if this process
-	 * never asks for a place by itself
+	 * @param threads completes the calls of this application
+	 * @param address supplies the address at which peers connect to this process
+	 * @param joinTransport creates the transport used to locate the group, or
+	 * {@code null} if this process never asks to join on its own
 	 */
 	ReplicaLoop(Context context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
 			StateMachine stateMachine, CompletionThreads threads, Supplier<String> address,

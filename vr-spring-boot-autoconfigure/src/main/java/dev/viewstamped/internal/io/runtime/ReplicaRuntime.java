@@ -62,24 +62,23 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	/**
 	 * Create a runtime that has not been started.
-	 * @param options settings of the replica. Without a member id in the settings of the
-	 * links, the group is looked for, and the configuration here stands for nothing but
-	 * this process
-	 * @param clientOptions settings of the client
-	 * @param transportSettings settings of the links, with the member id; or with
-	 * {@link TransportSettings#NO_MEMBER}, to ask the group for a place
-	 * @param addresses where the members of the first configuration are
+	 * @param options the replica options. If the transport settings have no member ID,
+	 * the runtime locates the group, and the configuration in these options represents
+	 * only this process
+	 * @param clientOptions the client options
+	 * @param transportSettings the connection settings, with the member ID, or with
+	 * {@link TransportSettings#NO_MEMBER} to request one from the group
+	 * @param addresses the member addresses of the initial configuration
 	 * @param stateMachine the service
-	 * @param storageSettings what the replica keeps on disk; {@code null} to keep
-	 * everything in memory
+	 * @param storageSettings the storage settings, or {@code null} in memory mode
 	 * @param time the clocks
-	 * @param random random source for identities and challenges: unpredictable, and safe
-	 * for use by several threads
-	 * @param join how to ask the group for a place; {@code null} if this process does not
+	 * @param random the source of IDs and challenges, which must be unpredictable and
+	 * thread-safe
+	 * @param join how to join a running group, or {@code null} if this process never does
 	 * @param threads creates the threads
 	 * @param onFatalError called on the loop, possibly more than once, when the replica
 	 * has stopped for a reason that only a restart of the process fixes
-	 * @throws dev.viewstamped.internal.io.storage.StorageException if what is on disk
+	 * @throws dev.viewstamped.internal.io.storage.StorageException if the data on disk
 	 * cannot be used
 	 */
 	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,

@@ -49,12 +49,12 @@ final class RunningReplica implements EventLoop.Handler {
 
 	/**
 	 * Create a replica that has not been started.
-	 * @param context what it takes over
-	 * @param loop begins the incarnation after it
-	 * @param options settings of the replica
-	 * @param clientOptions settings of the client
+	 * @param context the resources that the incarnations share
+	 * @param loop starts the next incarnation
+	 * @param options the replica options
+	 * @param clientOptions the client options
 	 * @param stateMachine the service
-	 * @param ownAddress where it is reached
+	 * @param ownAddress the address at which peers connect to this replica
 	 */
 	RunningReplica(ReplicaLoop.Context context, ReplicaLoop loop, ReplicaOptions options, ClientOptions clientOptions,
 			StateMachine stateMachine, String ownAddress) {

@@ -37,7 +37,7 @@ final class StatusPublisher implements GroupMonitor {
 
 	/**
 	 * Create a publisher.
-	 * @param first the report before the start
+	 * @param first the initial report
 	 * @param executor runs the listeners, with at most one task per listener at a time
 	 */
 	StatusPublisher(NodeReport first, Executor executor) {

@@ -64,8 +64,9 @@ final class CheckpointFiles {
 	 * Read a checkpoint.
 	 * @param file the file
 	 * @return the checkpoint
-	 * @throws MalformedDataException if the file is missing or damaged
-	 * @throws StorageException if it is not, and another version has written it
+	 * @throws MalformedDataException if the file is missing or corrupt
+	 * @throws StorageException if the file is intact, but was written by an incompatible
+	 * version
 	 */
 	Checkpoint read(CheckpointFile file) throws MalformedDataException {
 		try {

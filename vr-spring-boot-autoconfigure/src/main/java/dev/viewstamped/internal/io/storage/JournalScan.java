@@ -35,10 +35,10 @@ final class JournalScan {
 	}
 
 	/**
-	 * Read all segments from one on.
-	 * @param first number of the first
-	 * @throws IOException if they cannot be read, a {@link MalformedDataException} if
-	 * they are damaged
+	 * Read all segments, starting with the given one.
+	 * @param first the number of the first segment
+	 * @throws IOException if a segment cannot be read, or a
+	 * {@link MalformedDataException} if it is corrupt
 	 */
 	void read(long first) throws IOException {
 		if (this.mark.generation() > this.generation) {

@@ -83,11 +83,12 @@ final class LogReplay {
 	}
 
 	/**
-	 * Do again what a record says.
+	 * Replay a journal record.
 	 * @param record the record
-	 * @param position where it begins
-	 * @return op-number of the entry that it holds, 0 if it holds none
-	 * @throws MalformedDataException if it is none, or does not go with those before
+	 * @param position the position at which the record starts
+	 * @return the op-number of the entry in the record, or 0 if it contains no entry
+	 * @throws MalformedDataException if the record is invalid or is inconsistent with
+	 * earlier records
 	 */
 	long apply(SegmentReader.Found record, long position) throws MalformedDataException {
 		ByteReader body = record.body();

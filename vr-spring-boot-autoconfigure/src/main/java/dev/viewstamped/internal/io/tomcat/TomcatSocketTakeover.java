@@ -12,8 +12,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Takes sockets without TLS over from Tomcat. It declines with any other web server. If
- * the Tomcat version turns out to be incompatible, it declines all later requests.
+ * Takes over non-TLS sockets from Tomcat. It declines with any other web server. If the
+ * Tomcat version turns out to be incompatible, it declines all later requests.
  */
 public final class TomcatSocketTakeover implements SocketTakeover {
 

@@ -49,13 +49,14 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	private boolean started;
 
 	/**
-	 * A transport that has not been started.
-	 * @param settings what this process is; its member id is
-	 * {@link TransportSettings#NO_MEMBER}, and its member count the number of addresses
-	 * @param addresses where members are, any of them in any order
-	 * @param listener takes what is received
-	 * @param random for jitter and challenges; must be unpredictable where a secret is
-	 * set, and safe for use by several threads
+	 * Create a transport that has not been started.
+	 * @param settings the settings of this process, whose member ID is
+	 * {@link TransportSettings#NO_MEMBER} and whose member count is the number of
+	 * addresses
+	 * @param addresses the addresses of any subset of the members, in any order
+	 * @param listener receives incoming messages
+	 * @param random the source of jitter and challenges, which must be thread-safe and,
+	 * if a secret is set, unpredictable
 	 * @param nanoTime a monotonic clock in nanoseconds
 	 * @param threads creates the threads
 	 */

@@ -66,7 +66,7 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 		DirectFrameSocket frameSocket = new DirectFrameSocket(this.context, connection, socket,
 				DirectFrameSocket.input(this.context, socket, true), null, "an inbound connection");
 		try {
-			this.context.thread("link-accepted", frameSocket::run).start();
+			this.context.thread("reader-inbound", frameSocket::run).start();
 		}
 		catch (OutOfMemoryError ex) {
 			socket.close();

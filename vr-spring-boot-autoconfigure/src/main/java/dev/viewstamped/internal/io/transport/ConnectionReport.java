@@ -3,15 +3,15 @@ package dev.viewstamped.internal.io.transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report on the link to another member: whether there is one, and if not, why.
+ * The status of the connection to another member, including the reason if it is down.
  *
- * @param memberId the member; for a client the one that was at the address last,
- * {@link TransportSettings#NO_MEMBER} while it does not know
- * @param address the address dialled last
- * @param connected whether messages can be sent to it
+ * @param memberId the member ID. For a client, this is the member last seen at the
+ * address, or {@link TransportSettings#NO_MEMBER} if it is unknown
+ * @param address the address of the latest connection attempt
+ * @param connected whether messages can be sent to the member
  * @param failure the latest failure, if any
- * @param silentSeconds the time for which the member has not responded, or 0 if it
- * responds
+ * @param silentSeconds how long the member has been unresponsive, or 0 if it is
+ * responding
  */
 public record ConnectionReport(int memberId, String address, boolean connected, @Nullable String failure,
 		long silentSeconds) {

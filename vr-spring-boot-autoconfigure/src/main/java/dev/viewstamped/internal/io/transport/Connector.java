@@ -83,7 +83,7 @@ final class Connector {
 	}
 
 	void start() {
-		this.context.thread("link-" + this.memberId, this::run).start();
+		this.context.thread("reader-" + this.memberId, this::run).start();
 	}
 
 	int memberId() {

@@ -55,12 +55,12 @@ public final class ReplicaTransport implements AutoCloseable {
 	private final PeerConnectors connectors;
 
 	/**
-	 * A transport that has not been started.
-	 * @param settings what this process is
-	 * @param addresses where the members are
-	 * @param listener takes what is received
-	 * @param random for jitter and challenges; must be unpredictable where a secret is
-	 * set, and safe for use by several threads
+	 * Create a transport that has not been started.
+	 * @param settings the settings of this process
+	 * @param addresses the member addresses
+	 * @param listener receives incoming messages
+	 * @param random the source of jitter and challenges, which must be thread-safe and,
+	 * if a secret is set, unpredictable
 	 * @param nanoTime a monotonic clock in nanoseconds
 	 * @param threads creates the threads
 	 */

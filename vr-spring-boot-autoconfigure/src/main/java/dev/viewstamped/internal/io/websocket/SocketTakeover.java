@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * Takes the raw socket of a WebSocket upgrade request over from the web server.
+ * Takes over the raw socket of a WebSocket upgrade request from the web server.
  */
 @FunctionalInterface
 public interface SocketTakeover {

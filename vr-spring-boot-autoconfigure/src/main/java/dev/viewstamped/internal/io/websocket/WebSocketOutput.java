@@ -28,7 +28,7 @@ public final class WebSocketOutput {
 
 	private static final int MAX_REASON_BYTES = 123;
 
-	/** Limits how much data a thread that must not block copies to the kernel. */
+	/** Limits how much data a non-blocking write copies to the kernel. */
 	private static final int MAX_OFFERED_BYTES = (1 << 16) - FrameSocket.HEADER_BYTES;
 
 	private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);

@@ -61,7 +61,7 @@ import static dev.viewstamped.internal.protocol.codec.ModelCodec.readViewstamp;
  */
 public final class PeerMessageCodec {
 
-	/** Exceeds the number of page ranges in any request. */
+	/** An upper bound on the number of page ranges in a request. */
 	static final int MAX_RANGES = 4096;
 
 	private static final EnumFormat<BootstrapStatus> BOOTSTRAP_STATUSES = EnumFormat.of(BootstrapStatus.class);

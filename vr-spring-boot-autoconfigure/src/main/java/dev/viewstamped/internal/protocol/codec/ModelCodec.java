@@ -22,7 +22,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * The one encoding of each value of the model, used in messages, in the journal, in the
+ * The canonical encoding of each model value, used in messages, in the journal, in the
  * in-memory log and in checkpoints. Add a field with {@link ByteWriter#writeSince}.
  */
 public final class ModelCodec {
@@ -31,10 +31,10 @@ public final class ModelCodec {
 
 	public static final int MAX_ADDRESS_BYTES = 1 << 10;
 
-	/** Exceeds the depth of any page tree, even one with the minimum fan-out. */
+	/** An upper bound on the depth of a page tree, even one with the minimum fan-out. */
 	public static final int MAX_PATH = 16;
 
-	/** Exceeds the number of children of any page. */
+	/** An upper bound on the number of children of a page. */
 	public static final int MAX_CHILD = (1 << 24) - 1;
 
 	/** The number of distinct member IDs, which bounds every list of members. */

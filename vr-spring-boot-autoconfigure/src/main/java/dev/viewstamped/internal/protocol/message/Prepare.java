@@ -7,24 +7,27 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 
 /**
- * PREPARE (§4.1 step 3): the primary asks backups to append entries, several at a time
+ * PREPARE (§4.1 step 3): the primary asks the backups to append a batch of entries
  * (§6.2).
  *
- * @param header the primary
+ * @param header identifies the primary
  * @param earlyCommit whether the commit-number counts the receiver towards the quorum
  * @param crashVector the incarnations that the primary knows, so that a superseded backup
- * does not count itself; empty unless the commit is early
- * @param parent viewstamp of the entry before the first one
- * @param commitNumber op-number up to which entries are committed, for a backup that has
- * them
- * @param entries the entries, by ascending op-number without a gap
+ * does not count itself. Empty unless the commit is early
+ * @param parent the viewstamp of the entry that precedes the batch
+ * @param commitNumber the op-number up to which a backup may commit the entries that it
+ * has
+ * @param entries the entries, with consecutive ascending op-numbers
  * @param legacyReplier the backup to which a primary of protocol 11 or older delegated
  * the replies for these entries, or {@link #NO_REPLIER}
  */
 public record Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
 		List<Entry> entries, int legacyReplier) implements PeerMessage {
 
-	/** The primary did not delegate the replies. This is always so since protocol 12. */
+	/**
+	 * Indicates that the primary did not delegate the replies, which is always the case
+	 * since protocol 12.
+	 */
 	public static final int NO_REPLIER = -1;
 
 	public Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,

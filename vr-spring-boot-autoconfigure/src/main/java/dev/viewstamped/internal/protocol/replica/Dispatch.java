@@ -81,7 +81,7 @@ final class Dispatch {
 
 	/**
 	 * Complete the bootstrap if the message proves that the group to which this replica
-	 * consented was formed. Requests that a recovering replica can send prove nothing.
+	 * consented now exists. Requests that a recovering replica can send prove nothing.
 	 */
 	private boolean joinsFormedGroup(PeerMessage message) {
 		boolean fromMemberWithState = this.state.isMember(message.header().from())

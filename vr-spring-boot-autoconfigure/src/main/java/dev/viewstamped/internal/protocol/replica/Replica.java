@@ -54,13 +54,13 @@ public final class Replica {
 
 	/**
 	 * Create a replica that has no state yet.
-	 * @param options its settings
-	 * @param network where its messages go
-	 * @param time its clocks
-	 * @param random its random source, for identities and jitter
+	 * @param options the replica options
+	 * @param network sends the replica's messages
+	 * @param time the clocks
+	 * @param random the source of IDs and jitter
 	 * @param stateMachine the service
-	 * @param background does what takes long
-	 * @param storage where promises are kept
+	 * @param background runs long-running tasks
+	 * @param storage stores the persistent state
 	 */
 	public Replica(ReplicaOptions options, Network network, Time time, RandomGenerator random,
 			StateMachine stateMachine, BackgroundExecutor background, Storage storage) {
@@ -224,7 +224,8 @@ public final class Replica {
 		this.protocols.operators.proceed();
 		long epoch = this.state.epoch();
 		boolean more = this.protocols.applier.applyCommitted(EXECUTION_BUDGET);
-		// Announce again, because the primary announces little more than it has applied
+		// Announce again, because the announced commit-number may be only slightly ahead
+		// of the applied entries
 		this.protocols.normalCase.announceCommit();
 		this.state.participants().updatePeersIfChanged();
 		// Reads come after applying, because they wait for entries to be applied
@@ -236,7 +237,7 @@ public final class Replica {
 	}
 
 	/**
-	 * Check what must hold between any two batches. A violation stops the replica.
+	 * Check the invariants that must hold between batches. A violation stops the replica.
 	 */
 	private void checkInvariants() {
 		ReplicaState state = this.state;

@@ -177,8 +177,8 @@ final class SubProtocols implements Transitions.Listener {
 
 	@Override
 	public void onEnterNormal() {
-		// First reset what belongs to earlier views. The normal case comes last, because
-		// it may commit entries.
+		// Reset the state of earlier views first. The normal case comes last, because it
+		// may commit entries.
 		this.stateTransfer.forget();
 		this.state.participants().updatePeersIfChanged();
 		this.applier.becameNormal();

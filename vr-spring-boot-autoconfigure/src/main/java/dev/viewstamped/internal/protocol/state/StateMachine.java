@@ -4,14 +4,15 @@ import dev.viewstamped.Viewstamp;
 
 /**
  * The replicated service as the protocol sees it, with the two up-calls of VR Revisited.
- * {@link #execute} runs at the primary before the replicas agree, and turns a request
- * into what its log entry will carry (§4.4). {@link #apply} runs at every replica after
+ * {@link #execute} runs on the primary before the replicas agree, and turns a request
+ * into the payload of its log entry (§4.4). {@link #apply} runs on every replica after
  * they have agreed (§4.1 step 5).
  * <p>
- * A service may do its work in either. In the paper's plain form the entry carries the
- * request, and each replica executes it when it is applied; that is what the defaults
- * here do. A service that executes at the primary makes the entry carry the outcome, so
- * that nothing needs to be deterministic but how an outcome is applied.
+ * A service may do its work in either method. In the paper's basic protocol, the entry
+ * carries the request, and each replica executes the request when it applies the entry.
+ * The default methods implement this behavior. A service that executes requests on the
+ * primary stores the outcome in the entry instead, so only applying the outcome must be
+ * deterministic.
  * <p>
  * All methods are called on the replica's event loop.
  */

@@ -133,9 +133,10 @@ public final class ServiceStateMachine implements StateMachine {
 	 * aborted. The command is interrupted when it exceeds the limit, and the process is
 	 * reported as broken when it exceeds twice the limit.
 	 * <p>
-	 * To be called on one thread other than the loop, {@value #CHECKS_PER_TIME_LIMIT}
-	 * times per time limit with a fixed delay. Time is measured in calls, so that a pause
-	 * of the process counts as a single interval, however long it is.
+	 * Call this method from a single thread other than the loop,
+	 * {@value #CHECKS_PER_TIME_LIMIT} times per time limit with a fixed delay. Time is
+	 * measured in calls, so that a process pause of any length counts as a single
+	 * interval.
 	 */
 	public void watch() {
 		CommandExecution current = this.onLoop;

@@ -30,8 +30,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * An annotated handler or listener method of a bean, with the means to discover such
- * methods and bind them for invocation.
+ * An annotated handler or listener method of a bean. Also provides support for
+ * discovering such methods and binding them for invocation.
  *
  * @param owner the bean
  * @param method the method

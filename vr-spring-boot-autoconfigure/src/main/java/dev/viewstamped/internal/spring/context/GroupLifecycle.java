@@ -24,8 +24,8 @@ public class GroupLifecycle implements SmartLifecycle {
 	@Override
 	public int getPhase() {
 		return switch (this.stage) {
-			// Starts once the web server listens, and stops after it has answered the
-			// requests in flight
+			// Starts once the web server is listening, and stops after the server has
+			// completed its in-flight requests
 			case SERVICE -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 512;
 			// Stops before the web server refuses requests
 			case TRAFFIC -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 512;

@@ -41,7 +41,7 @@ class LeaderElectionIntegrationTests {
 			assertThat(EVENTS.poll(60, TimeUnit.SECONDS)).isEqualTo(new Event(first.worker(), 0));
 			Event second = EVENTS.poll(60, TimeUnit.SECONDS);
 			assertThat(second.worker()).isNotSameAs(first.worker());
-			assertThat(second.fencingNumber()).isGreaterThan(first.fencingNumber());
+			assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
 			assertThat(EVENTS).isEmpty();
 		}
 	}
@@ -49,15 +49,15 @@ class LeaderElectionIntegrationTests {
 	/**
 	 * Records that a worker started or, if the token is 0, that it stopped.
 	 */
-	record Event(Worker worker, long fencingNumber) {
+	record Event(Worker worker, long fencingToken) {
 
 	}
 
 	static class Worker implements LeaderLifecycle {
 
 		@Override
-		public void start(long fencingNumber) {
-			EVENTS.add(new Event(this, fencingNumber));
+		public void start(long fencingToken) {
+			EVENTS.add(new Event(this, fencingToken));
 		}
 
 		@Override

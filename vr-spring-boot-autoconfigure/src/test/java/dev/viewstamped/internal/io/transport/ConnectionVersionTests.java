@@ -175,7 +175,7 @@ class ConnectionVersionTests {
 				}, () -> {
 				}));
 		URI base = URI.create("ws://localhost:" + node.port + "/vr");
-		context.thread("dialling", () -> connection.connect(base, Duration.ofSeconds(30))).start();
+		context.thread("connecting", () -> connection.connect(base, Duration.ofSeconds(30))).start();
 		return connection;
 	}
 

@@ -269,7 +269,7 @@ class HostileConnectionTests {
 		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()
-			.filter((thread) -> thread.getName().equals("vr-link-accepted"))
+			.filter((thread) -> thread.getName().equals("vr-reader-inbound"))
 			.count();
 	}
 
@@ -346,7 +346,7 @@ class HostileConnectionTests {
 				}, () -> {
 				}));
 		URI base = URI.create("ws://localhost:" + this.first.port + "/vr");
-		context.thread("dialling", () -> connection.connect(base, Duration.ofSeconds(30))).start();
+		context.thread("connecting", () -> connection.connect(base, Duration.ofSeconds(30))).start();
 		eventually().until(connection::isEstablished);
 		return connection;
 	}

@@ -37,7 +37,7 @@ class TlsConnectionTests {
 
 	@BeforeAll
 	static void createKeyStores() throws Exception {
-		for (String name : List.of("server", "stranger")) {
+		for (String name : List.of("server", "untrusted")) {
 			KeyStores.create(name, store(name));
 		}
 	}
@@ -86,8 +86,8 @@ class TlsConnectionTests {
 
 	@Test
 	void untrustedCertificateIsRefused() throws Exception {
-		node(0, "localhost", context("stranger"));
-		TransportNode second = node(1, "localhost", context("stranger"));
+		node(0, "localhost", context("untrusted"));
+		TransportNode second = node(1, "localhost", context("untrusted"));
 		eventually()
 			.untilAsserted(() -> assertThat(second.transport.connections().get(0).problem()).contains("TLS failed"));
 		assertThat(second.transport.connections().get(0).connected()).isFalse();

@@ -99,8 +99,8 @@ class MessageFormatTests {
 
 	/**
 	 * Build the frame of an older client that names a backup as the replier. This release
-	 * names none, so the recorded bytes differ from its own in that field only. It must
-	 * read such a frame as the same request.
+	 * names no replier, so its frames differ from the recorded bytes only in that field.
+	 * It must decode both frames to the same request.
 	 */
 	private static <M extends Message> ByteBuffer frameWithReplier(MessageCodec<M> codec, M message, int replier)
 			throws MalformedDataException {

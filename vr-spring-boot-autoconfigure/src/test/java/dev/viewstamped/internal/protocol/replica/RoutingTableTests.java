@@ -50,8 +50,8 @@ class RoutingTableTests {
 			boolean carriesVector = Arrays.stream(route.type().getRecordComponents())
 				.map(RecordComponent::getType)
 				.anyMatch(CrashVector.class::equals);
-			// These two handlers decide themselves, because the message may be about
-			// another group or epoch
+			// These two handlers make the decision themselves, because the message may
+			// concern another group or epoch
 			boolean leftToHandler = (route.type() == IncarnationResponse.class
 					&& route.statuses().contains(Status.RECOVERING))
 					|| (route.type() == StartView.class && !route.senders().contains(Sender.MEMBER));

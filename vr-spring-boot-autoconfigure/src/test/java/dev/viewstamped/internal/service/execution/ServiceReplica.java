@@ -64,7 +64,7 @@ public final class ServiceReplica {
 	 */
 	public long clockOffsetNanos;
 
-	/** How often the service has asked for a restart of the process. */
+	/** The number of times that the service requested a process restart. */
 	public final AtomicInteger fatalErrors = new AtomicInteger();
 
 	/**

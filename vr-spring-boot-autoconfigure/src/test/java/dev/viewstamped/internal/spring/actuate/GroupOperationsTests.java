@@ -91,8 +91,8 @@ class GroupOperationsTests {
 	void operatorCommandReturnsStatusAndMessage() {
 		this.node.reply(Outcome.ACCEPTED, "to member 3", 0);
 		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 202, "to member 3");
-		this.node.reply(Outcome.CONFLICT, "a change is under way", 0);
-		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 409, "a change is under way");
+		this.node.reply(Outcome.CONFLICT, "a change is in progress", 0);
+		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 409, "a change is in progress");
 		this.node.reply(Outcome.INVALID, "nobody is up to date", 0);
 		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 409, "nobody is up to date");
 		this.node.reply(Outcome.NO_PRIMARY, "no primary", 0);

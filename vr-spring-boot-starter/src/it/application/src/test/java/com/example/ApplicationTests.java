@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApplicationTests {
 
 	@Test
-	void threeCopiesExecuteCommands() {
+	void threeReplicasExecuteCommands() {
 		assertThat(SpringBootVersion.getVersion()).isEqualTo(System.getProperty("spring-boot.version"));
 		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--server.port=0",
 				"--vr.embedded.replicas=3")) {

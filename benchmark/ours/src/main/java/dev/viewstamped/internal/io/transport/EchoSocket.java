@@ -51,7 +51,7 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 	 * @return the connection
 	 * @throws Exception if the connection fails
 	 */
-	public static EchoSocket dial(URI endpoint, int maxMessageBytes, Receiver receiver) throws Exception {
+	public static EchoSocket connect(URI endpoint, int maxMessageBytes, Receiver receiver) throws Exception {
 		SecureRandom random = new SecureRandom();
 		SocketChannel channel = SocketChannel.open(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()));
 		channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -62,10 +62,10 @@ public final class EchoSocket implements AutoCloseable, WebSocketInput.Receiver 
 		WebSocketUpgrade upgrade = new WebSocketUpgrade(endpoint, ProtocolRange.SUPPORTED, random);
 		socket.write(upgrade.request());
 		upgrade.readResponse(input);
-		EchoSocket dialled = new EchoSocket(socket, input, new WebSocketOutput(socket, random), maxMessageBytes,
+		EchoSocket connected = new EchoSocket(socket, input, new WebSocketOutput(socket, random), maxMessageBytes,
 				receiver);
-		dialled.start();
-		return dialled;
+		connected.start();
+		return connected;
 	}
 
 	/**

@@ -53,7 +53,7 @@ public final class Participants {
 	/** The replicas that the network was last asked to connect to. */
 	private List<Member> exchanged;
 
-	/** The replaced members that the network was last informed of. */
+	/** The replaced members that were last reported to the network. */
 	private Set<Integer> former = Set.of();
 
 	/** The protocol version that the network was last asked to require. */
@@ -173,7 +173,7 @@ public final class Participants {
 	}
 
 	/**
-	 * Whether a replica is one of the {@link #others()}.
+	 * Return whether a replica is one of the {@link #others()}.
 	 */
 	public boolean isKnown(int memberId) {
 		return others().stream().anyMatch((other) -> other.memberId() == memberId);

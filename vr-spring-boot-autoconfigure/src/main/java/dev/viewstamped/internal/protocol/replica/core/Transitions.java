@@ -60,7 +60,8 @@ public final class Transitions {
 	}
 
 	/**
-	 * Start as a standby with an empty log. The members tell it which view to enter.
+	 * Start as a standby with an empty log. The standby learns from the members which
+	 * view to enter.
 	 */
 	public void startAsStandby(UUID group, long incarnation, CrashVector known) {
 		join(group, incarnation, known);
@@ -214,7 +215,8 @@ public final class Transitions {
 		void onNewIncarnation(int memberId);
 
 		/**
-		 * A crash vector has a later incarnation of this member than this replica's.
+		 * A crash vector shows that a later incarnation of this member has superseded
+		 * this replica.
 		 */
 		void onSuperseded(CrashVector known);
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PackedEntries {
 
 	/**
-	 * An estimate that exceeds the encoded size of a typical entry without its payload.
+	 * A generous estimate of the encoded size of a typical entry without its payload.
 	 */
 	private static final int HEADER_BYTES = 64;
 

@@ -135,7 +135,7 @@ public final class ClientRequests {
 	/**
 	 * Return whether the primary accepts new entries. It does not if its log ends with a
 	 * reconfiguration, which must be the epoch's last entry (§7.1), or if it is about to
-	 * give up leadership.
+	 * step down.
 	 */
 	public boolean acceptsEntries() {
 		return !this.normalCase.isSilent() && !this.state.participants().endsEpoch()

@@ -56,12 +56,12 @@ public sealed interface Condition {
 	}
 
 	/**
-	 * The replica is on its way to its first normal view.
+	 * The replica has not reached its first normal view yet.
 	 *
-	 * @param phase the step that it is waiting for
+	 * @param phase the current phase
 	 * @param done the progress, in the unit of the phase
-	 * @param total the goal, in the same unit
-	 * @param diskProblem the reason why the state on disk was unusable, if it was
+	 * @param total the target, in the same unit
+	 * @param diskProblem the reason why the state on disk was unusable, if any
 	 */
 	record Recovering(Phase phase, long done, long total, @Nullable String diskProblem) implements Condition {
 
@@ -83,33 +83,51 @@ public sealed interface Condition {
 			/** The replica has not been started. */
 			NOT_STARTED,
 
-			/** It is loading its state from disk. */
+			/** The replica is loading its state from disk. */
 			READING_DISK,
 
-			/** It is starting a new incarnation after a reconfiguration. */
+			/** The replica is starting a new incarnation after a reconfiguration. */
 			NEW_INCARNATION,
 
-			/** A group of one is checking whether it has grown since it last ran. */
+			/**
+			 * A single-member group is checking whether it has grown since it last ran.
+			 */
 			DISCOVERING_MEMBERS,
 
-			/** It is asking whether the group exists. Counts members. */
+			/**
+			 * The replica is asking whether the group exists. Progress is measured in
+			 * members.
+			 */
 			PROBING,
 
-			/** It is running the recovery protocol. Counts members. */
+			/**
+			 * The replica is running the recovery protocol. Progress is measured in
+			 * members.
+			 */
 			AWAITING_RESPONSES,
 
-			/** It is applying the recovered log. Counts op-numbers. */
+			/**
+			 * The replica is applying the recovered log. Progress is measured in
+			 * op-numbers.
+			 */
 			APPLYING_LOG,
 
 			/**
-			 * It retains its state until others have started the epoch. Counts members.
+			 * The replica retains its state until other members have started the epoch.
+			 * Progress is measured in members.
 			 */
 			AWAITING_EPOCH,
 
-			/** A joining replica is connecting to the group. Counts addresses. */
+			/**
+			 * A joining replica is connecting to the group. Progress is measured in
+			 * addresses.
+			 */
 			CONNECTING,
 
-			/** A joining replica is asking for the members. Counts addresses. */
+			/**
+			 * A joining replica is requesting the member list. Progress is measured in
+			 * addresses.
+			 */
 			LOCATING
 
 		}
