@@ -131,7 +131,7 @@ final class LoopClient implements VrClient {
 			call.future.completeExceptionally(new ReplicaUnavailableException(
 					"This instance has stopped or has not started yet; the call was not executed"));
 		}
-		else {
+		else if (this.threads == null || !this.threads.wakesLoopLater()) {
 			this.loop.wake();
 		}
 		return call.future;

@@ -90,7 +90,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.nanoTime = time::monotonicNanos;
 		Mailbox events = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = events;
-		CompletionThreads completions = new CompletionThreads(threads);
+		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::onReadIdle, time::monotonicNanos);
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 		if (memberId == TransportSettings.NO_MEMBER && join == null) {
 			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");

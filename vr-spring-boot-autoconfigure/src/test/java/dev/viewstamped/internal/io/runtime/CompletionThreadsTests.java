@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -19,7 +21,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class CompletionThreadsTests {
 
-	private final CompletionThreads threads = new CompletionThreads(new GroupThreads());
+	private final CompletionThreads threads = new CompletionThreads(new GroupThreads(), () -> {
+	}, () -> 0);
+
+	@Test
+	void callsOfConsecutiveContinuationsWakeTheLoopTogether() {
+		AtomicLong nanos = new AtomicLong();
+		List<String> order = new CopyOnWriteArrayList<>();
+		CompletionThreads calling = new CompletionThreads(new GroupThreads(), () -> order.add("wake"), nanos::get);
+		for (int i = 0; i < 3; i++) {
+			calling.add(() -> {
+				order.add(calling.wakesLoopLater() ? "deferred" : "immediate");
+				nanos.addAndGet(CompletionThreads.BATCH_NANOS / 2);
+			});
+		}
+		assertThat(calling.wakesLoopLater()).as("on another thread").isFalse();
+		calling.close();
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(20))
+			.untilAsserted(
+					() -> assertThat(order).containsExactly("deferred", "deferred", "wake", "immediate", "wake"));
+	}
 
 	@AfterEach
 	void close() {

@@ -115,7 +115,8 @@ class LoopClientTests {
 	}
 
 	private LoopClient client(Predicate<LoopEvent.Call> mailbox) {
-		return new LoopClient(this.loop, new CompletionThreads(new GroupThreads()), this.time, mailbox);
+		return new LoopClient(this.loop, new CompletionThreads(new GroupThreads(), this.loop::wake, () -> 0), this.time,
+				mailbox);
 	}
 
 	private static final class NoNetwork implements ClientNetwork {
