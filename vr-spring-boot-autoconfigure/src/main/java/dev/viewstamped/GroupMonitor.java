@@ -23,6 +23,9 @@ public interface GroupMonitor {
 	 * and may execute commands. Exceptions that it throws are logged. If it falls more
 	 * than 256 changes behind, further changes are merged, so it always ends up with the
 	 * latest status.
+	 * <p>
+	 * When the instance stops, the last event reports that it is unavailable. The
+	 * shutdown waits up to 5 seconds for listeners to receive their pending events.
 	 * @param listener the listener
 	 */
 	void addListener(Consumer<GroupEvent> listener);

@@ -30,6 +30,9 @@ class PublicApiTests {
 
 	private static final String INTERNAL = "dev.viewstamped.internal.";
 
+	/** Internal beans that a snippet without imports might be tempted to inject. */
+	private static final Pattern INTERNAL_ENTRY_POINT = Pattern.compile("\\b(VrTemplate|VrNode|ReplicaGroup)\\b");
+
 	private static final List<Class<?>> API = new ClassFileImporter()
 		.importUrl(VrOperations.class.getProtectionDomain().getCodeSource().getLocation())
 		.stream()
@@ -70,7 +73,7 @@ class PublicApiTests {
 		for (Path document : documents) {
 			assertThat(javaBlock.matcher(Files.readString(document)).results().map(MatchResult::group))
 				.as("%s", document)
-				.noneMatch((code) -> code.contains(INTERNAL));
+				.noneMatch((code) -> code.contains(INTERNAL) || INTERNAL_ENTRY_POINT.matcher(code).find());
 		}
 	}
 

@@ -28,7 +28,7 @@ class VocabularyTests {
 	 * Build output, and files that must contain an old word, such as a transmitted name.
 	 */
 	private static final Pattern IGNORED = Pattern
-		.compile("(.*/)?(target|\\.git)/.*|.*/(VocabularyTests|MessageFormatTests|HandshakeFrames).java");
+		.compile("(.*/)?(target|\\.git)/.*|.*/(VocabularyTests|MessageFormatTests|HandshakeFrames).java|CHANGELOG.md");
 
 	/** Matches a line break within a paragraph or a comment. */
 	private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\n\\s*(\\*|//|#)?\\s*");

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  *
  * <pre class="code">
  * NaiveRule.replace("our code", "naive code")
- *     .isCaughtBy(StoryTests.class, "stateTransferForgetsNothing", "VIEW-HAS-COMMITTED");
+ *     .isCaughtBy(SomeTests.class, "testMethod", "VIEW-HAS-COMMITTED");
  * </pre>
  */
 public final class NaiveRule {

@@ -123,7 +123,7 @@ class D24EvictionTests {
 					"""
 							if (found == null) {
 								found = new ClientTableEntry(new Entry(0, 0, session, 0, dev.viewstamped.internal.protocol.model.Operation.REGISTER,
-										client, 0, 0, 0, NOTHING), SessionLimits.of(this.options).maxResultBytes());
+										client, 0, 0, 0, new byte[0]), SessionLimits.of(this.options).maxResultBytes());
 								this.sessions.put(client, found);
 							}
 							return found;

@@ -99,12 +99,12 @@ class D32InheritedEntryTests {
 	void skippingInheritedEntriesIsCaught() {
 		NaiveRule.replace("Entry entry = this.state.log().get(this.appliedNumber + 1);", """
 				if (this.state.isPrimary() && this.state.log().lastViewstamp().view() == this.state.view()) {
-					while (this.state.log().get(this.executedNumber + 1).view() < this.state.view()
-							&& this.executedNumber + 1 < this.state.commitNumber()) {
-						this.executedNumber++;
+					while (this.state.log().get(this.appliedNumber + 1).view() < this.state.view()
+							&& this.appliedNumber + 1 < this.state.commitNumber()) {
+						this.appliedNumber++;
 					}
 				}
-				Entry entry = this.state.log().get(this.executedNumber + 1);
+				Entry entry = this.state.log().get(this.appliedNumber + 1);
 				""")
 			.isCaughtBy(getClass(), "newRequestCompletesAfterInheritedEntries", "AGREEMENT", "SAME-STATE",
 					"NOT-STOPPED");

@@ -50,8 +50,8 @@ class D4DurableViewTests {
 	void forgettingViewOnRestartIsCaught() {
 		NaiveRule.replace("PersistentState persistentState = stored.persistentState();",
 				"""
-						PersistentState all = stored.promises();
-						PersistentState promises = new PersistentState(all.groupId(), all.configuration(), all.lastNormalView(),
+						PersistentState all = stored.persistentState();
+						PersistentState persistentState = new PersistentState(all.groupId(), all.configuration(), all.lastNormalView(),
 								all.lastNormalView(), all.incarnation(), all.crashVector(), all.commitNumber(), all.protocol());""")
 			.isCaughtBy(getClass(), "viewChangeSurvivesRestart", "NORMAL", "S4-MONOTONE-ON-DISK",
 					"S5-NO-ACK-AFTER-PROMISE");

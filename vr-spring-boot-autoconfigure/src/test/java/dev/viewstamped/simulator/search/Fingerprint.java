@@ -69,7 +69,7 @@ final class Fingerprint {
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");
 
 	/** Timestamps for which "long ago" and "never" are equivalent. */
-	private static final Set<String> SINCE = Set.of("Votes.votedNanos", "Peer.heardNanos");
+	private static final Set<String> SINCE = Set.of("Votes.votedNanos", "Peer.lastContactNanos");
 
 	private static final long NEVER = Long.MIN_VALUE;
 
@@ -128,7 +128,7 @@ final class Fingerprint {
 			ignored.add("Counter");
 		}
 		if (!contacts) {
-			ignored.add("Peer.heardNanos");
+			ignored.add("Peer.lastContactNanos");
 		}
 		ignored.add((report.memberId() == 0) ? "Bootstrap.latest" : "HelloResponse.nonce");
 		return of(replica, nowNanos, ignored);

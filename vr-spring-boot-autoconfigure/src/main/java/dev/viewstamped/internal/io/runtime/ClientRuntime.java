@@ -88,6 +88,7 @@ public final class ClientRuntime implements NodeRuntime {
 		if (!this.loop.stop(timeout) || !this.started) {
 			this.transport.close();
 		}
+		this.status.stop(timeout);
 	}
 
 	@Override

@@ -239,6 +239,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			this.storage.finish(timeout);
 		}
 		this.storage.close();
+		this.status.stop(timeout);
 	}
 
 	/**

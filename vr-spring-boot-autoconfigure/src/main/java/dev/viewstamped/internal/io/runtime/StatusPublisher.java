@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.io.runtime;
 
-import org.apache.commons.logging.Log;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
+import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,8 @@ final class StatusPublisher implements GroupMonitor {
 	private volatile NodeReport report;
 
 	private volatile GroupStatus status;
+
+	private boolean stopped;
 
 	/**
 	 * Create a publisher.
@@ -56,9 +60,40 @@ final class StatusPublisher implements GroupMonitor {
 	}
 
 	synchronized void publish(NodeReport next) {
-		GroupStatus previous = this.status;
-		GroupStatus current = next.status();
 		this.report = next;
+		if (!this.stopped) {
+			change(next.status());
+		}
+	}
+
+	/**
+	 * Publish the final status, and give the listeners time to receive their pending
+	 * events.
+	 * @param timeout the maximum time to wait for the listeners
+	 */
+	synchronized void stop(Duration timeout) {
+		if (this.stopped) {
+			return;
+		}
+		this.stopped = true;
+		GroupStatus.Replica last = this.status.replica();
+		change(new GroupStatus(this.status.group(), false, this.status.condition(),
+				(last == null) ? null : new GroupStatus.Replica(last.groupId(), last.memberId(), GroupStatus.Role.NONE,
+						last.view(), null, last.epoch(), last.members(), false)));
+		long deadlineNanos = System.nanoTime() + timeout.toNanos();
+		try {
+			while (this.subscriptions.stream().anyMatch((subscription) -> subscription.running)
+					&& deadlineNanos - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private void change(GroupStatus current) {
+		GroupStatus previous = this.status;
 		this.status = current;
 		if (!events(previous, current).isEmpty()) {
 			this.subscriptions.forEach((subscription) -> subscription.add(previous, current));
@@ -141,6 +176,7 @@ final class StatusPublisher implements GroupMonitor {
 		private @Nullable Change next() {
 			synchronized (StatusPublisher.this) {
 				this.running = !this.pending.isEmpty() && StatusPublisher.this.subscriptions.contains(this);
+				StatusPublisher.this.notifyAll();
 				return this.running ? this.pending.remove() : null;
 			}
 		}

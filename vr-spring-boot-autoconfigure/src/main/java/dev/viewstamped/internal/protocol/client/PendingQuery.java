@@ -36,6 +36,10 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 		this.afterOpNumber = afterOpNumber;
 	}
 
+	Consistency consistency() {
+		return this.consistency;
+	}
+
 	@Override
 	QueryRequest message(long now) {
 		return new QueryRequest(this.registration.client(), number(), this.consistency, this.afterOpNumber,

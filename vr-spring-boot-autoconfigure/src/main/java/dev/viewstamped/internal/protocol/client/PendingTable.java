@@ -59,7 +59,7 @@ class PendingTable<T extends PendingOperation<?>> {
 	 * @param now the current time
 	 */
 	void submit(T pending, long now) {
-		if (this.size >= this.maxPending) {
+		if (this.size >= this.maxPending + reserve(pending)) {
 			pending.completion()
 				.failed(new CommandRejectedException("The client is busy: " + this.size
 						+ " requests are already pending, which is the limit. The request was not sent. Try again later",
@@ -74,6 +74,13 @@ class PendingTable<T extends PendingOperation<?>> {
 		pending.number(number);
 		put(pending);
 		transmit(pending, now);
+	}
+
+	/**
+	 * Return the number of entries beyond the limit that a request may use.
+	 */
+	int reserve(T pending) {
+		return 0;
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.client;
 
+import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
 import dev.viewstamped.internal.protocol.message.QueryRefused;
@@ -15,9 +16,21 @@ final class QueryTable extends PendingTable<PendingQuery> {
 
 	private final Backoff backoff;
 
+	private final int maxPending;
+
 	QueryTable(int maxPending, Routing routing, Backoff backoff) {
 		super(maxPending, routing, backoff);
 		this.backoff = backoff;
+		this.maxPending = maxPending;
+	}
+
+	/**
+	 * Stale reads must still work during a network partition, when the other queries fill
+	 * the table because they wait for a quorum.
+	 */
+	@Override
+	int reserve(PendingQuery query) {
+		return (query.consistency() == Consistency.STALE) ? this.maxPending : 0;
 	}
 
 	void onRefused(QueryRefused refused, long now) {

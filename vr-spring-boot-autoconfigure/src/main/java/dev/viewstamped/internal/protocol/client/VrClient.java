@@ -34,8 +34,7 @@ public interface VrClient {
 
 	/**
 	 * Return a faster variant of this client for callers that only block on the futures.
-	 * Callers must not attach dependent stages, since those might run on the replica's
-	 * event loop or on another caller's thread.
+	 * Callers must not attach dependent stages, since those would run on the event loop.
 	 * @return the client for blocking callers
 	 */
 	default VrClient waiting() {

@@ -42,6 +42,14 @@ public final class GroupEventPublisher implements SmartLifecycle {
 		return this.running;
 	}
 
+	/**
+	 * The group keeps running while a test framework pauses the context.
+	 */
+	@Override
+	public boolean isPauseable() {
+		return false;
+	}
+
 	@Override
 	public int getPhase() {
 		return Integer.MIN_VALUE;

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,24 @@ class StatusPublisherTests {
 		this.publisher.removeListener(this.listener);
 		deliver();
 		assertThat(this.events).isEmpty();
+	}
+
+	@Test
+	void stopPublishesAFinalStatus() {
+		this.publisher.stop(Duration.ZERO);
+		this.publisher.publish(report(0, 0, 3));
+		deliver();
+		assertThat(this.publisher.status().isPrimary()).isFalse();
+		assertThat(this.events).hasExactlyElementsOfTypes(GroupEvent.ViewChanged.class, GroupEvent.RoleChanged.class,
+				GroupEvent.AvailabilityChanged.class);
+	}
+
+	@Test
+	void stopWaitsForPendingEvents() {
+		StatusPublisher threaded = new StatusPublisher(report(0, 0, 3), (task) -> new Thread(task).start());
+		threaded.addListener(this.listener);
+		threaded.stop(Duration.ofMinutes(1));
+		assertThat(this.events).hasSize(3);
 	}
 
 	private void deliver() {

@@ -128,7 +128,7 @@ class ConnectionVersionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "PROBE", "NEWCOMER" })
+	@EnumSource(names = { "PROBE", "JOINING" })
 	void olderJoiningProcessIsRefusedAfterUpgrade(ConnectionRole role) {
 		TransportNode first = start(0, ProtocolRange.SUPPORTED,
 				new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));

@@ -93,7 +93,7 @@ class PendingOperatorRequestTests {
 		assertThat(wasResent()).isFalse();
 		assertThat(outcome.isDone()).isFalse();
 		this.client.advance(1);
-		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("HAND_OVER")
+		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("TRANSFER_LEADERSHIP")
 			.hasMessageContaining("It may still be in progress");
 	}
 

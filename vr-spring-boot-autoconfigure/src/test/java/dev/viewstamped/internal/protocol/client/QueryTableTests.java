@@ -23,6 +23,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 class QueryTableTests {
 
 	@Test
+	void queriesThatWaitForAQuorumDoNotCrowdOutStaleReads() {
+		ClientFixture client = new ClientFixture(3);
+		Outcome<QueryReply> linearizable;
+		do {
+			linearizable = client.query(Consistency.LINEARIZABLE);
+		}
+		while (!linearizable.isDone());
+		assertThat(linearizable.failure(CommandRejectedException.class)).hasMessageContaining("busy");
+		assertThat(client.query(Consistency.STALE).isDone()).as("rejected").isFalse();
+	}
+
+	@Test
 	void queryNeedsNoSession() {
 		ClientFixture client = new ClientFixture(1);
 		Outcome<QueryReply> outcome = new Outcome<>();

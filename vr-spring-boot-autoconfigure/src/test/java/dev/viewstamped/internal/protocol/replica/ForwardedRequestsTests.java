@@ -116,6 +116,14 @@ class ForwardedRequestsTests {
 	}
 
 	@Test
+	void backupIgnoresARouteFromWhenItWasThePrimary() {
+		this.backup.routes.learn(A, ReplyRoutes.ofMember(2));
+		receiveFromLegacyPrimary(1);
+		assertThat(this.backup.sent).last().isInstanceOf(Forward.class);
+		assertThat(this.backup.lastReceiver).isZero();
+	}
+
+	@Test
 	void backupOnlyAcknowledgesWhenALegacyPrimaryDelegatesToAnotherBackup() {
 		receiveFromLegacyPrimary(2);
 		assertThat(this.backup.sent).singleElement().isInstanceOf(PrepareOk.class);

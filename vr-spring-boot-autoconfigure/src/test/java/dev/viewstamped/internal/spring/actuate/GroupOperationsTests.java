@@ -99,7 +99,7 @@ class GroupOperationsTests {
 		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 503, "no primary");
 		this.node.reply(CompletableFuture.failedFuture(new ReplicaUnavailableException("none answers")));
 		assertMessage(this.operations.perform(OperatorCommand.TRANSFER_LEADERSHIP), 503, "none answers");
-		assertThat(this.node.requests()).hasSize(5).allMatch("HAND_OVER 0 [] PT10S"::equals);
+		assertThat(this.node.requests()).hasSize(5).allMatch("TRANSFER_LEADERSHIP 0 [] PT10S"::equals);
 	}
 
 	private String state() {

@@ -74,12 +74,14 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * Send a message to its client if a route is known. A backup without a route sends
-	 * the message through the primary, which has one.
+	 * Send a message to its client if a route is known. A backup without a direct route
+	 * sends the message through the primary, which has one.
 	 */
 	void reply(ClientMessage message) {
 		Long origin = this.origins.get(message.client());
-		if (origin != null) {
+		// A route through another member may date from a view in which this replica was
+		// the primary
+		if (origin != null && !(this.state.isBackup() && isMember(origin))) {
 			reply(origin, message);
 		}
 		else if (this.state.isBackup()) {

@@ -30,15 +30,4 @@ public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchB
 				minSessionIdleNanos, maxCommandBytes, commandTimeoutNanos, Long.MAX_VALUE);
 	}
 
-	/**
-	 * Return a copy of these limits with a state quota.
-	 * @param bytes the maximum size of the state that this replica can hold
-	 * @return the new limits
-	 */
-	public ReplicaLimits withStateQuota(long bytes) {
-		return new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, this.clientWindow,
-				this.maxSessions, this.maxReplyBytes, this.minSessionIdleNanos, this.maxCommandBytes,
-				this.commandTimeoutNanos, bytes);
-	}
-
 }

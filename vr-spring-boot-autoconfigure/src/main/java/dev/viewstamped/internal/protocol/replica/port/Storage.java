@@ -3,7 +3,6 @@ package dev.viewstamped.internal.protocol.replica.port;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 import org.jspecify.annotations.Nullable;
@@ -11,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Port to the durable storage of a replica. Calls do not block. Writes happen
  * asynchronously, in the order of the calls, and are durable once
- * {@link Replica#onStored(long)} reports them. A crash preserves a prefix of the calls,
- * and each call is atomic. If the disk fails, {@link Replica#stop(Condition)} is called
- * and further calls have no effect.
+ * {@code Replica.onStored} reports them. A crash preserves a prefix of the calls, and
+ * each call is atomic. If the disk fails, {@code Replica.stop} is called and further
+ * calls have no effect.
  */
 public interface Storage {
 
@@ -97,8 +96,8 @@ public interface Storage {
 	 * Request that all submitted writes be made durable. They may be durable already if
 	 * they were written together with the previous flush. In that case the replica may
 	 * have been notified before this method returns, and is not notified again.
-	 * @return a sequence number for {@link Replica#onStored(long)}. This is the number of
-	 * the previous flush if no write was submitted since, or 0 if none ever was.
+	 * @return a sequence number for {@code Replica.onStored}. This is the number of the
+	 * previous flush if no write was submitted since, or 0 if none ever was.
 	 */
 	long flush();
 

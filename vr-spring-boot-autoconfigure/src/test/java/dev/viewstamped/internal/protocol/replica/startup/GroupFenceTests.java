@@ -128,7 +128,7 @@ class GroupFenceTests {
 		NaiveRule
 			.replace("this.state.nowNanos() - this.foreignSinceNanos >= this.state.timing().viewChangeTimeoutNanos()",
 					"true")
-			.isCaughtBy(getClass(), "memberWithoutQuorumToleratesForeignGroupUntilTimeout", "OtherGroup");
+			.isCaughtBy(getClass(), "memberWithoutQuorumToleratesForeignGroupUntilTimeout", "GROUP_MISMATCH");
 	}
 
 	@Test
@@ -145,7 +145,7 @@ class GroupFenceTests {
 	void countingTheTimeBeforeAQuorumWasReachedIsCaught() {
 		NaiveRule
 			.replace("if (this.foreignSinceNanos != NEVER && this.failureDetector", "if (false && this.failureDetector")
-			.isCaughtBy(getClass(), "regainingQuorumResetsForeignGroupTimer", "OtherGroup");
+			.isCaughtBy(getClass(), "regainingQuorumResetsForeignGroupTimer", "GROUP_MISMATCH");
 	}
 
 	@Test
