@@ -122,7 +122,7 @@ class QueryTableTests {
 	@Test
 	void queryBeyondTheBoundIsRejected() {
 		ClientFixture client = new ClientFixture(1);
-		for (int i = 0; i < 8; i++) {
+		for (int i = 0; i < 16; i++) {
 			client.query(Consistency.STALE);
 		}
 		assertThat(client.query(Consistency.STALE).failure(CommandRejectedException.class).isRetryable()).isTrue();
