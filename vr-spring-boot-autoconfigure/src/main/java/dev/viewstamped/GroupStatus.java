@@ -87,7 +87,10 @@ public record GroupStatus(String group, boolean available, @Nullable GroupCondit
 		/** Applies the log entries of the primary. */
 		BACKUP,
 
-		/** Neither primary nor backup, for example during a view change or recovery. */
+		/**
+		 * The member is neither the primary nor a backup, for example during a view
+		 * change or recovery.
+		 */
 		NONE
 
 	}

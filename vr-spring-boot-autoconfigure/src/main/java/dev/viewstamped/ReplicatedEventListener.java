@@ -41,7 +41,7 @@ public @interface ReplicatedEventListener {
 	String map() default "";
 
 	/**
-	 * Which application instances receive each event.
+	 * Specify which application instances receive each event.
 	 * @return the delivery mode, {@link Delivery#EVERY_INSTANCE} by default
 	 */
 	Delivery delivery() default Delivery.EVERY_INSTANCE;

@@ -118,7 +118,10 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		 */
 		MEMORY,
 
-		/** Also write the state to disk, so that it survives an outage of all members. */
+		/**
+		 * Keep the state in memory and also write it to disk, so that it survives an
+		 * outage of all members.
+		 */
 		DURABLE
 
 	}

@@ -38,7 +38,7 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 
 	DistributedLock lock;
 
-	/** The same lock in another process. */
+	/** The lock with the same key as {@code lock}, obtained by another process. */
 	DistributedLock remoteLock;
 
 	@BeforeEach

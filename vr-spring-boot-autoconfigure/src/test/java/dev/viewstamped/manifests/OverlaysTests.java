@@ -29,7 +29,8 @@ class OverlaysTests {
 	}
 
 	/**
-	 * Otherwise the second group would take over the cluster-scoped objects of the first.
+	 * If two groups shared an object, the second group would take over the cluster-scoped
+	 * objects of the first.
 	 */
 	@Test
 	void groupsInDifferentNamespacesShareNoObjects() {

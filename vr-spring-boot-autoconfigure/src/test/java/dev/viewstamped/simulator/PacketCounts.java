@@ -87,7 +87,7 @@ final class PacketCounts {
 	}
 
 	/**
-	 * What can happen to a packet.
+	 * The possible outcomes for a packet.
 	 */
 	enum Fate {
 

@@ -279,8 +279,8 @@ public final class PacketSimulator {
 	}
 
 	/**
-	 * What a filter does with a packet. {@code COPY} delivers the packet now and again
-	 * when it is released.
+	 * The action that a filter takes on a packet. {@code COPY} delivers the packet now
+	 * and again when it is released.
 	 */
 	public enum Verdict {
 

@@ -11,7 +11,7 @@ import dev.viewstamped.GroupStatus;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.GroupStatus.Replica;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -95,7 +95,7 @@ class VrHeadersTests {
 				monitor(new GroupStatus.Replica(groupId, 1, GroupStatus.Role.PRIMARY, 7, null, 3, List.of(), true)));
 	}
 
-	static GroupMonitor monitor(GroupStatus.@Nullable Replica replica) {
+	static GroupMonitor monitor(@Nullable Replica replica) {
 		GroupStatus status = new GroupStatus("config", true, null, replica);
 		return new GroupMonitor() {
 

@@ -40,7 +40,8 @@ class CE1DoViewChangeQuorumTests {
 	}
 
 	/**
-	 * The same scenario, except that E's DoViewChange arrives first.
+	 * E's DoViewChange reaches B first, so B already knows that C has restarted when the
+	 * DoViewChange from C's dead incarnation arrives.
 	 */
 	@Test
 	void doViewChangeFromDeadIncarnationIsDropped() {

@@ -6,6 +6,10 @@ import java.util.UUID;
 import dev.viewstamped.ConditionMessages;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.Disks;
 import dev.viewstamped.simulator.Invocation.Outcome;
 import dev.viewstamped.simulator.SimulatedReplica;
@@ -30,6 +34,14 @@ class D17LostStateTests {
 	private static final int B = 1;
 
 	private static final int C = 2;
+
+	@Test
+	void newGroupDoesNotReportLostState() {
+		Story.start(3)
+			.drop(-1, A, PrepareOk.class, Ping.class, Pong.class)
+			.eventuallyNormalIn(0, A)
+			.inspect(A, (report) -> assertThat(report.condition()).isEqualTo(new Condition.NoQuorum(1, 3)));
+	}
 
 	@Test
 	void fullRestartBootstrapsNewGroup() {

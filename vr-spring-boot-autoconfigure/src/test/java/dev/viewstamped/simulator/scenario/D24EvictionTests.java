@@ -132,9 +132,9 @@ class D24EvictionTests {
 	}
 
 	/**
-	 * The same scenario, except that the client's first REGISTER was in flight the whole
-	 * time. It opens a new session, which is unrelated to the session that the request
-	 * names.
+	 * The client's session is evicted while its first REGISTER is still in flight. That
+	 * delayed REGISTER opens a new session, which is unrelated to the session that the
+	 * pending request names.
 	 */
 	@Test
 	void requestOfAnEarlierSessionIsNotExecutedInALaterOne() {

@@ -38,8 +38,8 @@ class D3FirstBootTests {
 	}
 
 	/**
-	 * The same holds in durable mode. A member that lost its disk is not new, even if the
-	 * others have also restarted.
+	 * In durable mode, a member that lost its disk does not count as new, even if the
+	 * other members have also restarted.
 	 */
 	@Test
 	void memberWhoseDiskIsLostIsNotNew() {

@@ -76,8 +76,8 @@ class D3LostInitialMembersTests {
 	}
 
 	/**
-	 * Their replacements no longer send them anything, so the initial members have to
-	 * ask.
+	 * The new members no longer send anything to the initial members that they replaced,
+	 * so the initial members have to ask whether a group exists.
 	 */
 	@Test
 	void replacedInitialMembersLearnOfExistingGroup() {

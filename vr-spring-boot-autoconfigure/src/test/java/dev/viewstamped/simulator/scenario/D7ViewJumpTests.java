@@ -72,7 +72,8 @@ class D7ViewJumpTests {
 	}
 
 	/**
-	 * As in the paper, the preceding entry is not checked.
+	 * The mutated replica follows the paper and appends an entry without checking the
+	 * preceding entry.
 	 */
 	@Test
 	void appendingByOpNumberAloneIsCaught() {

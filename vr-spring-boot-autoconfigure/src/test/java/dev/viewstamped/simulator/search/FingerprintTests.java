@@ -18,7 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FingerprintTests {
 
 	/**
-	 * Otherwise a rename would silently make equivalent worlds differ.
+	 * The fingerprint refers to the classes and fields that it ignores by name, so
+	 * renaming one would silently give equivalent worlds different fingerprints.
 	 */
 	@Test
 	@Tag("slow")

@@ -170,8 +170,8 @@ final class CurrentSession {
 			end(session).get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			logger.info("Failed to close this instance's lock session. The group will release its locks when their "
-					+ "lease expires: " + ex);
+			logger.info("The group did not confirm the release of this instance's locks (" + ex
+					+ "). They are released when their lease expires");
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

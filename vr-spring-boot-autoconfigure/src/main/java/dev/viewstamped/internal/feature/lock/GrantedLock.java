@@ -21,8 +21,8 @@ final class GrantedLock implements HeldLock {
 	private final Executor lossCallbacks;
 
 	/**
-	 * Also the monitor that guards the following fields, because users may synchronize on
-	 * the handle itself.
+	 * Whether this handle has been released. This object also serves as the monitor that
+	 * guards the following fields, because users may synchronize on the handle itself.
 	 */
 	private final AtomicBoolean released = new AtomicBoolean();
 

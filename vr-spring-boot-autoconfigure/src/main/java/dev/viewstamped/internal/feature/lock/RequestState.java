@@ -16,8 +16,8 @@ enum RequestState {
 	KEPT,
 
 	/**
-	 * As {@link #KEPT}, but the lock is contended, and the process has been asked whether
-	 * it is in use.
+	 * The request holds the lock, but another process is waiting for it. The holder has
+	 * been asked whether the lock is in use.
 	 */
 	ASKED,
 

@@ -65,7 +65,8 @@ final class ConditionText {
 			case READING_DISK -> "Reading the state from disk";
 			case NEW_INCARNATION -> "Starting a new incarnation of this replica because the membership changed";
 			case DISCOVERING_MEMBERS -> "Checking whether other members joined since this replica last ran alone";
-			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state";
+			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state. "
+					+ "A new group starts only when all of its members are running";
 			case AWAITING_RESPONSES -> "Recovering the state: " + count + " required members responded";
 			case APPLYING_LOG -> "Applying the recovered log: op " + count;
 			case AWAITING_EPOCH ->

@@ -66,7 +66,10 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable)
 			return new Diagnosis(refusal);
 		}
 		if (replica.available() && NodeReport.isCutOff(replica, connections)) {
-			return new Diagnosis(new Condition.NoPrimary(replica.primary()));
+			return new Diagnosis(new Condition.NoPrimary(replica.primary()),
+					connections.stream()
+						.filter((it) -> it.memberId() == replica.primary() && it.problem() != null)
+						.toList());
 		}
 		int missing = replica.quorum().needed() - replica.quorum().reachable();
 		if (missing <= 0) {

@@ -125,7 +125,7 @@ final class NodeWatch {
 			this.log.warn(name(report) + ": Formed a new, empty group " + hex(replica.groupId())
 					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList()
-					+ " had any state. Any earlier data is lost");
+					+ " had any state. This is expected on the first start. If the group existed before, its data is lost");
 		}
 		else {
 			this.log.info(name(report) + ": Recovered the state of group " + hex(replica.groupId()));

@@ -34,7 +34,7 @@ final class StorageQueue {
 	private long takenCommitNumber;
 
 	/**
-	 * One storage operation that the replica requested.
+	 * A storage operation that the replica requested.
 	 */
 	sealed interface Task {
 

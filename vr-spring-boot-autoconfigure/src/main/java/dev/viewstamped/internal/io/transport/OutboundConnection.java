@@ -185,7 +185,7 @@ final class OutboundConnection extends Connection {
 		Challenge challenge = HandshakeFrames.readChallenge(frame);
 		Refusal refusal = selectVersion(challenge.version(), this.role);
 		if (refusal != null) {
-			// It is the remote end that is too old, not this one
+			// The remote end's protocol version is too old for this process
 			fail(ConnectFailedException.of("handshake refused: ", refusal.message()));
 			return;
 		}

@@ -80,7 +80,10 @@ final class Conditions {
 		// The other members can recover from the primary's log for as long as its view
 		// lasts
 		boolean hasPrimary = this.state.isNormal() && !blank.contains(this.state.primary());
-		if (this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
+		// The members of a new group report that they have no state until they enter its
+		// first view
+		boolean isNew = this.state.commitNumber() == 0 && !this.protocols.normalCase.isPrimarySilent();
+		if (!isNew && this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary), this.state.commitNumber());
 		}
 		return new Condition.NoQuorum(missing, this.state.configuration().size());

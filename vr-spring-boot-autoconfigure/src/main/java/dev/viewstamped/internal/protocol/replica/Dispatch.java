@@ -187,7 +187,7 @@ final class Dispatch {
 			this.protocols.failureDetector.recordAlive(header.from());
 		}
 		else if (message instanceof StartEpoch) {
-			// Its handler decides how to catch up
+			// The StartEpoch handler decides how to catch up
 			return;
 		}
 		else if (sender == Sender.LATER_EPOCH) {

@@ -241,7 +241,8 @@ final class RoutingTable {
 	}
 
 	/**
-	 * One row of the table.
+	 * A row of the routing table, which defines when a message type is accepted and how
+	 * it is handled.
 	 */
 	record Route<M extends PeerMessage>(Class<M> type, Set<Status> statuses, Set<Sender> senders, Shows shows,
 			@Nullable Function<M, CrashVector> crashVector, ViewRule view,

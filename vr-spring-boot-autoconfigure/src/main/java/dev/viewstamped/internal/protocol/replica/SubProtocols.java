@@ -184,8 +184,8 @@ final class SubProtocols implements Transitions.Listener {
 		this.applier.becameNormal();
 		this.sequencer.enteredView();
 		this.normalCase.enteredView();
-		// These two may hold back requests or append an entry, which the resets would
-		// undo
+		// The upgrade and epoch sub-protocols may hold back requests or append an entry,
+		// so they run after the resets, which would undo that work
 		this.upgrade.enteredView(this.bootstrap.initialVersions());
 		this.epochs.enteredView();
 		// Announce the view last, so that STARTVIEW includes such an entry

@@ -68,7 +68,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 					(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, annotation));
 		}
 		catch (LinkageError | IllegalStateException ex) {
-			// Its method signatures refer to optional classes that are absent
+			// The bean's method signatures refer to optional classes that are absent
 			logger.debug("Cannot search the methods of " + beanType.getName() + " for " + annotation, ex);
 			return Set.of();
 		}

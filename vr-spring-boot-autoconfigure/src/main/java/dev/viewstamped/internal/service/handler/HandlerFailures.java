@@ -126,8 +126,9 @@ public final class HandlerFailures {
 	 * Return the result for a command that timed out.
 	 */
 	public byte[] timedOut(Handler handler) {
-		return failed(PayloadMapper.TIMEOUT, "The %s '%s' was aborted because it exceeded its time limit",
-				HandlerKind.COMMAND, handler);
+		return failed(PayloadMapper.TIMEOUT,
+				"The %s '%s' was aborted because it ran longer than vr.limits.command-time", HandlerKind.COMMAND,
+				handler);
 	}
 
 	/**

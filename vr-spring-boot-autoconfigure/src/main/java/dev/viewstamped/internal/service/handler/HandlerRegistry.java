@@ -114,7 +114,7 @@ public final class HandlerRegistry {
 		}
 		if (this.hasReplica && table != HandlerTable.EMPTY && TypeNames.explicit(messageType) == null) {
 			throw new CommandRejectedException(("The %s '%s' (%s) has no handler in this application. "
-					+ "Add a handler. If only another release handles it, give the class a @ReplicatedName instead")
+					+ "Add a handler. If the handler exists only in another release, annotate the class with @ReplicatedName")
 				.formatted(kind, name, messageType.getName()), CommandRejectedException.Reason.UNKNOWN_COMMAND);
 		}
 	}

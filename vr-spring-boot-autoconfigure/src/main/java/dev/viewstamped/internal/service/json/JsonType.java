@@ -43,7 +43,10 @@ public final class JsonType {
 
 	private final Supplier<Boolean> untyped;
 
-	/** Only a sizing hint, so data races are harmless. */
+	/**
+	 * The expected size of a serialized value. This field is only a sizing hint, so data
+	 * races are harmless.
+	 */
 	private int expectedBytes;
 
 	public JsonType(JsonMapper mapper, JavaType type) {

@@ -347,8 +347,8 @@ public final class RoundTripCheck {
 		READ,
 
 		/**
-		 * As {@link #READ}, but part of the value is declared as {@code Object} and will
-		 * be cast.
+		 * The copy is only read, but part of the value is declared as {@code Object} and
+		 * will be cast.
 		 */
 		READ_UNTYPED,
 

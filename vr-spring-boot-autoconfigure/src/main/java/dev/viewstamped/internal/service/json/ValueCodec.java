@@ -128,7 +128,8 @@ public final class ValueCodec<V> {
 				return before;
 			}
 			if (isPermutation(known, json) && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null) {
-				// Only the iteration order of unordered collections differs
+				// The old and new values differ only in the iteration order of unordered
+				// collections
 				return before;
 			}
 			this.type.checkWritten(value, json, 0, Purpose.STORE);

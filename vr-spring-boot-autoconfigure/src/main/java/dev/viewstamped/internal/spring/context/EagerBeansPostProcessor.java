@@ -40,7 +40,7 @@ public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 
 	private static boolean isNeededAtStartup(ConfigurableListableBeanFactory beanFactory, String name) {
 		try {
-			// Also resolves the factory method
+			// Looking up the bean type also resolves the factory method
 			Class<?> type = beanFactory.getType(name, false);
 			Method factory = (beanFactory.getMergedBeanDefinition(name) instanceof RootBeanDefinition merged)
 					? merged.getResolvedFactoryMethod() : null;

@@ -129,7 +129,7 @@ class HttpSessionTests {
 	void maximumSessionsExpiresTheLeastRecentlyUsed(Store store) {
 		Browser first = store.browser().logIn("cat");
 		Browser second = store.browser().logIn("cat");
-		// Both stores compare times with millisecond precision
+		// Both session stores compare times with millisecond precision
 		long loggedInMillis = System.currentTimeMillis();
 		Awaitility.await().until(() -> System.currentTimeMillis() > loggedInMillis + 1);
 		assertThat(first.text("/me")).isEqualTo("cat");

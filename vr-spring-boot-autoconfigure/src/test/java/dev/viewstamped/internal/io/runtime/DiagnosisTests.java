@@ -104,6 +104,14 @@ class DiagnosisTests {
 	}
 
 	@Test
+	void lostConnectionToThePrimaryNamesItAsUnreachable() {
+		ReplicaReport replica = replica(1, Status.NORMAL, 3, null, peer(1, 0), peer(2, 0));
+		assertThat(diagnose(replica, List.of(new ConnectionReport(1, "host1:8080", false, "connection refused")), null))
+			.isNotNull()
+			.satisfies((condition) -> assertThat(condition.unreachable()).containsExactly("host1:8080"));
+	}
+
+	@Test
 	void clientWithoutPrimaryReportsConnectionProblems() {
 		assertThat(Diagnosis.ofClient(new Condition.NoPrimary(-1), CLIENT_CONNECTIONS, null).describe(false))
 			.isEqualTo(new GroupCondition(Code.NO_QUORUM, List.of("shop1:8080"),

@@ -206,7 +206,8 @@ class ForwardedRequestsTests {
 	}
 
 	/**
-	 * Otherwise clients on the backups would run ahead of the primary.
+	 * The primary limits the commit-number that it announces, so that clients on the
+	 * backups cannot run ahead of the primary.
 	 */
 	@Test
 	void announcedCommitIsAtMostOneBatchAheadOfAppliedNumber() {

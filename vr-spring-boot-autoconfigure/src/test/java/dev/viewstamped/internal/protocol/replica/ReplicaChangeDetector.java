@@ -79,7 +79,7 @@ public final class ReplicaChangeDetector {
 			return false;
 		}
 		for (int i = 0; i < OBJECTS; i++) {
-			// These objects are immutable, so comparing identity is enough
+			// The sampled objects are immutable, so comparing their identity is enough
 			if (this.objects[i] != this.objectsBefore[i]) {
 				return false;
 			}

@@ -50,7 +50,8 @@ class RoutingTableTests {
 			boolean carriesVector = Arrays.stream(route.type().getRecordComponents())
 				.map(RecordComponent::getType)
 				.anyMatch(CrashVector.class::equals);
-			// These two handlers make the decision themselves, because the message may
+			// The handlers of these IncarnationResponse and StartView routes decide for
+			// themselves whether to merge the crash vector, because the message may
 			// concern another group or epoch
 			boolean leftToHandler = (route.type() == IncarnationResponse.class
 					&& route.statuses().contains(Status.RECOVERING))

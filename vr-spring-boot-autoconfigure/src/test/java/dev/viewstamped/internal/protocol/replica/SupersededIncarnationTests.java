@@ -47,8 +47,8 @@ class SupersededIncarnationTests {
 	}
 
 	/**
-	 * Otherwise it would count itself and the primary as a quorum in a group of three,
-	 * and reply to clients.
+	 * A superseded incarnation must not commit entries. If it did, it would count itself
+	 * and the primary as a quorum in a group of three, and reply to clients.
 	 */
 	@Test
 	void supersededIncarnationThatOnlyReceivesCommitsNothing() {

@@ -25,7 +25,7 @@ class ListUpdateTests {
 		assertItems("a1 b2 c3", (items) -> items.add(1, new Item("x", 0)), "a1 x b2 c3");
 		assertItems("a1 b2 c3", (items) -> items.remove(0), "b2 c3");
 		assertItems("a1 a2", (items) -> items.add(new Item("a", 0)), "a1 a2 a");
-		// One removed, and another added at a different position
+		// One item is removed, and another is added at a different position
 		assertItems("a1 b2 c3", (items) -> {
 			items.remove(0);
 			items.add(new Item("x", 0));

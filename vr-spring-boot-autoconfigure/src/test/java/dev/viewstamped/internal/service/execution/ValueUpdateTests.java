@@ -133,7 +133,8 @@ class ValueUpdateTests {
 	}
 
 	/**
-	 * Otherwise the change would be lost silently.
+	 * A change to a property that is not serialized must be rejected, because it would
+	 * otherwise be lost silently.
 	 */
 	@Test
 	void changeToIgnoredPropertyIsRejected() {

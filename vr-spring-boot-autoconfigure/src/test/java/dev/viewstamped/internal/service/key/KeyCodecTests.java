@@ -81,7 +81,8 @@ class KeyCodecTests {
 	}
 
 	/**
-	 * Otherwise the next reader of the map would find an unreadable key.
+	 * A key of the wrong type must be rejected, because the next reader of the map could
+	 * not decode it.
 	 */
 	@Test
 	@SuppressWarnings({ "rawtypes", "unchecked" })

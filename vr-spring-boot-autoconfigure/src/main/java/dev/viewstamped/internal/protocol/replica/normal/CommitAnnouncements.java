@@ -163,8 +163,9 @@ public final class CommitAnnouncements {
 		ACKNOWLEDGED,
 
 		/**
-		 * As soon as the backup has the entry, because the backup and the primary form a
-		 * quorum. A backup that forwarded a command can then reply after one round trip.
+		 * A backup treats an entry as committed as soon as it has the entry, because the
+		 * backup and the primary form a quorum. A backup that forwarded a command can
+		 * then reply after one round trip.
 		 */
 		EARLY;
 

@@ -171,7 +171,8 @@ public final class NormalCase {
 	}
 
 	/**
-	 * As the primary, append an operation that concerns the group itself.
+	 * Append an operation that concerns the group itself. Only the primary calls this
+	 * method.
 	 */
 	public void propose(Operation operation, byte[] payload) {
 		this.state.durability()

@@ -16,7 +16,7 @@ public enum Role {
 	BACKUP,
 
 	/**
-	 * Neither primary nor backup, because the status is not normal.
+	 * The replica is neither the primary nor a backup, because its status is not normal.
 	 */
 	NONE
 

@@ -49,9 +49,10 @@ class ClientTableSnapshotTests {
 			List.of(new Run(0, 1, 9), new Run(0, 4, 1_000_000_000_000L)));
 
 	/**
-	 * One table applies every operation. The other belongs to a member with different
-	 * settings and is periodically restored. Identical evictions show that they agree on
-	 * the longest-idle session and on the size of the replies.
+	 * The original table applies every operation. A second table belongs to a member with
+	 * different settings and is periodically restored from a snapshot. Identical
+	 * evictions show that both tables agree on the longest-idle session and on the size
+	 * of the replies.
 	 */
 	@Test
 	void restoredTableBehavesLikeOriginal() {
