@@ -107,7 +107,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 			this.settled = true;
 			return ReconcilerAction.NONE;
 		}
-		String groupId = report.groupId().toString().replace("-", "");
+		String groupId = Header.format(report.groupId());
 		if (marker.state() == State.FORMED) {
 			this.settled = marker.groupId().equals(groupId);
 			return this.settled ? ReconcilerAction.NONE

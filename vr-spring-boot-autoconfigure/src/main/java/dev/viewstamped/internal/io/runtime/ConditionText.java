@@ -1,12 +1,13 @@
 package dev.viewstamped.internal.io.runtime;
 
-import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 
 /**
@@ -140,7 +141,8 @@ final class ConditionText {
 		}
 		if (condition instanceof Condition.OtherGroup it) {
 			return "This replica stopped because it belongs to group %s, but member %s belongs to the newer group %s. %s"
-				.formatted(it.ownGroupId(), it.memberId(), it.otherGroupId(), discardState());
+				.formatted(Header.format(it.ownGroupId()), it.memberId(), Header.format(it.otherGroupId()),
+						discardState());
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "

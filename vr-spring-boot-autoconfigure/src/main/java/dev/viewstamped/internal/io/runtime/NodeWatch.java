@@ -122,13 +122,13 @@ final class NodeWatch {
 		}
 		this.group = replica.groupId();
 		if (replica.membership().formedGroup()) {
-			this.log.warn(name(report) + ": Formed a new, empty group " + hex(replica.groupId())
+			this.log.warn(name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
 					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList()
 					+ " had any state. This is expected on the first start. If the group existed before, its data is lost");
 		}
 		else {
-			this.log.info(name(report) + ": Recovered the state of group " + hex(replica.groupId()));
+			this.log.info(name(report) + ": Recovered the state of group " + Header.format(replica.groupId()));
 		}
 	}
 
@@ -172,10 +172,6 @@ final class NodeWatch {
 			node = (replica.memberId() < 0) ? "New replica" : "Member " + replica.memberId();
 		}
 		return node + " of group '" + group + "'";
-	}
-
-	private static String hex(UUID id) {
-		return id.toString().replace("-", "");
 	}
 
 }

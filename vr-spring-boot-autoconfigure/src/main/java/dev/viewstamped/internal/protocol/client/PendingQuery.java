@@ -94,7 +94,9 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 		String last = (this.lastRefusal == null) ? "No replica responded, which can mean that the group has no quorum"
 				: (this.lastRefusal == Reason.BUSY) ? "The last replica to respond was busy"
 						: "The last replica to respond did not know a primary or could not serve the query";
-		return new ReplicaUnavailableException(waited + "The query was sent " + attempts() + " time(s). " + last);
+		return new ReplicaUnavailableException(waited + "The query was sent " + attempts() + " time(s). " + last
+				+ ((this.afterOpNumber > 0) ? ". The read token requires op-number " + this.afterOpNumber
+						+ ", which the group may not have reached" : ""));
 	}
 
 }

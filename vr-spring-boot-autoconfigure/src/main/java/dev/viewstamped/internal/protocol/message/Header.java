@@ -21,4 +21,13 @@ public record Header(UUID groupId, long epoch, long view, int from, long incarna
 	 */
 	public static final UUID NO_GROUP = new UUID(0, 0);
 
+	/**
+	 * Format a group ID as logs, messages and the Actuator endpoint show it.
+	 * @param groupId the group ID
+	 * @return 32 hexadecimal digits
+	 */
+	public static String format(UUID groupId) {
+		return groupId.toString().replace("-", "");
+	}
+
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,7 @@ final class CausalReads {
 		if (!token.equals(ReadToken.NOTHING_SEEN) && !response.groupId().equals(token.groupId())) {
 			throw new IllegalArgumentException(("The read token belongs to group %s, but group %s responded. "
 					+ "The group was recreated after the token was issued. Read without the token")
-				.formatted(token.groupId(), response.groupId()));
+				.formatted(Header.format(token.groupId()), Header.format(response.groupId())));
 		}
 		return response;
 	}

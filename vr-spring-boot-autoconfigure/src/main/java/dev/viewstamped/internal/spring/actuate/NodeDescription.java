@@ -214,7 +214,7 @@ final class NodeDescription {
 	}
 
 	private static @Nullable String groupId(UUID groupId) {
-		return groupId.equals(Header.NO_GROUP) ? null : groupId.toString().replace("-", "");
+		return groupId.equals(Header.NO_GROUP) ? null : Header.format(groupId);
 	}
 
 	/**

@@ -231,8 +231,8 @@ class VrTemplateTests {
 		String other = new ReadToken(new UUID(7, 7), 0, 1000).encode();
 		queueQueryReply(FakeVrClient.GROUP, 5);
 		assertThatIllegalArgumentException().isThrownBy(() -> causalRead(other))
-			.withMessage("The read token belongs to group 00000000-0000-0007-0000-000000000007, but group "
-					+ "00000000-0000-0001-0000-000000000002 responded. The group was recreated after the token was "
+			.withMessage("The read token belongs to group 00000000000000070000000000000007, but group "
+					+ "00000000000000010000000000000002 responded. The group was recreated after the token was "
 					+ "issued. Read without the token");
 	}
 

@@ -270,7 +270,7 @@ class EpochsTests {
 			assertThat(group.report(1).view()).isZero();
 			assertThat(group.report(1).status()).isEqualTo(Status.NORMAL);
 		}
-		assertThat(ReplicaInternals.of(replica).variables()).hasSameSizeAs(before);
+		assertThat(ReplicaInternals.of(replica).variables()).isEqualTo(before);
 	}
 
 	@Test

@@ -41,7 +41,7 @@ class GroupFenceTests {
 		assertThat(old.report().status()).isEqualTo(Status.STOPPED);
 		assertThat(old.report().condition()).satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.GROUP_MISMATCH);
-			assertThat(ConditionMessages.of(condition)).contains(first.toString(), second.toString(),
+			assertThat(ConditionMessages.of(condition)).contains(Header.format(first), Header.format(second),
 					"Restart this replica");
 		});
 		for (int id = 0; id < 3; id++) {
