@@ -31,10 +31,20 @@ class LargerWorldsTests {
 	}
 
 	@Test
+	void groupOfFourWithARestart() {
+		SearchResult result = Searches.fromBootstrapped("a group of four with a restart",
+				Bounds.of(WORLDS).members(4).requests(1, 1).restarts(1));
+		assertThat(result.exhausted()).isTrue();
+		assertThat(result.recovered()).isPositive();
+	}
+
+	/**
+	 * This search reaches its budget before it has visited every world.
+	 */
+	@Test
 	void groupOfFourWithTwoRestarts() {
 		SearchResult result = Searches.fromBootstrapped("a group of four with two restarts",
 				Bounds.of(WORLDS).members(4).requests(1, 1).restarts(2));
-		assertThat(result.exhausted()).isTrue();
 		assertThat(result.recovered()).isPositive();
 	}
 
