@@ -39,7 +39,7 @@ import org.springframework.util.unit.DataSize;
  * @param client Client settings.
  * @param checkpoint Checkpoint settings.
  * @param log Log size limits.
- * @param limits Limits on individual messages.
+ * @param limits Limits on commands and on the size of the replicated state.
  * @param handlers Threading settings for command and query handlers.
  * @param reads Settings for serving queries.
  * @param transport Settings for connections between members.

@@ -89,7 +89,7 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private volatile boolean killed;
 
-	ReplicaGroup(GroupSettings settings, UnaryOperator<ReplicaOptions> guards, CommandObserver observer,
+	ReplicaGroup(GroupSettings settings, UnaryOperator<ReplicaOptions> bootstrapPolicy, CommandObserver observer,
 			Departure departure, Runnable onFatalError) {
 		this.settings = settings;
 		this.departure = departure;
@@ -104,7 +104,7 @@ public final class ReplicaGroup implements AutoCloseable {
 					onFatalError.run();
 				});
 		this.runtime = (replica != null)
-				? new ReplicaRuntime(guards.apply(replica.options()), settings.client(), settings.transport(),
+				? new ReplicaRuntime(bootstrapPolicy.apply(replica.options()), settings.client(), settings.transport(),
 						settings.addresses(), this.service, replica.storage(), this.time, new SecureRandom(),
 						replica.join(), this.threads, onFatalError)
 				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),

@@ -123,7 +123,7 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
-	 * Apply the bootstrap guards and the bootstrap delay to a member of the first
+	 * Apply the bootstrap guards and the bootstrap delay to a member of the initial
 	 * configuration.
 	 */
 	private ReplicaOptions guarded(ReplicaOptions options) {

@@ -51,7 +51,7 @@ class ForwardedCommandReplyTests {
 
 	@Test
 	void delayingCommitUntilNextHeartbeatIsCaught() {
-		NaiveRule.replace("normalCase.announcements().await(entry.opNumber());", "")
+		NaiveRule.replace("this.normalCase.announcements().await(entry.opNumber());", "")
 			.isCaughtBy(getClass(), "backupRepliesImmediately", "should be answered by now");
 	}
 

@@ -72,9 +72,9 @@ final class OutboxDelivery implements Runnable {
 	private Key handled;
 
 	/** The last event for which an acknowledgement was sent to the group. */
-	private Key reported;
+	private Key lastSent;
 
-	private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
+	private CompletableFuture<?> acknowledgement = CompletableFuture.completedFuture(null);
 
 	/**
 	 * Whether a request for the lock has exceeded the state quota since the last request
@@ -101,7 +101,7 @@ final class OutboxDelivery implements Runnable {
 		this.nanoTime = nanoTime;
 		this.first = Outbox.first(listener.id());
 		this.handled = this.first;
-		this.reported = this.first;
+		this.lastSent = this.first;
 	}
 
 	/**
@@ -179,7 +179,7 @@ final class OutboxDelivery implements Runnable {
 
 	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
 		this.handled = this.first;
-		this.reported = this.first;
+		this.lastSent = this.first;
 		try {
 			// This replica may not have applied the previous holder's acknowledgement yet
 			List<Next> events = this.operations.query(new FindNext(this.first), ReadOptions.linearizable());
@@ -189,7 +189,7 @@ final class OutboxDelivery implements Runnable {
 						return false;
 					}
 					this.handled = event.key();
-					report();
+					acknowledge();
 				}
 				events = this.operations.query(new FindNext(this.handled), ReadOptions.stale());
 			}
@@ -233,7 +233,7 @@ final class OutboxDelivery implements Runnable {
 			if (!mayDeliver(lock)) {
 				return;
 			}
-			report();
+			acknowledge();
 			this.signal.await(() -> this.stopped, Math.min(left, IDLE_NANOS));
 		}
 	}
@@ -242,16 +242,16 @@ final class OutboxDelivery implements Runnable {
 	 * Acknowledge the handled events to the group, unless an acknowledgement is in
 	 * flight.
 	 */
-	private void report() {
-		if (!this.report.isDone()) {
+	private void acknowledge() {
+		if (!this.acknowledgement.isDone()) {
 			return;
 		}
-		if (this.report.isCompletedExceptionally()) {
-			this.reported = this.first;
+		if (this.acknowledgement.isCompletedExceptionally()) {
+			this.lastSent = this.first;
 		}
-		if (!this.reported.equals(this.handled)) {
-			this.reported = this.handled;
-			this.report = this.operations.submit(new Handled(this.handled));
+		if (!this.lastSent.equals(this.handled)) {
+			this.lastSent = this.handled;
+			this.acknowledgement = this.operations.submit(new Handled(this.handled));
 		}
 	}
 
@@ -261,12 +261,12 @@ final class OutboxDelivery implements Runnable {
 	private void awaitAcknowledgement(HeldLock lock) throws InterruptedException {
 		do {
 			try {
-				report();
+				acknowledge();
 				if (this.handled == this.first) {
 					return;
 				}
-				this.report.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
-				if (this.reported.equals(this.handled)) {
+				this.acknowledgement.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
+				if (this.lastSent.equals(this.handled)) {
 					return;
 				}
 			}

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Reconciliation passes must not overlap.
  */
-public final class ClusterReconciliation implements GroupControllers {
+final class ClusterReconciliation implements GroupControllers {
 
 	static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
@@ -62,7 +62,7 @@ public final class ClusterReconciliation implements GroupControllers {
 	 * @param thresholds the thresholds within which a member is considered healthy
 	 * @param nanoTime a monotonic clock
 	 */
-	public ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
+	ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
 			HealthThresholds thresholds, LongSupplier nanoTime) {
 		this.node = node;
 		this.cluster = cluster;
@@ -76,7 +76,7 @@ public final class ClusterReconciliation implements GroupControllers {
 	/**
 	 * Run one reconciliation pass, which takes at most one step.
 	 */
-	public void reconcile() {
+	void reconcile() {
 		advanceMarker();
 		if (isRequestInFlight() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
 			return;

@@ -8,6 +8,6 @@ package dev.viewstamped.internal.feature.kubernetes;
  * @param gracePeriodNanos how long scaling waits for an unhealthy member before
  * proceeding without it
  */
-public record HealthThresholds(long silenceNanos, long lag, long gracePeriodNanos) {
+record HealthThresholds(long silenceNanos, long lag, long gracePeriodNanos) {
 
 }

@@ -19,9 +19,9 @@ public final class KubernetesExtension implements GroupExtension {
 
 	private static final Log logger = LogFactory.getLog(KubernetesExtension.class);
 
-	private static final Duration ROUND_INTERVAL = Duration.ofSeconds(1);
+	private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(1);
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
 
 	private final ClusterReconciliation reconciliation;
 
@@ -40,7 +40,7 @@ public final class KubernetesExtension implements GroupExtension {
 	public KubernetesExtension(ReplicaGroup group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
 			int maxLag) {
 		HealthThresholds thresholds = new HealthThresholds(group.settings().viewChangeTimeout().toNanos(), maxLag,
-				PATIENCE.toNanos());
+				GRACE_PERIOD.toNanos());
 		this.reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses, thresholds,
 				System::nanoTime);
 		this.threads = group.threads();
@@ -68,7 +68,7 @@ public final class KubernetesExtension implements GroupExtension {
 			// field
 			while (this.thread == Thread.currentThread()) {
 				this.reconciliation.reconcile();
-				Thread.sleep(ROUND_INTERVAL.toMillis());
+				Thread.sleep(RECONCILE_INTERVAL.toMillis());
 			}
 		}
 		catch (InterruptedException ex) {

@@ -19,8 +19,8 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 
 	/**
 	 * Create the view from a replica's report.
-	 * @return the view, or {@code null} if the replica is not a primary in contact with a
-	 * quorum
+	 * @param report the report of the primary, or {@code null} on any other replica
+	 * @return the view, or {@code null} if there is no report
 	 */
 	static @Nullable MembershipView of(@Nullable ReplicaReport report, HealthThresholds thresholds) {
 		return (report != null) ? new MembershipView(report, thresholds) : null;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * sending commands to the group's {@link LockTable}. A thread either takes a lock that
  * its process has cached, or sends a lock request and waits until it is granted.
  */
-public final class LeasedLocks implements ReplicatedLocks {
+final class LeasedLocks implements ReplicatedLocks {
 
 	private static final Log logger = LogFactory.getLog(LeasedLocks.class);
 
@@ -57,7 +57,7 @@ public final class LeasedLocks implements ReplicatedLocks {
 	 * @param operations the client for the group
 	 * @param time the clocks
 	 */
-	public LeasedLocks(LocalLockRequests requests, VrOperations operations, Time time) {
+	LeasedLocks(LocalLockRequests requests, VrOperations operations, Time time) {
 		this.requests = requests;
 		this.operations = operations;
 		this.time = time;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * released lock stays cached until another process requests it, so the next local thread
  * can acquire it without contacting the group.
  */
-public final class LocalLockRequests {
+final class LocalLockRequests {
 
 	private static final Log logger = LogFactory.getLog(LocalLockRequests.class);
 
@@ -81,7 +81,7 @@ public final class LocalLockRequests {
 	 * @param lossCallbacks runs the application's callbacks for lost locks, which may
 	 * block
 	 */
-	public LocalLockRequests(VrOperations operations, Duration lease, Supplier<String> process, Time time,
+	LocalLockRequests(VrOperations operations, Duration lease, Supplier<String> process, Time time,
 			Supplier<UUID> idGenerator, ScheduledExecutorService background, Executor lossCallbacks) {
 		this.operations = operations;
 		this.lease = lease;
@@ -98,7 +98,7 @@ public final class LocalLockRequests {
 	 * @param changes the replica's change feed
 	 * @param table the local lock table
 	 */
-	public void listen(ChangeFeed changes, LockTable table) {
+	void listen(ChangeFeed changes, LockTable table) {
 		this.watcher.listen(changes, table);
 	}
 
@@ -384,7 +384,7 @@ public final class LocalLockRequests {
 	 * release all locks except those with an explicit lease.
 	 * @param timeout the maximum time to wait
 	 */
-	public void stop(Duration timeout) {
+	void stop(Duration timeout) {
 		this.session.rejectNewRequests();
 		this.requests.values().forEach(LocalLockRequest::wake);
 		awaitUsers(timeout);
@@ -431,7 +431,7 @@ public final class LocalLockRequests {
 	 * Return whether locks can be acquired, which is the case until {@link #stop} is
 	 * called.
 	 */
-	public boolean isRunning() {
+	boolean isRunning() {
 		return !this.session.isRejecting();
 	}
 

@@ -29,7 +29,7 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private final ClientTransport transport;
 
-	private final CompletionThreads threads;
+	private final CompletionThreads completions;
 
 	private final NodeWatch watch;
 
@@ -39,12 +39,12 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private int ticks;
 
-	ClientLoop(String group, ClientSession session, ClientTransport transport, CompletionThreads threads,
+	ClientLoop(String group, ClientSession session, ClientTransport transport, CompletionThreads completions,
 			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher) {
 		this.group = group;
 		this.session = session;
 		this.transport = transport;
-		this.threads = threads;
+		this.completions = completions;
 		this.nanoTime = nanoTime;
 		this.watch = new NodeWatch(logger, graceNanos);
 		this.publisher = publisher;
@@ -68,7 +68,7 @@ final class ClientLoop implements EventLoop.Handler {
 	@Override
 	public void tick() {
 		this.session.tick();
-		this.threads.tick();
+		this.completions.tick();
 		this.ticks++;
 		if (this.ticks % TICKS_PER_REPORT == 0) {
 			publish(null);
@@ -78,7 +78,7 @@ final class ClientLoop implements EventLoop.Handler {
 	@Override
 	public boolean flush() {
 		this.transport.flush();
-		this.threads.flush();
+		this.completions.flush();
 		return false;
 	}
 
@@ -100,7 +100,7 @@ final class ClientLoop implements EventLoop.Handler {
 		}
 		finally {
 			mailbox.drain((event) -> event.reject("This instance has stopped"));
-			this.threads.close();
+			this.completions.close();
 			this.transport.close();
 		}
 	}

@@ -58,7 +58,7 @@ public final class ClientRuntime implements NodeRuntime {
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
 			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
-		CompletionThreads completions = new CompletionThreads(threads, mailbox::onReadIdle, time::monotonicNanos);
+		CompletionThreads completions = new CompletionThreads(threads, mailbox::wakeIfNotEmpty, time::monotonicNanos);
 		this.transport = new ClientTransport(transportSettings, addresses, mailbox, random, time::monotonicNanos,
 				threads);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
@@ -96,6 +96,7 @@ public final class ClientRuntime implements NodeRuntime {
 		return this.status.report();
 	}
 
+	@Override
 	public GroupMonitor monitor() {
 		return this.status;
 	}

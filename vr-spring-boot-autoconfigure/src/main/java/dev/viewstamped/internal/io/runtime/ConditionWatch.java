@@ -57,23 +57,23 @@ final class ConditionWatch {
 	 * @param now the current time
 	 */
 	void accept(String node, NodeReport report, List<?> progress, boolean stopped, long now) {
-		Diagnosis condition = report.diagnosis();
-		if (condition == null) {
+		Diagnosis diagnosis = report.diagnosis();
+		if (diagnosis == null) {
 			this.code = null;
 			logResolved(node);
 			return;
 		}
-		if (!condition.code().equals(this.code)) {
-			this.code = condition.code();
+		if (!diagnosis.code().equals(this.code)) {
+			this.code = diagnosis.code();
 			this.sinceNanos = now;
 		}
-		boolean changed = !condition.code().equals(this.announced);
-		Severity severity = severity(condition.code(), stopped, now - this.sinceNanos);
+		boolean changed = !diagnosis.code().equals(this.announced);
+		Severity severity = severity(diagnosis.code(), stopped, now - this.sinceNanos);
 		if (severity.compareTo(changed ? Severity.NONE : this.announcedSeverity) > 0) {
 			if (changed) {
 				logResolved(node);
 			}
-			this.announced = condition.code();
+			this.announced = diagnosis.code();
 			this.announcedSeverity = severity;
 			write(severity, node, report, progress, now);
 		}

@@ -38,7 +38,7 @@ final class LoopClient implements VrClient {
 
 	private final EventLoop loop;
 
-	private final @Nullable CompletionThreads threads;
+	private final @Nullable CompletionThreads completions;
 
 	private final LoopClient waiting;
 
@@ -49,13 +49,13 @@ final class LoopClient implements VrClient {
 	/**
 	 * Create a client.
 	 * @param loop the loop that owns the session
-	 * @param threads completes the futures that may have continuations
+	 * @param completions completes the futures that may have continuations
 	 * @param time the clock
 	 * @param mailbox queues a call for the loop, or returns {@code false} if it is full
 	 */
-	LoopClient(EventLoop loop, CompletionThreads threads, Time time, Predicate<LoopEvent.Call> mailbox) {
+	LoopClient(EventLoop loop, CompletionThreads completions, Time time, Predicate<LoopEvent.Call> mailbox) {
 		this.loop = loop;
-		this.threads = threads;
+		this.completions = completions;
 		this.time = time;
 		this.mailbox = mailbox;
 
@@ -68,7 +68,7 @@ final class LoopClient implements VrClient {
 	 */
 	private LoopClient(LoopClient client) {
 		this.loop = client.loop;
-		this.threads = null;
+		this.completions = null;
 		this.time = client.time;
 		this.mailbox = client.mailbox;
 
@@ -107,8 +107,8 @@ final class LoopClient implements VrClient {
 	}
 
 	private void complete(Runnable completion) {
-		if (this.threads != null) {
-			this.threads.add(completion);
+		if (this.completions != null) {
+			this.completions.add(completion);
 		}
 		else {
 			completion.run();
@@ -131,7 +131,7 @@ final class LoopClient implements VrClient {
 			call.future.completeExceptionally(new ReplicaUnavailableException(
 					"This instance has stopped or has not started yet; the call was not executed"));
 		}
-		else if (this.threads == null || !this.threads.wakesLoopLater()) {
+		else if (this.completions == null || !this.completions.wakesLoopLater()) {
 			this.loop.wake();
 		}
 		return call.future;

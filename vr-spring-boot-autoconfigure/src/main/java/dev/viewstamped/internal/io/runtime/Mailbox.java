@@ -109,6 +109,10 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 
 	@Override
 	public void onReadIdle() {
+		wakeIfNotEmpty();
+	}
+
+	void wakeIfNotEmpty() {
 		// The loop may already have taken all events and gone back to sleep
 		if (!isEmpty()) {
 			wake();

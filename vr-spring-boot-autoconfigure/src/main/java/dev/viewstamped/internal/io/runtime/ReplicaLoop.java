@@ -35,7 +35,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private final StateMachine stateMachine;
 
-	private final CompletionThreads threads;
+	private final CompletionThreads completions;
 
 	private final Supplier<String> address;
 
@@ -65,7 +65,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * {@code null} if this process never asks to join on its own
 	 */
 	ReplicaLoop(Context context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
-			StateMachine stateMachine, CompletionThreads threads, Supplier<String> address,
+			StateMachine stateMachine, CompletionThreads completions, Supplier<String> address,
 			@Nullable Supplier<ClientTransport> joinTransport) {
 		this.context = context;
 		this.memberId = memberId;
@@ -73,7 +73,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 		this.clientOptions = clientOptions;
 		this.stateMachine = stateMachine;
 
-		this.threads = threads;
+		this.completions = completions;
 		this.address = address;
 		this.joinTransport = joinTransport;
 	}
@@ -124,13 +124,13 @@ final class ReplicaLoop implements EventLoop.Handler {
 	public void tick() {
 		current().tick();
 		startNext();
-		this.threads.tick();
+		this.completions.tick();
 	}
 
 	@Override
 	public boolean flush() {
 		boolean more = current().flush();
-		this.threads.flush();
+		this.completions.flush();
 		return startNext() || more;
 	}
 
@@ -148,8 +148,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 			}
 		}
 		finally {
-			// Close even if an application listener has failed, possibly for the second
-			// time
+			// Close even if onFatalError has thrown, possibly for the second time
 			close(mailbox, failure);
 		}
 	}
@@ -162,7 +161,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 		}
 		finally {
 			mailbox.drain((event) -> event.reject("This instance has stopped"));
-			this.threads.close();
+			this.completions.close();
 			this.context.transport().close();
 		}
 	}

@@ -90,7 +90,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.nanoTime = time::monotonicNanos;
 		Mailbox events = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = events;
-		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::onReadIdle, time::monotonicNanos);
+		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::wakeIfNotEmpty,
+				time::monotonicNanos);
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 		if (memberId == TransportSettings.NO_MEMBER && join == null) {
 			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
@@ -264,6 +265,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		return this.status.report();
 	}
 
+	@Override
 	public GroupMonitor monitor() {
 		return this.status;
 	}

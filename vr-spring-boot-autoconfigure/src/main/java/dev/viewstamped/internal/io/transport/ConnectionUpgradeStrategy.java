@@ -56,14 +56,14 @@ public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
 			response.setStatusCode(HttpStatus.FORBIDDEN);
 			return;
 		}
-		ConnectionHandler conversations = (ConnectionHandler) WebSocketHandlerDecorator.unwrap(handler);
-		Connection connection = conversations.accept(attributes);
+		ConnectionHandler connectionHandler = (ConnectionHandler) WebSocketHandlerDecorator.unwrap(handler);
+		Connection connection = connectionHandler.accept(attributes);
 		if (connection == null) {
 			response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
 			return;
 		}
 		HttpServletRequest servletRequest = ((ServletServerHttpRequest) request).getServletRequest();
-		if (this.takeover.takeOver(servletRequest, (socket) -> conversations.open(connection, socket),
+		if (this.takeover.takeOver(servletRequest, (socket) -> connectionHandler.open(connection, socket),
 				() -> connection.cut(CloseStatus.SERVER_ERROR, "socket takeover failed"))) {
 			String key = String.valueOf(request.getHeaders().getFirst("Sec-WebSocket-Key"));
 			response.getHeaders().set(HttpHeaders.UPGRADE, "websocket");

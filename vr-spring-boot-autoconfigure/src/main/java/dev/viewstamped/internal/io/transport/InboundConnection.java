@@ -124,12 +124,12 @@ final class InboundConnection extends Connection {
 	 * remote end does. The timeout is shorter for an unauthenticated connection.
 	 */
 	@Override
-	void close(FrameSocket connection, CloseStatus reason) {
+	void close(FrameSocket socket, CloseStatus reason) {
 		context().after(isEstablished() ? CLOSE_TIMEOUT.plus(context().settings().ioTimeout()) : CLOSE_TIMEOUT, () -> {
-			connection.abandon();
+			socket.abandon();
 			context().remove(this);
 		});
-		context().thread("closer", () -> connection.close(reason)).start();
+		context().thread("closer", () -> socket.close(reason)).start();
 	}
 
 	void accept() throws IOException {

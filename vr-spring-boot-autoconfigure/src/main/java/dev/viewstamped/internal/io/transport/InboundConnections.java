@@ -57,7 +57,8 @@ final class InboundConnections {
 
 	private final MessageCodec<ClientMessage> fromClients = new MessageCodec<>(typesFrom(ConnectionRole.CLIENT));
 
-	private final MessageCodec<ClientMessage> fromNewcomers = new MessageCodec<>(typesFrom(ConnectionRole.JOINING));
+	private final MessageCodec<ClientMessage> fromJoiningReplicas = new MessageCodec<>(
+			typesFrom(ConnectionRole.JOINING));
 
 	/** Unauthenticated connections, oldest first. */
 	private final Set<Connection> unauthenticated = new LinkedHashSet<>();
@@ -190,7 +191,7 @@ final class InboundConnections {
 		switch (role) {
 			case PROBE -> connection.accept();
 			case CLIENT -> acceptClient(connection, this.fromClients);
-			case JOINING -> acceptClient(connection, this.fromNewcomers);
+			case JOINING -> acceptClient(connection, this.fromJoiningReplicas);
 			case PEER -> admitPeer(connection, other);
 		}
 	}
@@ -268,10 +269,10 @@ final class InboundConnections {
 	 * a joining replica may ask to join, and operator requests come only from members.
 	 */
 	private static List<WireFormat<? extends ClientMessage>> typesFrom(ConnectionRole role) {
-		Set<Class<? extends ClientMessage>> inboundCodec = (role == ConnectionRole.JOINING)
+		Set<Class<? extends ClientMessage>> accepted = (role == ConnectionRole.JOINING)
 				? Set.of(LocateGroup.class, Join.class)
 				: Set.of(Request.class, QueryRequest.class, LocatePrimary.class, LocateGroup.class);
-		return ClientMessageCodec.types().stream().filter((type) -> inboundCodec.contains(type.type())).toList();
+		return ClientMessageCodec.types().stream().filter((type) -> accepted.contains(type.type())).toList();
 	}
 
 	private void removeClient(long id, ConnectionSender<ClientMessage> sender) {

@@ -177,8 +177,8 @@ final class OutboundConnection extends Connection {
 	 * Abort without a close frame, since the remote end does not need the reason.
 	 */
 	@Override
-	void close(FrameSocket connection, CloseStatus reason) {
-		connection.abandon();
+	void close(FrameSocket socket, CloseStatus reason) {
+		socket.abandon();
 	}
 
 	private void onChallenge(ByteBuffer frame) throws IOException {

@@ -102,7 +102,7 @@ public final class Joiner {
 
 	/**
 	 * Describe what the process is waiting for before it can join.
-	 * @return a human-readable description
+	 * @return the condition that prevents joining
 	 */
 	public Condition waitingFor() {
 		int connected = connected();

@@ -44,13 +44,13 @@ public final class Replica {
 	private final ReportBuilder reports;
 
 	/** The epoch at the previous check of the invariants. */
-	private long checkedEpoch;
+	private long previousEpoch;
 
 	/** The view at the previous check of the invariants. */
-	private long checkedView;
+	private long previousView;
 
 	/** The commit-number at the previous check of the invariants. */
-	private long checkedCommitNumber;
+	private long previousCommitNumber;
 
 	/**
 	 * Create a replica that has no state yet.
@@ -99,7 +99,7 @@ public final class Replica {
 	 */
 	public void onMessage(PeerMessage message) {
 		if (this.state.status() != Status.STOPPED) {
-			this.state.messageCame();
+			this.state.advanceClockToInput();
 			this.state.participants().updatePeersIfChanged();
 			this.dispatch.on(message);
 		}
@@ -112,7 +112,7 @@ public final class Replica {
 	 */
 	public void onClientMessage(long origin, ClientMessage message) {
 		if (this.state.status() != Status.STOPPED) {
-			this.state.messageCame();
+			this.state.advanceClockToInput();
 			this.dispatch.on(origin, message);
 		}
 	}
@@ -187,8 +187,7 @@ public final class Replica {
 		this.protocols.reads.tick();
 		this.protocols.clientReads.tick();
 		this.protocols.epochs.tick();
-		// The upgrade timer decides whether an upgrade is due, and the next call appends
-		// it
+		// The upgrade comes first: proceed() appends it once its timer finds it due
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
@@ -254,13 +253,13 @@ public final class Replica {
 		state.check(!state.isNormal() || state.lastNormalView() == state.view(),
 				"a normal replica has the log of its view");
 		state.check(state.hasGroup() || state.status() == Status.RECOVERING, "a replica with state belongs to a group");
-		state.check(state.epoch() >= this.checkedEpoch, "the epoch never decreases");
-		state.check(state.epoch() > this.checkedEpoch || state.view() >= this.checkedView,
+		state.check(state.epoch() >= this.previousEpoch, "the epoch never decreases");
+		state.check(state.epoch() > this.previousEpoch || state.view() >= this.previousView,
 				"the view never decreases within an epoch");
-		state.check(state.commitNumber() >= this.checkedCommitNumber, "the commit-number never decreases");
-		this.checkedEpoch = state.epoch();
-		this.checkedView = state.view();
-		this.checkedCommitNumber = state.commitNumber();
+		state.check(state.commitNumber() >= this.previousCommitNumber, "the commit-number never decreases");
+		this.previousEpoch = state.epoch();
+		this.previousView = state.view();
+		this.previousCommitNumber = state.commitNumber();
 	}
 
 	/**

@@ -189,7 +189,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.upgrade.enteredView(this.bootstrap.initialVersions());
 		this.epochs.enteredView();
 		// Announce the view last, so that STARTVIEW includes such an entry
-		this.viewChange.enteredNormally();
+		this.viewChange.becameNormal();
 		this.routes.announcePrimary();
 	}
 

@@ -33,7 +33,7 @@ final class FailedTimers implements ChangeListener<UUID, ScheduledCommand> {
 	/**
 	 * Set the write set whose changes are reported next.
 	 */
-	void beforeApply(WriteSet applied) {
+	void beforeNotify(WriteSet applied) {
 		this.writeSet = applied;
 	}
 

@@ -11,7 +11,6 @@ import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;
-import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.CurrentHandler;
 import dev.viewstamped.internal.service.map.StateView;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServiceReader {
 
-	private final HandlerRegistry registry;
-
 	private final PayloadMapper mapper;
 
 	private final HandlerFailures failures;
@@ -35,9 +32,9 @@ final class ServiceReader {
 
 	private final LongSupplier nanoTime;
 
-	ServiceReader(HandlerRegistry registry, PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers,
-			Snapshot state, LongSupplier nanoTime) {
-		this.registry = registry;
+	ServiceReader(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, Snapshot state,
+			LongSupplier nanoTime) {
+
 		this.mapper = mapper;
 		this.failures = failures;
 		this.handlers = handlers;

@@ -23,6 +23,7 @@ import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.jspecify.annotations.Nullable;
@@ -337,7 +338,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.changes.beforeApply(viewstamp.opNumber());
 		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
 		this.cachedSnapshot = null;
-		this.failedTimers.beforeApply(writeSet);
+		this.failedTimers.beforeNotify(writeSet);
 		this.changes.applied();
 		if (this.failures.isTimeout(writeSet.reply())) {
 			Handler handler = this.registry.command(writeSet.command());
@@ -383,11 +384,15 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	@SuppressWarnings("unchecked")
 	private @Nullable LongPoll<Object> longPoll(Handler handler, byte[] query) {
-		if (!this.mapper.canDecode(query, handler.type())) {
+		try {
+			LongPoll<Object> poll = (LongPoll<Object>) this.mapper.decode(query, handler.type());
+			return (poll.waitMillis() > 0) ? poll : null;
+		}
+		catch (UnreadableJsonException ex) {
+			// The query then runs as an ordinary one, which reports the error to its
+			// caller
 			return null;
 		}
-		LongPoll<Object> poll = (LongPoll<Object>) this.mapper.decode(query, handler.type());
-		return (poll.waitMillis() > 0) ? poll : null;
 	}
 
 	private ChangeSignal signalFor(LongPoll<?> poll) {
@@ -398,8 +403,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private ServiceReader reader() {
 		this.maps.seal();
-		return new ServiceReader(this.registry, this.mapper, this.failures, this.maps.handlers(), snapshot(),
-				this.nanoTime);
+		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), snapshot(), this.nanoTime);
 	}
 
 	private byte[] unknown(@Nullable String name) {

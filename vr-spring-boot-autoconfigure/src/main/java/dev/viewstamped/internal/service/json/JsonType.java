@@ -73,9 +73,10 @@ public final class JsonType {
 	 */
 	byte[] write(byte[] prefix, Object value) {
 		byte[] plainJson = writePlain(prefix, value);
-		if (plainJson != null) {
-			return plainJson;
-		}
+		return (plainJson != null) ? plainJson : writeWithJackson(prefix, value);
+	}
+
+	private byte[] writeWithJackson(byte[] prefix, Object value) {
 		byte[] json = this.writer.writeValueAsBytes(value);
 		if (prefix.length == 0) {
 			return json;
@@ -96,7 +97,7 @@ public final class JsonType {
 	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
 		byte[] plainJson = writePlain(prefix, value);
 		return (plainJson != null) ? plainJson : translatingFailures(() -> {
-			byte[] bytes = write(prefix, value);
+			byte[] bytes = writeWithJackson(prefix, value);
 			checkWritten(value, bytes, prefix.length, purpose);
 			return bytes;
 		});

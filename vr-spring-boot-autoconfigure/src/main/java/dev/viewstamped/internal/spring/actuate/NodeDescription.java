@@ -45,13 +45,13 @@ final class NodeDescription {
 			for (int memberId = 0; memberId < knownAddresses.size(); memberId++) {
 				recordAddress(memberId, knownAddresses.get(memberId));
 			}
-			recordAddress(report.replica().membership().oldConfiguration());
-			recordAddress(report.replica().configuration());
+			recordAddresses(report.replica().membership().oldConfiguration());
+			recordAddresses(report.replica().configuration());
 		}
 		report.connections().forEach((connection) -> recordAddress(connection.memberId(), connection.address()));
 	}
 
-	private void recordAddress(@Nullable Configuration configuration) {
+	private void recordAddresses(@Nullable Configuration configuration) {
 		if (configuration != null) {
 			configuration.members().forEach((member) -> recordAddress(member.memberId(), member.address()));
 		}

@@ -27,9 +27,9 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 
 /**
- * Decides from the properties whether this application is a client, a member of the first
- * configuration or a replica that joins later. Validates that choice and creates the
- * matching {@link GroupSettings}.
+ * Decides from the properties whether this application is a client, a member of the
+ * initial configuration or a replica that joins later. Validates that choice and creates
+ * the matching {@link GroupSettings}.
  */
 public final class GroupSettingsFactory {
 
@@ -65,7 +65,7 @@ public final class GroupSettingsFactory {
 		if (this.properties.mode() == Mode.CLIENT) {
 			return client();
 		}
-		return this.settings.joins() ? joiningReplica(servletApplication) : firstMember(servletApplication);
+		return this.settings.joins() ? joiningReplica(servletApplication) : initialMember(servletApplication);
 	}
 
 	private GroupSettings client() {
@@ -82,7 +82,7 @@ public final class GroupSettingsFactory {
 		return settings(TransportSettings.NO_MEMBER, this.settings.members().size(), this.settings.addresses(), null);
 	}
 
-	private GroupSettings firstMember(boolean servletApplication) {
+	private GroupSettings initialMember(boolean servletApplication) {
 		List<MemberEntry> members = this.settings.members();
 		Set<String> localHosts = LocalHosts.find();
 		int memberId = this.settings.memberId(members, localHosts);
@@ -114,8 +114,9 @@ public final class GroupSettingsFactory {
 	private GroupSettings joiningReplica(boolean servletApplication) {
 		checkWeb("a replica that joins a group", servletApplication);
 		SecretCheck.check(this.properties.transport(), MemberEntry.parseAll("vr.join", this.properties.join(), false));
+		JoinSettings join = this.settings.join();
 		return settings(TransportSettings.NO_MEMBER, 0, this.settings.noAddresses(),
-				replica(this.settings.newReplica(this.processId), this.settings.join()));
+				replica(this.settings.newReplica(join.address().get(), this.processId), join));
 	}
 
 	private LocalReplica replica(ReplicaOptions options, @Nullable JoinSettings join) {

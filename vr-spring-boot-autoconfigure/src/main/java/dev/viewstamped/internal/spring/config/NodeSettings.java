@@ -203,8 +203,8 @@ class NodeSettings {
 	 * Return the options for a replica that has no member ID yet.
 	 * @return options whose configuration contains only this process
 	 */
-	ReplicaOptions newReplica(UUID processId) {
-		return replica(List.of(new Member(0, join().address().get())), 0, processId, false);
+	ReplicaOptions newReplica(String address, UUID processId) {
+		return replica(List.of(new Member(0, address)), 0, processId, false);
 	}
 
 	ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID processId) {

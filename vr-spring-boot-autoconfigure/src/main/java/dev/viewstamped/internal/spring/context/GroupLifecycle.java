@@ -7,8 +7,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts and stops one {@link Stage} of a group with the application context. This class
- * alone assigns lifecycle phases.
+ * Starts and stops one {@link Stage} of a group with the application context.
  */
 public class GroupLifecycle implements SmartLifecycle {
 

@@ -241,9 +241,9 @@ public final class FailureDetector {
 
 	public PeerReport report(int memberId, long lag) {
 		Peer peer = peer(memberId);
-		long recordContact = Math.max(peer.lastContactNanos, peer.blankNanos);
+		long lastMessageNanos = Math.max(peer.lastContactNanos, peer.blankNanos);
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
-				(recordContact != NEVER) ? this.state.nowNanos() - recordContact : -1, peer.stopping,
+				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping,
 				this.state.clocks().aheadNanos(memberId), peer.build);
 	}
 

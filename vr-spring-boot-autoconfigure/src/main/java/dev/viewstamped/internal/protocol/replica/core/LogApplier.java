@@ -211,7 +211,7 @@ public final class LogApplier {
 		this.clientTable.acknowledge(session, entry);
 		if (result != null && !session.isFinished(entry.requestNumber())) {
 			CachedReply stored = this.clientTable.store(session, entry, result);
-			if (answers(entry)) {
+			if (sendsReplyTo(entry)) {
 				reply(entry.client(), stored);
 			}
 		}
@@ -290,7 +290,7 @@ public final class LogApplier {
 						Math.max(before.checkedEpoch(), entry.epoch()), before.versions());
 	}
 
-	private boolean answers(Entry entry) {
+	private boolean sendsReplyTo(Entry entry) {
 		boolean delegated = this.inFlight.isReplyDelegated(entry.session(), entry.requestNumber());
 		return delegated ? this.state.isBackup() : this.state.isPrimary();
 	}

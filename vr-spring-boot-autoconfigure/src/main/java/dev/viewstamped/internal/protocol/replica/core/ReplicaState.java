@@ -141,7 +141,7 @@ public final class ReplicaState {
 	 * Advance the current time to when the latest message was noticed. This avoids the
 	 * cost of reading the clock.
 	 */
-	public void messageCame() {
+	public void advanceClockToInput() {
 		this.nowNanos = Math.max(this.nowNanos, this.time.inputNanos());
 	}
 

@@ -102,14 +102,7 @@ public final class TargetMembers {
 		List<String> standbys = membership.standbys().stream().map(Standby::address).toList();
 		return "No member or standby is known at " + list(unknown) + "; "
 				+ (standbys.isEmpty() ? "there are no standbys" : "the standbys are at " + list(standbys)) + ". "
-				+ this.state.options()
-					.advice()
-					.join()
-					.formatted(this.state.configuration()
-						.members()
-						.stream()
-						.map(Member::address)
-						.collect(Collectors.joining(",")))
+				+ this.state.options().advice().join().formatted(list(this.state.configuration()))
 				+ " and retry once it is a standby.";
 	}
 

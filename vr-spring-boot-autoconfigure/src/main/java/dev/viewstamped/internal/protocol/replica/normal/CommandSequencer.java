@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,12 +12,12 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
-import dev.viewstamped.internal.protocol.replica.core.InFlightRequests;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -332,7 +331,10 @@ public final class CommandSequencer {
 		}
 		this.state.durability().append(entry);
 		this.applier.inFlight().add(entry);
-		arrival.assignReplier(entry, this.applier.inFlight(), this.normalCase);
+		if (arrival.backupReplies()) {
+			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
+			this.normalCase.announcements().await(entry.opNumber());
+		}
 		this.normalCase.appended();
 	}
 
@@ -423,17 +425,6 @@ public final class CommandSequencer {
 		Object key() {
 			return new Key(this.request.client(), this.request.session(), this.request.requestNumber(),
 					this.request.operation());
-		}
-
-		/**
-		 * Decide which replica replies to the request, now that it is in the log.
-		 */
-		private void assignReplier(Entry entry, InFlightRequests inFlight, NormalCase normalCase) {
-
-			if (this.backupReplies) {
-				inFlight.delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
-				normalCase.announcements().await(entry.opNumber());
-			}
 		}
 
 		private record Key(UUID client, long session, long requestNumber, Operation operation) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits the limits
  * @param checkpoints the settings for checkpoints and log retention
  * @param upgrades the replica's build and the upgrade policy
- * @param advice the source of instructions for operators
+ * @param advice the instructions for operators
  */
 public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
@@ -102,7 +102,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 
 	/**
 	 * Return a copy of these settings with different instructions for operators.
-	 * @param newAdvice the source of the instructions
+	 * @param newAdvice the instructions
 	 * @return the new settings
 	 */
 	public ReplicaOptions withAdvice(Advice newAdvice) {

@@ -83,7 +83,7 @@ public final class ViewChange {
 	 * Reset when the replica becomes normal in a view. A new primary also sends
 	 * StartView.
 	 */
-	public void enteredNormally() {
+	public void becameNormal() {
 		this.grant.becameNormal();
 		this.votes.clear();
 		this.failedViews = 0;
