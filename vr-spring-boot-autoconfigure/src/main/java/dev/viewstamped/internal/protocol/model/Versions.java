@@ -16,7 +16,13 @@ public record Versions(int protocol, int level) {
 	public static final int OLDEST_PROTOCOL = 9;
 
 	/** The newest protocol version that this build supports. */
-	public static final int NEWEST_PROTOCOL = 12;
+	public static final int NEWEST_PROTOCOL = 13;
+
+	/**
+	 * The protocol version that introduced the caller's context, idempotency keys,
+	 * indexes, expiry and migrations.
+	 */
+	public static final int PROGRAMMING_MODEL_PROTOCOL = 13;
 
 	/** The versions of an empty log. */
 	public static final Versions FIRST = new Versions(OLDEST_PROTOCOL, 0);

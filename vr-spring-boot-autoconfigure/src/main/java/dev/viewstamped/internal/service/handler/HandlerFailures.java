@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.handler;
 
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -42,6 +43,9 @@ public final class HandlerFailures {
 	 * Return the result for a failed call. Never throws, whatever the failure.
 	 */
 	public byte[] of(HandlerKind kind, Handler handler, Throwable failure) {
+		if (failure instanceof HandlerRefusal refusal) {
+			return this.mapper.encodeRefusal(refusal);
+		}
 		if (failure instanceof OutOfMemoryError) {
 			reportFatalError();
 		}

@@ -3,10 +3,12 @@ package dev.viewstamped.internal.service.handler;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.json.ExactJson;
 import dev.viewstamped.internal.service.json.JsonType;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
@@ -30,6 +32,11 @@ public final class PayloadMapper {
 
 	/** The transmitted failure code that applications see as {@code timeout}. */
 	static final String TIMEOUT = "took-too-long";
+
+	/**
+	 * Precedes the reason in the transmitted failure code of a {@link HandlerRefusal}.
+	 */
+	private static final String REFUSED = "vr.refused.";
 
 	private static final byte SUCCEEDED = 0;
 
@@ -191,6 +198,13 @@ public final class PayloadMapper {
 	}
 
 	/**
+	 * Encode the refusal of a command or query.
+	 */
+	byte[] encodeRefusal(HandlerRefusal refusal) {
+		return encodeFailure(REFUSED + refusal.getReason(), String.valueOf(refusal.getMessage()));
+	}
+
+	/**
 	 * Encode the failure of a command or query with its HTTP status. The status is
 	 * appended to the code after a space, which codes never contain. Earlier releases
 	 * treat the status as part of the code.
@@ -240,6 +254,13 @@ public final class PayloadMapper {
 		String message = new String(result, messageStart, result.length - messageStart, StandardCharsets.UTF_8);
 		if (code.equals(STATE_FULL)) {
 			return new CommandRejectedException(message, CommandRejectedException.Reason.STATE_FULL);
+		}
+		if (code.startsWith(REFUSED)) {
+			return new CommandRejectedException(message,
+					Stream.of(CommandRejectedException.Reason.values())
+						.filter((reason) -> code.equals(REFUSED + reason))
+						.findFirst()
+						.orElse(CommandRejectedException.Reason.OTHER));
 		}
 		if (code.equals(TIMEOUT)) {
 			return new CommandFailedException("timeout", message);

@@ -1,0 +1,30 @@
+package dev.viewstamped.internal.service.common;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.model.Versions;
+
+/**
+ * Thrown by the library inside a handler when the call cannot be served yet. Unlike the
+ * handler's own exceptions, it reaches the caller as a {@link CommandRejectedException}.
+ */
+@SuppressWarnings("serial")
+public final class HandlerRefusal extends CommandRejectedException {
+
+	public HandlerRefusal(String message, Reason reason) {
+		super(message, reason);
+	}
+
+	/**
+	 * Create the refusal for a feature that needs a protocol version on which the group
+	 * has not agreed yet.
+	 * @param feature the subject of the message, such as "An idempotency key"
+	 * @return the refusal
+	 */
+	public static HandlerRefusal upgradePending(String feature) {
+		return new HandlerRefusal(("%s needs protocol version %s, on which the group has not agreed yet. "
+				+ "Finish upgrading all replicas, and retry after vr.upgrade.delay")
+			.formatted(feature, Versions.PROGRAMMING_MODEL_PROTOCOL), Reason.UPGRADE_PENDING);
+	}
+
+}
