@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.service.common;
 
 import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
@@ -23,7 +22,7 @@ public final class HandlerRefusal extends CommandRejectedException {
 	 */
 	public static HandlerRefusal upgradePending(String feature) {
 		return new HandlerRefusal(("%s needs protocol version %s, on which the group has not agreed yet. "
-				+ "Finish upgrading all replicas, and retry after vr.upgrade.delay")
+				+ "Finish upgrading all replicas, and wait for vr.upgrade.soak or send POST /actuator/vr/upgrade")
 			.formatted(feature, Versions.PROGRAMMING_MODEL_PROTOCOL), Reason.UPGRADE_PENDING);
 	}
 
