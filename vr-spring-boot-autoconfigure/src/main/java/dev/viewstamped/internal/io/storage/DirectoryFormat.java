@@ -20,7 +20,10 @@ enum DirectoryFormat {
 	FORMAT_4(4, 11, "0.2.0"),
 
 	/** Encodes checkpoints and membership entries with varints. */
-	FORMAT_5(5, 12, "0.2.0");
+	FORMAT_5(5, 12, "0.2.0"),
+
+	/** Adds indexes, expiry times, idempotency keys and migrations to the state. */
+	FORMAT_6(6, 13, "0.2.0");
 
 	private final int number;
 
