@@ -9,7 +9,7 @@ import java.util.UUID;
  * timers and publish events. To receive the context, declare it as the handler's second
  * parameter.
  */
-public interface CommandContext {
+public interface CommandContext extends CallerContext {
 
 	/**
 	 * Return the command's position in the replicated log, which can serve as a revision

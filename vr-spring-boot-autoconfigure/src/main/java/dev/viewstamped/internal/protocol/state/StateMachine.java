@@ -119,6 +119,14 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Tell the service the protocol version on which the group has agreed, according to
+	 * the applied state. Called often, and before every query.
+	 * @param protocol the version
+	 */
+	default void agreed(int protocol) {
+	}
+
+	/**
 	 * Return how much of a quota the applied state uses, for reports.
 	 * @param quotaBytes the state quota of the group
 	 * @return the usage, or {@link StateQuota#NONE} if the service enforces no quota

@@ -1,8 +1,10 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 
+import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -10,6 +12,7 @@ import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.Publication;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,8 @@ final class CallContext implements InternalCommandContext {
 	private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
 	private final Invocation invocation;
+
+	private final CallEnvelope envelope;
 
 	private final TimerQueue timers;
 
@@ -57,9 +62,10 @@ final class CallContext implements InternalCommandContext {
 	 * @param work the unit of work that collects the command's changes
 	 * @param quota the quota, with the size of the state before the command
 	 */
-	CallContext(Invocation invocation, TimerQueue timers, EventPublisher publisher, @Nullable DueTimer timer,
-			UnitOfWork work, StateQuota quota) {
+	CallContext(Invocation invocation, CallEnvelope envelope, TimerQueue timers, EventPublisher publisher,
+			@Nullable DueTimer timer, UnitOfWork work, StateQuota quota) {
 		this.invocation = invocation;
+		this.envelope = envelope;
 		this.timers = timers;
 		this.publisher = publisher;
 		this.timer = timer;
@@ -75,6 +81,20 @@ final class CallContext implements InternalCommandContext {
 	@Override
 	public Instant time() {
 		return Instant.ofEpochSecond(0, this.invocation.timestampNanos());
+	}
+
+	CallEnvelope envelope() {
+		return this.envelope;
+	}
+
+	@Override
+	public CallerPrincipal principal() {
+		return this.envelope.principal();
+	}
+
+	@Override
+	public Map<String, String> headers() {
+		return this.envelope.headers();
 	}
 
 	@Override

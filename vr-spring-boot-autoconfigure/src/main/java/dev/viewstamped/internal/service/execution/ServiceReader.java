@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.service.common.LongPoll;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;
@@ -32,8 +33,11 @@ final class ServiceReader {
 
 	private final LongSupplier nanoTime;
 
+	private final CallEnvelope envelope;
+
 	ServiceReader(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, Snapshot state,
-			LongSupplier nanoTime) {
+			LongSupplier nanoTime, CallEnvelope envelope) {
+		this.envelope = envelope;
 
 		this.mapper = mapper;
 		this.failures = failures;

@@ -7,6 +7,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -19,8 +20,10 @@ import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.LongPoll;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
+import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
@@ -74,6 +77,11 @@ public final class ServiceStateMachine implements StateMachine {
 	private final TimerQueue timers;
 
 	private final FailedTimers failedTimers;
+
+	/**
+	 * The protocol version that the group has agreed on, according to the applied state.
+	 */
+	private volatile int protocol = Versions.OLDEST_PROTOCOL;
 
 	/** The command that is running on another thread. */
 	private @Nullable CommandExecution running;
@@ -212,6 +220,22 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	@Override
+	public void agreed(int agreedProtocol) {
+		if (this.protocol != agreedProtocol) {
+			this.protocol = agreedProtocol;
+		}
+	}
+
+	/**
+	 * Return whether the group is known to have agreed on a protocol version that has the
+	 * {@link CallEnvelope}. May be called on any thread.
+	 * @return {@code false} if it has not, or if this replica does not know it yet
+	 */
+	public boolean readsEnvelopes() {
+		return this.protocol >= Versions.PROGRAMMING_MODEL_PROTOCOL;
+	}
+
+	@Override
 	public Snapshot snapshot() {
 		Snapshot current = this.cachedSnapshot;
 		if (current == null) {
@@ -245,7 +269,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public boolean answers(byte[] query) {
-		return this.registry.query(this.mapper.nameIn(query)) != null;
+		String name = this.mapper.nameIn(query);
+		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name);
 	}
 
 	/**
@@ -274,11 +299,16 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private HandlerResult execute(Handler handler, byte[] command, Invocation invocation, @Nullable DueTimer timer,
 			StateQuota quota) {
+		CallEnvelope envelope = (timer != null) ? CallEnvelope.ABSENT : CallEnvelope.in(command, invocation.protocol());
+		byte[] objection = envelope.objection(this.mapper, HandlerKind.COMMAND);
+		if (objection != null) {
+			return HandlerResult.of(new WriteSetWriter(handler.name(), objection).toByteArray());
+		}
 		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
 		boolean inline = mayRunInline(handler) && !suspicious;
 		StateMaps state = this.speculative.maps();
 		UnitOfWork work = new UnitOfWork(inline ? (map) -> state.map(map).entries() : state.snapshot()::map);
-		CallContext context = new CallContext(invocation, this.timers, this.events, timer, work, quota);
+		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota);
 		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
 				this.maps.handlers(), this.maxReplyBytes);
 		this.latest = run;
@@ -351,9 +381,14 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public byte[] query(byte[] query) {
+		CallEnvelope envelope = CallEnvelope.in(query, this.protocol);
+		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
+		if (objection != null) {
+			return objection;
+		}
 		String name = this.mapper.nameIn(query);
 		Handler handler = this.registry.query(name);
-		return (handler != null) ? reader().runQuery(handler, query) : unknown(name);
+		return (handler != null) ? reader(envelope).runQuery(handler, query) : unknown(name);
 	}
 
 	/**
@@ -363,12 +398,17 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	@Override
 	public HandlerResult answer(byte[] query) {
+		CallEnvelope envelope = CallEnvelope.in(query, this.protocol);
+		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
+		if (objection != null) {
+			return HandlerResult.of(objection);
+		}
 		String name = this.mapper.nameIn(query);
 		Handler handler = this.registry.query(name);
 		if (handler == null) {
 			return HandlerResult.of(unknown(name));
 		}
-		ServiceReader reader = reader();
+		ServiceReader reader = reader(envelope);
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
 		if (poll != null) {
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
@@ -401,9 +441,9 @@ public final class ServiceStateMachine implements StateMachine {
 			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
 	}
 
-	private ServiceReader reader() {
+	private ServiceReader reader(CallEnvelope envelope) {
 		this.maps.seal();
-		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), snapshot(), this.nanoTime);
+		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), snapshot(), this.nanoTime, envelope);
 	}
 
 	private byte[] unknown(@Nullable String name) {

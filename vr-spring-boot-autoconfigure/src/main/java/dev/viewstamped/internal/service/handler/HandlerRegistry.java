@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class HandlerRegistry {
 
 	/** The name prefix of this library's own commands and queries. */
-	static final String OWN_PREFIX = "vr.";
+	public static final String OWN_PREFIX = "vr.";
 
 	private final PayloadMapper mapper;
 

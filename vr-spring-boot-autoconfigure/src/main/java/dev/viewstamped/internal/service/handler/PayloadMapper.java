@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.handler;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
@@ -21,9 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Serializes commands, queries and their results. A command or query is encoded as its
- * name (a two-byte length, then UTF-8), followed by JSON. A result is encoded as a status
- * byte, followed either by JSON (omitted for {@code null}) or by a failure code and
- * message. The JSON format is that of {@link ExactJson}.
+ * name (a two-byte length, then UTF-8), followed by JSON, and possibly preceded by a
+ * {@link CallEnvelope}. A result is encoded as a status byte, followed either by JSON
+ * (omitted for {@code null}) or by a failure code and message. The JSON format is that of
+ * {@link ExactJson}.
  */
 public final class PayloadMapper {
 
@@ -37,6 +39,9 @@ public final class PayloadMapper {
 	 * Precedes the reason in the transmitted failure code of a {@link HandlerRefusal}.
 	 */
 	private static final String REFUSED = "vr.refused.";
+
+	/** The transmitted failure code with which a replica asks for a withheld envelope. */
+	static final String ENVELOPE_WANTED = "vr.envelope-wanted";
 
 	private static final byte SUCCEEDED = 0;
 
@@ -71,8 +76,16 @@ public final class PayloadMapper {
 	 * path and a fix
 	 */
 	public byte[] encode(String name, MessageType type, Object message) {
+		return encode(CallEnvelope.ABSENT, name, type, message);
+	}
+
+	/**
+	 * Serialize a command or query after an envelope.
+	 * @see #encode(String, MessageType, Object)
+	 */
+	public byte[] encode(CallEnvelope envelope, String name, MessageType type, Object message) {
 		try {
-			return type.write(header(name), message);
+			return type.write(header(envelope, name), message);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("'%s' cannot be sent: %s".formatted(name, ex.getMessage()), ex);
@@ -94,11 +107,16 @@ public final class PayloadMapper {
 	 * Return the header that precedes the JSON of a command or query.
 	 */
 	public static byte[] header(String name) {
+		return header(CallEnvelope.ABSENT, name);
+	}
+
+	private static byte[] header(CallEnvelope envelope, String name) {
+		byte[] prefix = envelope.encode();
 		byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
-		byte[] header = new byte[Short.BYTES + nameBytes.length];
-		header[0] = (byte) (nameBytes.length >>> 8);
-		header[1] = (byte) nameBytes.length;
-		System.arraycopy(nameBytes, 0, header, Short.BYTES, nameBytes.length);
+		byte[] header = Arrays.copyOf(prefix, prefix.length + Short.BYTES + nameBytes.length);
+		header[prefix.length] = (byte) (nameBytes.length >>> 8);
+		header[prefix.length + 1] = (byte) nameBytes.length;
+		System.arraycopy(nameBytes, 0, header, prefix.length + Short.BYTES, nameBytes.length);
 		return header;
 	}
 
@@ -107,8 +125,9 @@ public final class PayloadMapper {
 	 * @return the name, or {@code null} if the payload is too short to contain one
 	 */
 	public @Nullable String nameIn(byte[] payload) {
-		int start = startOfJson(payload);
-		return (start != -1) ? new String(payload, Short.BYTES, start - Short.BYTES, StandardCharsets.UTF_8) : null;
+		int start = CallEnvelope.end(payload) + Short.BYTES;
+		int end = startOfJson(payload);
+		return (end != -1) ? new String(payload, start, end - start, StandardCharsets.UTF_8) : null;
 	}
 
 	/**
@@ -223,6 +242,13 @@ public final class PayloadMapper {
 	}
 
 	/**
+	 * Return whether a result asks the caller to repeat the call with its envelope.
+	 */
+	public boolean wantsEnvelope(byte[] result) {
+		return isFailure(result, ENVELOPE_WANTED);
+	}
+
+	/**
 	 * Return whether a result is a failure with the given code.
 	 */
 	boolean isFailure(byte[] result, String code) {
@@ -274,10 +300,11 @@ public final class PayloadMapper {
 	}
 
 	private static int startOfJson(byte[] payload) {
-		if (payload.length < Short.BYTES) {
+		int name = CallEnvelope.end(payload);
+		if (payload.length < name + Short.BYTES) {
 			return -1;
 		}
-		int start = Short.BYTES + ((payload[0] & 0xff) << 8 | (payload[1] & 0xff));
+		int start = name + Short.BYTES + ((payload[name] & 0xff) << 8 | (payload[name + 1] & 0xff));
 		return (start <= payload.length) ? start : -1;
 	}
 

@@ -18,6 +18,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.MessageType;
@@ -66,17 +67,19 @@ public class VrTemplate implements VrOperations {
 	 * @param requestTimeout how long a call waits
 	 * @param maxCommandBytes the maximum size of a command or query
 	 * @param observer notified when a call completes
+	 * @param agreedLocally whether this process has a replica that knows that the group
+	 * reads a {@link CallEnvelope}
 	 */
 	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
-			Duration requestTimeout, int maxCommandBytes, CommandObserver observer) {
-		this.client = client;
+			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, BooleanSupplier agreedLocally) {
+		this.client = new EnvelopeClient(client, mapper, agreedLocally);
 		this.mapper = mapper;
 		this.registry = registry;
 		this.insideHandler = insideHandler;
 		this.requestTimeout = requestTimeout;
 		this.maxCommandBytes = maxCommandBytes;
 		this.observer = observer;
-		this.causalReads = new CausalReads(client, requestTimeout);
+		this.causalReads = new CausalReads(this.client, requestTimeout);
 	}
 
 	@Override
@@ -115,7 +118,7 @@ public class VrTemplate implements VrOperations {
 		Assert.notNull(command, "'command' must not be null");
 		String name = this.registry.nameOf(command.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
-		byte[] payload = this.mapper.encode(name, type, command);
+		byte[] payload = this.mapper.encode(envelopeFor(name), name, type, command);
 		return new PendingCall<>(HandlerKind.COMMAND, name, this.observer, () -> {
 			this.registry.checkName(HandlerKind.COMMAND, command.getClass(), name);
 			PayloadMapper.checkSize(HandlerKind.COMMAND, name, payload, this.maxCommandBytes);
@@ -130,7 +133,7 @@ public class VrTemplate implements VrOperations {
 		ReadToken token = tokenOf(options);
 		String name = this.registry.nameOf(query.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
-		byte[] payload = this.mapper.encode(name, type, query);
+		byte[] payload = this.mapper.encode(envelopeFor(name), name, type, query);
 		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, () -> {
 			this.registry.checkName(HandlerKind.QUERY, query.getClass(), name);
 			PayloadMapper.checkSize(HandlerKind.QUERY, name, payload, this.maxCommandBytes);
@@ -171,6 +174,10 @@ public class VrTemplate implements VrOperations {
 	@SuppressWarnings({ "unchecked", "NullAway" })
 	private <R extends @Nullable Object> R value(MessageType type, byte[] result) {
 		return (R) this.mapper.decodeResult(result, type);
+	}
+
+	private CallEnvelope envelopeFor(String name) {
+		return name.startsWith(HandlerRegistry.OWN_PREFIX) ? CallEnvelope.ABSENT : CallEnvelope.EMPTY;
 	}
 
 	private void checkNotInHandler() {

@@ -129,7 +129,7 @@ public final class ServiceReplica {
 	public VrTemplate template(VrClient client, Duration timeout) {
 		return new VrTemplate(client, this.mapper, this.registry, () -> false, timeout, 1 << 20,
 				(command, outcome, nanos) -> {
-				});
+				}, () -> false);
 	}
 
 	public ServiceStateMachine service() {
@@ -215,6 +215,7 @@ public final class ServiceReplica {
 	}
 
 	public <R> @Nullable R query(Query<R> query) {
+		this.service.agreed(this.protocol);
 		return decode(query, this.service.query(payload(query)));
 	}
 

@@ -64,7 +64,8 @@ class VrTemplateTests {
 
 	private VrTemplate template(Duration timeout) {
 		return new VrTemplate(this.client, this.mapper, this.registry, this.handling::get, timeout, 1000,
-				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)));
+				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)),
+				() -> true);
 	}
 
 	@Test
@@ -74,8 +75,8 @@ class VrTemplateTests {
 		assertThat(result.value()).contains("old");
 		assertThat(result.viewstamp()).isEqualTo(new Viewstamp(0, 1, 9));
 		assertThat(result.token()).isEqualTo(TOKEN);
-		assertThat(new String(this.client.commands.get(0), StandardCharsets.UTF_8))
-			.isEqualTo("\0\3Put{\"key\":\"a\",\"value\":\"1\"}");
+		assertThat(new String(this.client.commands.get(0), StandardCharsets.ISO_8859_1))
+			.isEqualTo("\377\0\0\3Put{\"key\":\"a\",\"value\":\"1\"}");
 		assertThat(this.observed).containsExactly("Put success true");
 	}
 
@@ -135,7 +136,7 @@ class VrTemplateTests {
 	void commandThatIsTooLargeIsRejectedBeforeItIsSent() {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "x".repeat(1000))))
-			.withMessage("The command 'Put' has 1027 bytes, but at most 1000 are accepted."
+			.withMessage("The command 'Put' has 1029 bytes, but at most 1000 are accepted."
 					+ " Send less data at a time, or raise vr.limits.command-size on every instance")
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse())
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE));
@@ -262,7 +263,7 @@ class VrTemplateTests {
 		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.handling::get,
 				Duration.ofSeconds(5), 1000, (command, outcome, nanos) -> {
 					throw new IllegalStateException("no meter");
-				});
+				}, () -> true);
 		this.client.replies.add(CompletableFuture.completedFuture(FakeVrClient.reply(result("null"))));
 		assertThat(observedBadly.execute(new Put("a", "1"))).isEmpty();
 		assertThat(output).contains("The observer of the command 'Put' failed; the command itself is not affected");

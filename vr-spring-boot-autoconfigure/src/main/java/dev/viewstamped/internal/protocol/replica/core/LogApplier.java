@@ -146,6 +146,7 @@ public final class LogApplier {
 				this.onApplied.accept(entry);
 			}
 		}
+		this.stateMachine.agreed(appliedMembership().versions().protocol());
 		return false;
 	}
 
@@ -155,6 +156,7 @@ public final class LogApplier {
 	 */
 	public @Nullable HandlerResult query(byte[] query) {
 		try {
+			this.stateMachine.agreed(appliedMembership().versions().protocol());
 			return this.stateMachine.answer(query);
 		}
 		catch (Throwable ex) {

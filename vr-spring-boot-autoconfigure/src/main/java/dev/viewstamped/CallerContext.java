@@ -1,0 +1,33 @@
+package dev.viewstamped;
+
+import java.util.Map;
+
+/**
+ * What the caller sent beside the command or query that a handler is executing. All of it
+ * is as trustworthy as the process that sent the call.
+ *
+ * @see CommandContext
+ */
+public interface CallerContext {
+
+	/**
+	 * Return the user on whose behalf the call was sent.
+	 * @return the principal, which is {@link CallerPrincipal#NONE} for a timer, and if
+	 * the caller had no user or runs an earlier release of this library
+	 * @throws CommandRejectedException if the principal could not be transmitted, because
+	 * the group is still being upgraded or because the principal is too large. Let the
+	 * exception propagate: the call then has no effect, and the caller receives it
+	 */
+	default CallerPrincipal principal() {
+		return CallerPrincipal.NONE;
+	}
+
+	/**
+	 * Return the headers that the caller's interceptors added.
+	 * @return the unmodifiable headers, which are empty for a timer
+	 */
+	default Map<String, String> headers() {
+		return Map.of();
+	}
+
+}

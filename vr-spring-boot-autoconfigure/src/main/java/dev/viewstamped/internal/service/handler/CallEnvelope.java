@@ -1,0 +1,355 @@
+package dev.viewstamped.internal.service.handler;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import dev.viewstamped.CallerContext;
+import dev.viewstamped.CallerPrincipal;
+import dev.viewstamped.CallerPrincipal.Authority;
+import dev.viewstamped.CallerPrincipal.Kind;
+import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a caller sends beside a command or query of the application: its principal, its
+ * headers and its trace. The envelope precedes the payload. It consists of a marker byte
+ * with which no name starts, a length, and fields that each have a tag and a length. A
+ * reader skips the fields that it does not know.
+ * <p>
+ * Replicas before protocol version 13 cannot read an envelope. A caller that does not
+ * know whether the group has agreed on that version therefore {@link #withhold withholds}
+ * it, and says so with a tab after the JSON, which those replicas ignore. If the group
+ * has agreed, the replica does not run such a call but asks for the envelope.
+ */
+public final class CallEnvelope implements CallerContext {
+
+	/** The size limit of the principal, of the headers and of the trace, each. */
+	static final int MAX_FIELD_BYTES = 32 * 1024;
+
+	/**
+	 * The name of a query without a handler, with which a caller finds out whether the
+	 * group asks for envelopes.
+	 */
+	public static final String PROBE = "vr.envelope";
+
+	private static final byte MARKER = (byte) 0xff;
+
+	private static final byte WITHHELD_MARKER = '\t';
+
+	private static final int PRINCIPAL = 1;
+
+	private static final int PRINCIPAL_TOO_LARGE = 2;
+
+	private static final int HEADERS = 3;
+
+	private static final int TRACE = 4;
+
+	private static final List<Kind> KINDS = List.of(Kind.NONE, Kind.ANONYMOUS, Kind.REMEMBERED, Kind.FULL);
+
+	/** The envelope of a caller that has nothing to add. */
+	public static final CallEnvelope EMPTY = new CallEnvelope(Form.SENT, CallerPrincipal.NONE);
+
+	/** Stands in for the envelope of a timer, the library itself, or an older caller. */
+	public static final CallEnvelope ABSENT = new CallEnvelope(Form.ABSENT, CallerPrincipal.NONE);
+
+	private static final CallEnvelope ABSENT_BEFORE_AGREEMENT = new CallEnvelope(Form.ABSENT, null);
+
+	private static final CallEnvelope WITHHELD = new CallEnvelope(Form.WITHHELD, null);
+
+	private static final CallEnvelope WANTED = new CallEnvelope(Form.WANTED, null);
+
+	private static final CallEnvelope MALFORMED = new CallEnvelope(Form.MALFORMED, null);
+
+	private static final byte[] EMPTY_BYTES = { MARKER, 0 };
+
+	private static final byte[] NO_BYTES = {};
+
+	private final Form form;
+
+	/** The principal, or {@code null} if it could not be transmitted. */
+	private final @Nullable CallerPrincipal principal;
+
+	private final Map<String, String> headers;
+
+	private final Map<String, String> trace;
+
+	private CallEnvelope(Form form, @Nullable CallerPrincipal principal) {
+		this(form, principal, Map.of(), Map.of());
+	}
+
+	private CallEnvelope(Form form, @Nullable CallerPrincipal principal, Map<String, String> headers,
+			Map<String, String> trace) {
+		this.form = form;
+		this.principal = principal;
+		this.headers = headers;
+		this.trace = trace;
+	}
+
+	/**
+	 * Create the envelope for a call.
+	 * @param trace the fields with which the tracer propagates its context
+	 */
+	public static CallEnvelope of(CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace) {
+		return (principal.kind() == Kind.NONE && headers.isEmpty() && trace.isEmpty()) ? EMPTY
+				: new CallEnvelope(Form.SENT, principal, headers, trace);
+	}
+
+	/**
+	 * Read the envelope of a call that has arrived. Never throws. The call may run only
+	 * if there is no {@link #objection}.
+	 * @param protocol the protocol version that the group has agreed on
+	 */
+	public static CallEnvelope in(byte[] payload, int protocol) {
+		if (precedes(payload)) {
+			try {
+				return (payload[1] == 0) ? EMPTY : read(payload);
+			}
+			catch (MalformedDataException | DateTimeException ex) {
+				return MALFORMED;
+			}
+		}
+		boolean agreed = protocol >= Versions.PROGRAMMING_MODEL_PROTOCOL;
+		if (payload.length > 0 && payload[payload.length - 1] == WITHHELD_MARKER) {
+			return agreed ? WANTED : WITHHELD;
+		}
+		return agreed ? ABSENT : ABSENT_BEFORE_AGREEMENT;
+	}
+
+	/**
+	 * Return whether a payload starts with an envelope.
+	 */
+	public static boolean precedes(byte[] payload) {
+		return payload.length > 1 && payload[0] == MARKER;
+	}
+
+	/**
+	 * Return the position in a payload at which the name starts.
+	 * @return the position, which is the end of the payload if the envelope is truncated
+	 */
+	static int end(byte[] payload) {
+		if (!precedes(payload)) {
+			return 0;
+		}
+		if (payload[1] == 0) {
+			return EMPTY_BYTES.length;
+		}
+		try {
+			ByteReader fields = new ByteReader(payload, 1, payload.length - 1);
+			int length = fields.readNumber(payload.length);
+			return fields.skip(length) + length;
+		}
+		catch (MalformedDataException ex) {
+			return payload.length;
+		}
+	}
+
+	/**
+	 * Return a payload in the form that every release reads, without its envelope.
+	 */
+	public static byte[] withhold(byte[] payload) {
+		byte[] plain = Arrays.copyOfRange(payload, end(payload), payload.length + 1);
+		plain[plain.length - 1] = WITHHELD_MARKER;
+		return plain;
+	}
+
+	/**
+	 * Return whether the caller knows envelopes, and so everything else that protocol
+	 * version 13 introduced, even if it has withheld this one.
+	 */
+	public boolean isPresent() {
+		return this.form != Form.ABSENT;
+	}
+
+	/**
+	 * Return the result to send instead of running the call.
+	 * @return the result, or {@code null} if the call may run
+	 */
+	public byte @Nullable [] objection(PayloadMapper mapper, HandlerKind kind) {
+		if (this.form == Form.WANTED) {
+			return mapper.encodeFailure(PayloadMapper.ENVELOPE_WANTED, "Send the %s with its context".formatted(kind));
+		}
+		if (this.form == Form.MALFORMED) {
+			return mapper.encodeFailure("unreadable-" + kind, "The context of the %s cannot be read".formatted(kind));
+		}
+		return null;
+	}
+
+	/**
+	 * Return what makes it wrong to run the call without this envelope. The principal is
+	 * not among these things, because only the handler knows whether it needs one.
+	 * @return the subject for {@link HandlerRefusal#upgradePending}, or {@code null} if
+	 * the envelope may be withheld
+	 */
+	public @Nullable String essentialPart() {
+		return this.headers.isEmpty() ? null : "A call with the headers " + this.headers.keySet();
+	}
+
+	/**
+	 * Return whether {@link #principal()} has an answer.
+	 */
+	public boolean hasPrincipal() {
+		return this.principal != null;
+	}
+
+	@Override
+	public CallerPrincipal principal() {
+		if (this.principal != null) {
+			return this.principal;
+		}
+		if (this.form == Form.SENT) {
+			throw new HandlerRefusal(
+					("The handler needs the caller's principal, whose name and authorities have more "
+							+ "than %s bytes. Grant the user fewer authorities")
+						.formatted(MAX_FIELD_BYTES),
+					Reason.OTHER);
+		}
+		throw HandlerRefusal.upgradePending("A handler that reads the caller's principal");
+	}
+
+	@Override
+	public Map<String, String> headers() {
+		return this.headers;
+	}
+
+	/**
+	 * Return the fields with which the caller's tracer propagates its context.
+	 */
+	public Map<String, String> trace() {
+		return this.trace;
+	}
+
+	/**
+	 * Return the bytes that precede the name in a payload. A trace that is too large is
+	 * left out. So is such a principal, and a handler that asks for it is refused.
+	 * @return the bytes, which must not be modified
+	 * @throws IllegalArgumentException if the headers are too large
+	 */
+	byte[] encode() {
+		if (this == EMPTY || this.form != Form.SENT) {
+			return (this == EMPTY) ? EMPTY_BYTES : NO_BYTES;
+		}
+		ByteWriter fields = new ByteWriter(128);
+		CallerPrincipal user = principal();
+		if (user.kind() != Kind.NONE && !writeField(fields, PRINCIPAL, (out) -> writePrincipal(out, user))) {
+			fields.writeByte(PRINCIPAL_TOO_LARGE);
+			fields.writeBytes(NO_BYTES);
+		}
+		if (!this.headers.isEmpty() && !writeField(fields, HEADERS, (out) -> writeMap(out, this.headers))) {
+			throw new IllegalArgumentException("The headers %s have more than %s bytes. Send large values as arguments"
+				.formatted(this.headers.keySet(), MAX_FIELD_BYTES));
+		}
+		if (!this.trace.isEmpty()) {
+			writeField(fields, TRACE, (out) -> writeMap(out, this.trace));
+		}
+		ByteWriter envelope = new ByteWriter(fields.position() + Integer.BYTES);
+		envelope.writeByte(MARKER);
+		envelope.writeBytes(fields.buffer(), 0, fields.position());
+		return envelope.toByteArray();
+	}
+
+	/**
+	 * Write a field, unless it is too large.
+	 * @return whether it was written
+	 */
+	private static boolean writeField(ByteWriter fields, int tag, Consumer<ByteWriter> content) {
+		ByteWriter field = new ByteWriter(128);
+		content.accept(field);
+		if (field.position() > MAX_FIELD_BYTES) {
+			return false;
+		}
+		fields.writeByte(tag);
+		fields.writeBytes(field.buffer(), 0, field.position());
+		return true;
+	}
+
+	private static void writePrincipal(ByteWriter out, CallerPrincipal principal) {
+		out.writeNumber(KINDS.indexOf(principal.kind()));
+		out.writeString(principal.name());
+		out.writeList(principal.authorities(), (list, authority) -> {
+			list.writeString(authority.name());
+			list.writeOptional(authority.issuedAt(), (time, issuedAt) -> {
+				time.writeLong(issuedAt.getEpochSecond());
+				time.writeNumber(issuedAt.getNano());
+			});
+		});
+	}
+
+	private static void writeMap(ByteWriter out, Map<String, String> map) {
+		map.forEach((key, value) -> {
+			out.writeString(key);
+			out.writeString(value);
+		});
+	}
+
+	private static CallEnvelope read(byte[] payload) throws MalformedDataException {
+		CallerPrincipal principal = CallerPrincipal.NONE;
+		Map<String, String> headers = Map.of();
+		Map<String, String> trace = Map.of();
+		ByteReader fields = section(payload, new ByteReader(payload, 1, payload.length - 1), payload.length);
+		while (fields.remaining() > 0) {
+			int tag = fields.readByte();
+			ByteReader field = section(payload, fields, MAX_FIELD_BYTES);
+			switch (tag) {
+				case PRINCIPAL -> principal = readPrincipal(field);
+				case PRINCIPAL_TOO_LARGE -> principal = null;
+				case HEADERS -> headers = readMap(field);
+				case TRACE -> trace = readMap(field);
+				default -> {
+					// The field of a later release
+				}
+			}
+		}
+		return new CallEnvelope(Form.SENT, principal, headers, trace);
+	}
+
+	/**
+	 * Consume a length and that many bytes, and return a reader for the bytes.
+	 */
+	private static ByteReader section(byte[] payload, ByteReader in, int maxBytes) throws MalformedDataException {
+		int length = in.readNumber(maxBytes);
+		return new ByteReader(payload, in.skip(length), length);
+	}
+
+	private static CallerPrincipal readPrincipal(ByteReader in) throws MalformedDataException {
+		return new CallerPrincipal(KINDS.get(in.readNumber(KINDS.size() - 1)), in.readString(MAX_FIELD_BYTES),
+				in.readList(MAX_FIELD_BYTES, (list) -> new Authority(list.readString(MAX_FIELD_BYTES), list
+					.readOptional((time) -> Instant.ofEpochSecond(time.readLong(), time.readNumber(999_999_999))))));
+	}
+
+	private static Map<String, String> readMap(ByteReader in) throws MalformedDataException {
+		Map<String, String> map = new LinkedHashMap<>();
+		while (in.remaining() > 0) {
+			map.put(in.readString(MAX_FIELD_BYTES), in.readString(MAX_FIELD_BYTES));
+		}
+		return Collections.unmodifiableMap(map);
+	}
+
+	private enum Form {
+
+		/** The caller knows no envelopes, or is the library itself. */
+		ABSENT,
+
+		/** The caller has left the envelope out, and the group is not ready for it. */
+		WITHHELD,
+
+		/** The caller has left the envelope out, although the group is ready for it. */
+		WANTED,
+
+		MALFORMED,
+
+		SENT
+
+	}
+
+}
