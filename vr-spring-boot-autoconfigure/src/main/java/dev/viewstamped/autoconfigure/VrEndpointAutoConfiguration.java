@@ -7,16 +7,19 @@ import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.spring.actuate.JsonListAdvice;
 import dev.viewstamped.internal.spring.actuate.VrEndpoint;
+import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdvice;
@@ -28,14 +31,22 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdvice;
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(VrEndpoint.class)
 @ConditionalOnBean(VrNode.class)
+@EnableConfigurationProperties(VrEndpointProperties.class)
 public final class VrEndpointAutoConfiguration {
 
 	@Bean
 	VrEndpoint vrEndpoint(VrNode node, ObjectProvider<VrConnectionDetails> connectionDetails,
-			ObjectProvider<GroupControllers> controllers, ObjectProvider<VrOperations> operations) {
+			ObjectProvider<GroupControllers> controllers, ObjectProvider<VrOperations> operations,
+			VrEndpointProperties properties) {
 		VrConnectionDetails details = connectionDetails.getIfAvailable();
 		return new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
-				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable());
+				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(), properties.showValues());
+	}
+
+	@Bean
+	@ConditionalOnAvailableEndpoint(endpoint = VrEndpoint.class, exposure = EndpointExposure.WEB)
+	VrEndpointWebExtension vrEndpointWebExtension(VrEndpoint endpoint, VrEndpointProperties properties) {
+		return new VrEndpointWebExtension(endpoint, properties.showValues(), properties.roles());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -11,7 +11,6 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.BreakLock;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -20,7 +19,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * Implements the Actuator endpoint's operations to list and force-release distributed
  * locks.
  */
-final class LockOperations {
+final class LockOperations implements EndpointPart {
 
 	private static final int PAGE_SIZE = 1000;
 
@@ -35,9 +34,10 @@ final class LockOperations {
 
 	/**
 	 * List the locks with a stale read, so that this also works without a quorum.
-	 * @param from the name at which to start, or {@code null} for the first page
 	 */
-	WebEndpointResponse<OperationResponseBody> list(@Nullable String from) {
+	@Override
+	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
+		String from = request.from();
 		List<ListedLock> locks;
 		try {
 			locks = this.operations.query(new ListLocks((from != null) ? from : "", PAGE_SIZE + 1),

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.spring.actuate;
 
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrOperations;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -32,6 +35,9 @@ public class VrEndpoint {
 
 	private static final String LOCKS = "locks";
 
+	private static final EndpointPart UNKNOWN = new EndpointPart() {
+	};
+
 	private final VrNode node;
 
 	private final GroupOperations group;
@@ -42,21 +48,31 @@ public class VrEndpoint {
 
 	private final @Nullable LockOperations locks;
 
+	private final Map<String, EndpointPart> parts = new HashMap<>();
+
+	private final Show showValues;
+
 	/**
 	 * Create a new endpoint.
 	 * @param node the local replica or client
 	 * @param addresses the known addresses of the members, indexed by member ID; used
 	 * where the node does not know the port
 	 * @param controllers the controllers that change the group automatically
-	 * @param operations the client for the lock service, or {@code null} if there is none
+	 * @param operations the client for the replicated state, or {@code null} if there is
+	 * none
+	 * @param showValues when to show the application's data
 	 */
 	public VrEndpoint(VrNode node, Supplier<List<String>> addresses, GroupControllers controllers,
-			@Nullable VrOperations operations) {
+			@Nullable VrOperations operations, Show showValues) {
 		this.node = node;
 		this.group = new GroupOperations(node);
 		this.addresses = addresses;
 		this.controllers = controllers;
 		this.locks = (operations != null) ? new LockOperations(operations, Clock.systemUTC()) : null;
+		this.showValues = showValues;
+		if (this.locks != null) {
+			this.parts.put(LOCKS, this.locks);
+		}
 	}
 
 	/**
@@ -70,26 +86,68 @@ public class VrEndpoint {
 
 	/**
 	 * Return one part of the status.
-	 * @param part {@code view}, {@code status}, {@code epoch}, {@code reconfiguration} or
-	 * {@code locks}
-	 * @param from for {@code locks}, the name at which to start
+	 * @param part {@code view}, {@code status}, {@code epoch}, {@code reconfiguration},
+	 * or the name of an {@link EndpointPart}
+	 * @param from for a list, the position at which to start
 	 * @return the part; 404 if the name is unknown, or 503 if the information requires a
 	 * primary and none responds
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(@Selector String part, @Nullable String from) {
+		return read(part, new ReadRequest(from, this.showValues.isShown(true)));
+	}
+
+	WebEndpointResponse<OperationResponseBody> read(String part, ReadRequest request) {
 		return switch (part) {
 			case "view" -> new WebEndpointResponse<>(describe().only("view", "primary"));
 			case "status" -> new WebEndpointResponse<>(describe().only("status", "role", "condition"));
 			case "epoch" -> new WebEndpointResponse<>(description().describeEpoch());
 			case RECONFIGURATION -> this.group.change();
-			case LOCKS -> (this.locks != null) ? this.locks.list(from) : notFound();
-			default -> notFound();
+			default -> partNamed(part).read(request);
 		};
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> notFound() {
-		return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+	/**
+	 * Return one item of a part.
+	 * @param part the name of an {@link EndpointPart}
+	 * @param item the name of the item
+	 * @param from for a list, the position at which to start
+	 * @return the item, or 404 if a name is unknown
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> item(@Selector String part, @Selector String item,
+			@Nullable String from) {
+		return read(part, item, new ReadRequest(from, this.showValues.isShown(true)));
+	}
+
+	WebEndpointResponse<OperationResponseBody> read(String part, String item, ReadRequest request) {
+		return partNamed(part).read(item, request);
+	}
+
+	/**
+	 * Act on one item of a part.
+	 * @param part the name of an {@link EndpointPart}
+	 * @param item the name of the item
+	 * @return the outcome, or 404 if a name is unknown
+	 */
+	@WriteOperation
+	public WebEndpointResponse<OperationResponseBody> writeItem(@Selector String part, @Selector String item) {
+		return partNamed(part).write(item);
+	}
+
+	/**
+	 * Delete one item of a part.
+	 * @param part the name of an {@link EndpointPart}
+	 * @param item the name of the item
+	 * @return the outcome, or 404 if a name is unknown
+	 */
+	@DeleteOperation
+	public WebEndpointResponse<OperationResponseBody> deleteItem(@Selector String part, @Selector String item) {
+		return partNamed(part).delete(item);
+	}
+
+	private EndpointPart partNamed(String name) {
+		return this.parts.getOrDefault(name, UNKNOWN);
 	}
 
 	/**
@@ -104,7 +162,8 @@ public class VrEndpoint {
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, String name,
 			long fencingToken) {
-		return (LOCKS.equals(part) && this.locks != null) ? this.locks.forceRelease(name, fencingToken) : notFound();
+		return (LOCKS.equals(part) && this.locks != null) ? this.locks.forceRelease(name, fencingToken)
+				: EndpointPart.notFound();
 	}
 
 	/**
@@ -138,7 +197,7 @@ public class VrEndpoint {
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members);
 			case "hand-over" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
-			default -> notFound();
+			default -> EndpointPart.notFound();
 		};
 	}
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.jackson.JacksonEndpointAutoConfiguration;
+import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.endpoint.jackson.EndpointJsonMapper;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -29,7 +30,7 @@ class VrEndpointTests {
 			new ControllerReport("rollout", "evicted pod vr-2", null));
 
 	private static VrEndpoint endpoint(VrNode node) {
-		return new VrEndpoint(node, List::of, List::of, null);
+		return new VrEndpoint(node, List::of, List::of, null, Show.NEVER);
 	}
 
 	private static void assertJson(@Nullable Object body, String expected) {
@@ -40,7 +41,7 @@ class VrEndpointTests {
 
 	@Test
 	void memberOfALaterEpoch() {
-		VrEndpoint endpoint = new VrEndpoint(Reports::reconfigured, List::of, () -> CONTROLLERS, null);
+		VrEndpoint endpoint = new VrEndpoint(Reports::reconfigured, List::of, () -> CONTROLLERS, null, Show.NEVER);
 		assertJson(endpoint.node(),
 				"""
 						{"group":"config","groupId":"00112233445566778899aabbccddeeff","memberId":0,"role":"primary",
@@ -112,7 +113,7 @@ class VrEndpointTests {
 		NodeReport report = new NodeReport("config", null, 2, null, connections, new TransportCounters(0, 0, 0, 0),
 				null);
 		VrEndpoint endpoint = new VrEndpoint(() -> report, () -> List.of("host:9401", "host:9402", "x:1"), List::of,
-				null);
+				null, Show.NEVER);
 		assertJson(endpoint.node(), """
 				{"group":"config","primary":{"memberId":2,"address":"host:9402"},
 				"peers":[{"memberId":2,"address":"host:9402","connected":true},

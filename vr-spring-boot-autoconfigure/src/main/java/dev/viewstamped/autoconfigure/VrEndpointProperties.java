@@ -1,0 +1,20 @@
+package dev.viewstamped.autoconfigure;
+
+import java.util.Set;
+
+import org.springframework.boot.actuate.endpoint.Show;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Configuration properties for the {@code vr} Actuator endpoint.
+ *
+ * @param showValues When to show the application's data, such as the arguments of timers,
+ * events and failure messages.
+ * @param roles Roles used to determine whether a user is authorized to be shown the
+ * application's data. When empty, all authenticated users are authorized.
+ */
+@ConfigurationProperties("management.endpoint.vr")
+public record VrEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles) {
+
+}

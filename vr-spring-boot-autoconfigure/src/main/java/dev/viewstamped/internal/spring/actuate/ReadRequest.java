@@ -1,0 +1,39 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+
+/**
+ * A request to read an {@link EndpointPart}.
+ *
+ * @param from the position at which to start, or {@code null} for the first page
+ * @param showValues whether the caller may see the application's data
+ */
+record ReadRequest(@Nullable String from, boolean showValues) {
+
+	private static final JsonMapper MAPPER = JsonMapper.builder()
+		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.build();
+
+	/**
+	 * Return a text of the application, or a mask if the caller may not see it.
+	 * @param text the text, or {@code null} if it was withheld
+	 */
+	String text(@Nullable String text) {
+		return (this.showValues && text != null) ? text : SanitizableData.SANITIZED_VALUE;
+	}
+
+	/**
+	 * Return a JSON value of the application for embedding in the response, or a mask if
+	 * the caller may not see it.
+	 * @param json the value, or {@code null} if it was withheld
+	 */
+	@Nullable Object json(@Nullable String json) {
+		return (this.showValues && json != null) ? MAPPER.readValue(json, Object.class)
+				: SanitizableData.SANITIZED_VALUE;
+	}
+
+}
