@@ -3,10 +3,13 @@ package dev.viewstamped;
 import java.util.Map;
 
 /**
- * What the caller sent beside the command or query that a handler is executing. All of it
- * is as trustworthy as the process that sent the call.
+ * What the caller sent beside the command or query that a handler is executing. Inject it
+ * into the handler's bean, and use it on the handler's thread: on any other, its methods
+ * throw {@link IllegalStateException}. All of it is as trustworthy as the process that
+ * sent the call.
  *
  * @see CommandContext
+ * @see CallInterceptor
  */
 public interface CallerContext {
 

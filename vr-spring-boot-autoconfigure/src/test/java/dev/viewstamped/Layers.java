@@ -21,11 +21,12 @@ public final class Layers {
 	public static final List<List<String>> ALL = Stream
 		.of(DATA, below("internal.protocol.", "replica", "client"), below("internal.", "thread"),
 				below("internal.io.", "storage wire websocket", "tomcat", "transport", "runtime"),
-				below("internal.service.", "common", "json", "key", "handler", "map", "execution", "template"),
+				below("internal.service.", "common", "json", "key", "handler", "propagation", "map", "execution",
+						"template"),
 				below("internal.", "group"),
 				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
 				below("", "integration shedlock"),
-				below("internal.spring.", "actuate config diagnostics", "web", "context"),
+				below("internal.spring.", "actuate config diagnostics propagation", "web", "context"),
 				below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();

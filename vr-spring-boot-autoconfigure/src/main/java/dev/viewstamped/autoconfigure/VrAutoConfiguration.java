@@ -55,6 +55,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.socket.WebSocketHandler;
@@ -69,6 +70,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @ConditionalOnClass({ JsonMapper.class, WebSocketHandler.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(VrProperties.class)
+@Import(ContextPropagationConfiguration.class)
 public final class VrAutoConfiguration {
 
 	private final VrProperties properties;

@@ -110,7 +110,8 @@ public final class ReplicaGroup implements AutoCloseable {
 				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
 						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
 		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service::isHandling,
-				settings.requestTimeout(), maxCommandBytes, observer, this.service::readsEnvelopes);
+				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
+				this.service::readsEnvelopes);
 	}
 
 	/**

@@ -13,7 +13,10 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.map.UnitOfWork;
+import dev.viewstamped.internal.service.propagation.CallScope;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +84,15 @@ final class CallContext implements InternalCommandContext {
 	@Override
 	public Instant time() {
 		return Instant.ofEpochSecond(0, this.invocation.timestampNanos());
+	}
+
+	/**
+	 * Set up the user and the trace of this call on the handler's thread.
+	 */
+	CallScope open(ContextPropagation propagation, String name) {
+		this.work.calledBy(this.envelope);
+		return (this.timer != null) ? propagation.follow("timer", name, null)
+				: propagation.receive(HandlerKind.COMMAND, name, this.envelope);
 	}
 
 	CallEnvelope envelope() {

@@ -11,6 +11,8 @@ import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.CurrentHandler;
 import dev.viewstamped.internal.service.map.UnitOfWork;
+import dev.viewstamped.internal.service.propagation.CallScope;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,8 @@ final class CommandExecution {
 
 	private final CurrentHandler handlers;
 
+	private final ContextPropagation propagation;
+
 	private final int maxReplyBytes;
 
 	private @Nullable Thread thread;
@@ -50,7 +54,7 @@ final class CommandExecution {
 	private volatile @Nullable QuotaRefusal refusal;
 
 	CommandExecution(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
-			HandlerFailures failures, CurrentHandler handlers, int maxReplyBytes) {
+			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation, int maxReplyBytes) {
 		this.handler = handler;
 		this.command = command;
 		this.context = context;
@@ -58,6 +62,7 @@ final class CommandExecution {
 		this.mapper = mapper;
 		this.failures = failures;
 		this.handlers = handlers;
+		this.propagation = propagation;
 		this.maxReplyBytes = maxReplyBytes;
 	}
 
@@ -70,7 +75,9 @@ final class CommandExecution {
 			return new byte[0];
 		}
 		long startNanos = nanoTime.getAsLong();
+		CallScope scope = CallScope.NONE;
 		try {
+			scope = this.context.open(this.propagation, this.handler.name());
 			byte[] reply = this.handlers.run(this.work, () -> {
 				this.context.consumeTimer();
 				return this.handler.invoke(this.mapper, this.command, this.context);
@@ -89,11 +96,14 @@ final class CommandExecution {
 		catch (Throwable ex) {
 			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
-			return failureRecord(this.failures.of(HandlerKind.COMMAND, this.handler, ex));
+			Throwable failure = this.context.envelope().refusalOr(ex);
+			scope.failed(failure);
+			return failureRecord(this.failures.of(HandlerKind.COMMAND, this.handler, failure));
 		}
 		finally {
 			detachThread();
 			recordDuration(nanoTime.getAsLong() - startNanos);
+			scope.close();
 		}
 	}
 

@@ -15,6 +15,8 @@ import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.CurrentHandler;
 import dev.viewstamped.internal.service.map.StateView;
+import dev.viewstamped.internal.service.propagation.CallScope;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +35,13 @@ final class ServiceReader {
 
 	private final LongSupplier nanoTime;
 
+	private final ContextPropagation propagation;
+
 	private final CallEnvelope envelope;
 
 	ServiceReader(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, Snapshot state,
-			LongSupplier nanoTime, CallEnvelope envelope) {
+			LongSupplier nanoTime, ContextPropagation propagation, CallEnvelope envelope) {
+		this.propagation = propagation;
 		this.envelope = envelope;
 
 		this.mapper = mapper;
@@ -50,11 +55,18 @@ final class ServiceReader {
 	 * Run a query and return its encoded result or failure.
 	 */
 	byte[] runQuery(Handler handler, byte[] query) {
+		CallScope scope = CallScope.NONE;
 		try {
+			scope = this.propagation.receive(HandlerKind.QUERY, handler.name(), this.envelope);
 			return call(handler, () -> handler.invoke(this.mapper, query, null));
 		}
 		catch (Throwable ex) {
-			return this.failures.of(HandlerKind.QUERY, handler, ex);
+			Throwable failure = this.envelope.refusalOr(ex);
+			scope.failed(failure);
+			return this.failures.of(HandlerKind.QUERY, handler, failure);
+		}
+		finally {
+			scope.close();
 		}
 	}
 
@@ -80,7 +92,9 @@ final class ServiceReader {
 	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
 		long startNanos = this.nanoTime.getAsLong();
 		try {
-			return this.handlers.run(new StateView(this.state::map), call);
+			StateView view = new StateView(this.state::map);
+			view.calledBy(this.envelope);
+			return this.handlers.run(view, call);
 		}
 		finally {
 			handler.cost().record(this.nanoTime.getAsLong() - startNanos);

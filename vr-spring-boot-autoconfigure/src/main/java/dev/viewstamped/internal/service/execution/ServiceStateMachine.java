@@ -29,6 +29,7 @@ import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.UnitOfWork;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,8 @@ public final class ServiceStateMachine implements StateMachine {
 	private final boolean inlineHandlers;
 
 	private final LongSupplier nanoTime;
+
+	private final ContextPropagation propagation = new ContextPropagation();
 
 	private final StateMaps applied = new StateMaps();
 
@@ -204,6 +207,14 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
+	 * Return what carries the context of calls to the handlers.
+	 * @return the propagation
+	 */
+	public ContextPropagation propagation() {
+		return this.propagation;
+	}
+
+	/**
 	 * Return the publisher for the events of commands.
 	 * @return the event publisher
 	 */
@@ -310,7 +321,7 @@ public final class ServiceStateMachine implements StateMachine {
 		UnitOfWork work = new UnitOfWork(inline ? (map) -> state.map(map).entries() : state.snapshot()::map);
 		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota);
 		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
-				this.maps.handlers(), this.maxReplyBytes);
+				this.maps.handlers(), this.propagation, this.maxReplyBytes);
 		this.latest = run;
 		if (inline) {
 			this.onLoop = run;
@@ -443,7 +454,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private ServiceReader reader(CallEnvelope envelope) {
 		this.maps.seal();
-		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), snapshot(), this.nanoTime, envelope);
+		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), snapshot(), this.nanoTime,
+				this.propagation, envelope);
 	}
 
 	private byte[] unknown(@Nullable String name) {

@@ -43,6 +43,8 @@ public final class CallEnvelope implements CallerContext {
 	 */
 	public static final String PROBE = "vr.envelope";
 
+	private static final int MAX_CAUSES = 16;
+
 	private static final byte MARKER = (byte) 0xff;
 
 	private static final byte WITHHELD_MARKER = '\t';
@@ -215,6 +217,27 @@ public final class CallEnvelope implements CallerContext {
 					Reason.OTHER);
 		}
 		throw HandlerRefusal.upgradePending("A handler that reads the caller's principal");
+	}
+
+	/**
+	 * Return what to report for a handler that has failed. This is the refusal from
+	 * {@link #principal()} if that was the cause, because Spring Security wraps it when
+	 * it evaluates an expression.
+	 */
+	public Throwable refusalOr(Throwable failure) {
+		Throwable cause = hasPrincipal() ? null : failure;
+		try {
+			for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+				if (cause instanceof HandlerRefusal) {
+					return cause;
+				}
+			}
+			return failure;
+		}
+		catch (RuntimeException | Error ex) {
+			// An exception of the application may itself throw from getCause()
+			return failure;
+		}
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.map;
 
+import dev.viewstamped.CallerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,21 @@ public final class CurrentHandler {
 
 	public boolean isRunning() {
 		return this.current.get() != null;
+	}
+
+	/**
+	 * Return who has sent the call that this thread's handler is executing.
+	 * @return the caller, or {@code null} if this is the caller's own thread
+	 * @throws IllegalStateException if no handler is running on this thread
+	 */
+	public @Nullable CallerContext caller() {
+		StateView view = this.current.get();
+		if (view == null) {
+			throw new IllegalStateException(("The CallerContext can only be used inside a command or query, but "
+					+ "thread '%s' is not running one. Use it on the handler's own thread")
+				.formatted(Thread.currentThread().getName()));
+		}
+		return view.caller();
 	}
 
 	/**

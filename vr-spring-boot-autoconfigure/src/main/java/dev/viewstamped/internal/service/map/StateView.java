@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public class StateView {
 
 	private final Function<String, PageTree> state;
+
+	private @Nullable CallerContext caller;
 
 	/**
 	 * Create a new view.
@@ -84,6 +87,21 @@ public class StateView {
 					+ "The value is still stored, and a release with compatible classes can read it")
 				.formatted(map.keys().decode(key), map.name(), ex.getMessage()), ex);
 		}
+	}
+
+	/**
+	 * Record who has sent the call whose handler uses this view.
+	 */
+	public void calledBy(CallerContext sender) {
+		this.caller = sender;
+	}
+
+	/**
+	 * Return who has sent the call.
+	 * @return the caller, or {@code null} if the view is used on the caller's own thread
+	 */
+	@Nullable CallerContext caller() {
+		return this.caller;
 	}
 
 }

@@ -15,6 +15,7 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.service.handler.HandlerKind;
+import dev.viewstamped.internal.service.propagation.CallScope;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -36,6 +37,8 @@ final class PendingCall<A, T> {
 
 	private final CommandObserver observer;
 
+	private final CallScope scope;
+
 	private final long startedNanos = System.nanoTime();
 
 	private final CompletableFuture<A> reply;
@@ -44,13 +47,15 @@ final class PendingCall<A, T> {
 
 	/**
 	 * Start a call. The caller must then invoke either {@link #future} or {@link #await}.
+	 * @param scope is closed when the call has an outcome
 	 * @param start submits the call to the client; an exception from it fails the call
 	 */
-	PendingCall(HandlerKind kind, String name, CommandObserver observer, Supplier<CompletableFuture<A>> start,
-			Function<A, T> result) {
+	PendingCall(HandlerKind kind, String name, CommandObserver observer, CallScope scope,
+			Supplier<CompletableFuture<A>> start, Function<A, T> result) {
 		this.kind = kind;
 		this.name = name;
 		this.observer = observer;
+		this.scope = scope;
 		this.reply = replyOf(start);
 		this.result = result;
 	}
@@ -90,7 +95,7 @@ final class PendingCall<A, T> {
 	}
 
 	private void fail(CompletableFuture<T> future, Throwable failure) {
-		observe(outcome(failure));
+		observe(failure);
 		future.completeExceptionally(failure);
 	}
 
@@ -124,12 +129,12 @@ final class PendingCall<A, T> {
 		VrException failure = (this.kind == HandlerKind.COMMAND)
 				? new CommandOutcomeUnknownException(reason + ". The command may have been applied")
 				: new ReplicaUnavailableException(reason);
-		observe(outcome(failure));
+		observe(failure);
 		return failure;
 	}
 
 	private RuntimeException failed(Throwable failure) {
-		observe(outcome(failure));
+		observe(failure);
 		if (failure instanceof Error error) {
 			throw error;
 		}
@@ -152,7 +157,13 @@ final class PendingCall<A, T> {
 		return "unknown";
 	}
 
+	private void observe(Throwable failure) {
+		this.scope.failed(failure);
+		observe(outcome(failure));
+	}
+
 	private void observe(String outcome) {
+		this.scope.close();
 		try {
 			this.observer.completed(this.name, outcome, System.nanoTime() - this.startedNanos);
 		}

@@ -24,6 +24,8 @@ import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
+import dev.viewstamped.internal.service.propagation.OutgoingCall;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -54,6 +56,8 @@ public class VrTemplate implements VrOperations {
 
 	private final CommandObserver observer;
 
+	private final ContextPropagation propagation;
+
 	private final CausalReads causalReads;
 
 	private final WaitingThreads threads = new WaitingThreads();
@@ -67,11 +71,13 @@ public class VrTemplate implements VrOperations {
 	 * @param requestTimeout how long a call waits
 	 * @param maxCommandBytes the maximum size of a command or query
 	 * @param observer notified when a call completes
+	 * @param propagation provides the context of each call
 	 * @param agreedLocally whether this process has a replica that knows that the group
 	 * reads a {@link CallEnvelope}
 	 */
 	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
-			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, BooleanSupplier agreedLocally) {
+			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, ContextPropagation propagation,
+			BooleanSupplier agreedLocally) {
 		this.client = new EnvelopeClient(client, mapper, agreedLocally);
 		this.mapper = mapper;
 		this.registry = registry;
@@ -79,6 +85,7 @@ public class VrTemplate implements VrOperations {
 		this.requestTimeout = requestTimeout;
 		this.maxCommandBytes = maxCommandBytes;
 		this.observer = observer;
+		this.propagation = propagation;
 		this.causalReads = new CausalReads(this.client, requestTimeout);
 	}
 
@@ -118,8 +125,9 @@ public class VrTemplate implements VrOperations {
 		Assert.notNull(command, "'command' must not be null");
 		String name = this.registry.nameOf(command.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
-		byte[] payload = this.mapper.encode(envelopeFor(name), name, type, command);
-		return new PendingCall<>(HandlerKind.COMMAND, name, this.observer, () -> {
+		OutgoingCall call = this.propagation.send(HandlerKind.COMMAND, name);
+		byte[] payload = encode(call, name, type, command);
+		return new PendingCall<>(HandlerKind.COMMAND, name, this.observer, call.scope(), () -> {
 			this.registry.checkName(HandlerKind.COMMAND, command.getClass(), name);
 			PayloadMapper.checkSize(HandlerKind.COMMAND, name, payload, this.maxCommandBytes);
 			return client.submit(payload, timeout);
@@ -133,8 +141,9 @@ public class VrTemplate implements VrOperations {
 		ReadToken token = tokenOf(options);
 		String name = this.registry.nameOf(query.getClass());
 		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
-		byte[] payload = this.mapper.encode(envelopeFor(name), name, type, query);
-		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, () -> {
+		OutgoingCall call = this.propagation.send(HandlerKind.QUERY, name);
+		byte[] payload = encode(call, name, type, query);
+		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, call.scope(), () -> {
 			this.registry.checkName(HandlerKind.QUERY, query.getClass(), name);
 			PayloadMapper.checkSize(HandlerKind.QUERY, name, payload, this.maxCommandBytes);
 			return (token != null) ? this.causalReads.read(payload, token)
@@ -176,8 +185,15 @@ public class VrTemplate implements VrOperations {
 		return (R) this.mapper.decodeResult(result, type);
 	}
 
-	private CallEnvelope envelopeFor(String name) {
-		return name.startsWith(HandlerRegistry.OWN_PREFIX) ? CallEnvelope.ABSENT : CallEnvelope.EMPTY;
+	private byte[] encode(OutgoingCall call, String name, MessageType type, Object message) {
+		try {
+			return this.mapper.encode(call.envelope(), name, type, message);
+		}
+		catch (RuntimeException | Error ex) {
+			call.scope().failed(ex);
+			call.scope().close();
+			throw ex;
+		}
 	}
 
 	private void checkNotInHandler() {

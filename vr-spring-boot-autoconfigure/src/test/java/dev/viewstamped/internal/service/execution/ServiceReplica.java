@@ -129,7 +129,7 @@ public final class ServiceReplica {
 	public VrTemplate template(VrClient client, Duration timeout) {
 		return new VrTemplate(client, this.mapper, this.registry, () -> false, timeout, 1 << 20,
 				(command, outcome, nanos) -> {
-				}, () -> false);
+				}, this.service.propagation(), () -> false);
 	}
 
 	public ServiceStateMachine service() {

@@ -27,6 +27,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import dev.viewstamped.internal.service.template.FakeVrClient.RecordedQuery;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class VrTemplateTests {
 	private VrTemplate template(Duration timeout) {
 		return new VrTemplate(this.client, this.mapper, this.registry, this.handling::get, timeout, 1000,
 				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)),
-				() -> true);
+				new ContextPropagation(), () -> true);
 	}
 
 	@Test
@@ -263,7 +264,7 @@ class VrTemplateTests {
 		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.handling::get,
 				Duration.ofSeconds(5), 1000, (command, outcome, nanos) -> {
 					throw new IllegalStateException("no meter");
-				}, () -> true);
+				}, new ContextPropagation(), () -> true);
 		this.client.replies.add(CompletableFuture.completedFuture(FakeVrClient.reply(result("null"))));
 		assertThat(observedBadly.execute(new Put("a", "1"))).isEmpty();
 		assertThat(output).contains("The observer of the command 'Put' failed; the command itself is not affected");

@@ -1,0 +1,79 @@
+package dev.viewstamped.autoconfigure;
+
+import dev.viewstamped.CallInterceptor;
+import dev.viewstamped.CallerContext;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.service.execution.CurrentCallerContext;
+import dev.viewstamped.internal.service.propagation.CallTracer;
+import dev.viewstamped.internal.service.propagation.PrincipalHolder;
+import dev.viewstamped.internal.spring.propagation.MicrometerCallTracer;
+import dev.viewstamped.internal.spring.propagation.SpringSecurityPrincipalHolder;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.Tracer;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.security.authentication.AuthenticationTrustResolver;
+import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+
+/**
+ * Configures what travels with the application's calls: the user if Spring Security is
+ * present, the headers of {@link CallInterceptor} beans, and the trace if there is a
+ * tracer.
+ */
+@Configuration(proxyBeanMethods = false)
+class ContextPropagationConfiguration {
+
+	@Bean
+	CallerContext vrCallerContext(ReplicaGroup group) {
+		return new CurrentCallerContext(group.maps().handlers(), group.service().propagation());
+	}
+
+	@Bean
+	SmartInitializingSingleton vrContextPropagationConfigurer(ReplicaGroup group,
+			ObjectProvider<PrincipalHolder> principals, ObjectProvider<CallInterceptor> interceptors,
+			ObjectProvider<CallTracer> tracer) {
+		return () -> group.service()
+			.propagation()
+			.configure(principals.getIfAvailable(), interceptors.orderedStream().toList(), tracer.getIfAvailable());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(SecurityContextHolder.class)
+	static class SecurityConfiguration {
+
+		@Bean
+		PrincipalHolder vrPrincipalHolder(ObjectProvider<SecurityContextHolderStrategy> strategies,
+				ObjectProvider<AuthenticationTrustResolver> trustResolver) {
+			SecurityContextHolderStrategy strategy = strategies.getIfUnique();
+			return new SpringSecurityPrincipalHolder(
+					(strategy != null) ? () -> strategy : SecurityContextHolder::getContextHolderStrategy,
+					trustResolver.getIfUnique(AuthenticationTrustResolverImpl::new));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(Tracer.class)
+	static class TracingConfiguration {
+
+		/**
+		 * A condition would not do, because Spring Boot declares a tracer that does
+		 * nothing if there is no bridge.
+		 */
+		@Bean
+		@Nullable CallTracer vrCallTracer(ObjectProvider<ObservationRegistry> registries, ObjectProvider<Tracer> tracers) {
+			ObservationRegistry registry = registries.getIfUnique();
+			Tracer tracer = tracers.getIfUnique(() -> Tracer.NOOP);
+			return (registry != null && tracer != Tracer.NOOP) ? new MicrometerCallTracer(registry, tracer) : null;
+		}
+
+	}
+
+}
