@@ -22,4 +22,12 @@ public @interface ReplicatedQuery {
 	 */
 	String value() default "";
 
+	/**
+	 * How fresh the result must be. Applies to calls of the method and to
+	 * {@link VrOperations#query(Query)}. A call inside another handler reads the state of
+	 * that handler instead.
+	 * @return the consistency, which cannot be {@code CAUSAL} because that needs a token
+	 */
+	ReadOptions.Consistency consistency() default ReadOptions.Consistency.LINEARIZABLE;
+
 }

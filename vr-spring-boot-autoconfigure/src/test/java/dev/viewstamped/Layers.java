@@ -26,7 +26,7 @@ public final class Layers {
 				below("internal.", "group"),
 				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
 				below("", "integration shedlock"),
-				below("internal.spring.", "actuate config diagnostics propagation", "web", "context"),
+				below("internal.spring.", "actuate config diagnostics propagation proxy", "web", "context"),
 				below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();

@@ -34,11 +34,14 @@ import dev.viewstamped.internal.spring.context.GroupLifecycle;
 import dev.viewstamped.internal.spring.context.GroupReadyPublisher;
 import dev.viewstamped.internal.spring.context.HandlerDiscovery;
 import dev.viewstamped.internal.spring.context.LivenessReporter;
+import dev.viewstamped.internal.spring.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.spring.proxy.ProxyTypePostProcessor;
 import dev.viewstamped.internal.spring.web.ConnectionDrain;
 import dev.viewstamped.internal.spring.web.WebFluxCheck;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -56,6 +59,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.socket.WebSocketHandler;
@@ -70,7 +74,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @ConditionalOnClass({ JsonMapper.class, WebSocketHandler.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(VrProperties.class)
-@Import(ContextPropagationConfiguration.class)
+@Import({ ContextPropagationConfiguration.class, HandlerProxyRegistrar.class })
 public final class VrAutoConfiguration {
 
 	private final VrProperties properties;
@@ -86,6 +90,17 @@ public final class VrAutoConfiguration {
 	@Bean
 	static EagerBeansPostProcessor vrEagerBeansPostProcessor() {
 		return new EagerBeansPostProcessor();
+	}
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static HandlerAdvisor vrHandlerAdvisor(ObjectProvider<ReplicaGroup> group) {
+		return new HandlerAdvisor(group::getObject);
+	}
+
+	@Bean
+	static ProxyTypePostProcessor vrProxyTypePostProcessor(ConfigurableListableBeanFactory beanFactory) {
+		return new ProxyTypePostProcessor(beanFactory);
 	}
 
 	@Bean
@@ -188,8 +203,9 @@ public final class VrAutoConfiguration {
 	}
 
 	@Bean
-	HandlerDiscovery vrHandlerDiscovery(ReplicaGroup group, ConfigurableListableBeanFactory beanFactory) {
-		return new HandlerDiscovery(group, beanFactory);
+	HandlerDiscovery vrHandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor,
+			ConfigurableListableBeanFactory beanFactory) {
+		return new HandlerDiscovery(group, advisor, beanFactory);
 	}
 
 	@Bean

@@ -303,6 +303,10 @@ public final class ReplicaGroup implements AutoCloseable {
 		return this.service;
 	}
 
+	public VrTemplate template() {
+		return this.template;
+	}
+
 	public VrOperations operations() {
 		return this.template;
 	}

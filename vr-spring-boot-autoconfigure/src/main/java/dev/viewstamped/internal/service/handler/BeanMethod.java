@@ -62,7 +62,10 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 			.toList();
 	}
 
-	private static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
+	/**
+	 * Find the methods of a class that have an annotation.
+	 */
+	public static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
 		try {
 			return MethodIntrospector.selectMethods(beanType,
 					(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, annotation));
@@ -99,7 +102,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 		try {
 			Method invocable = AopUtils.selectInvocableMethod(this.method, bean.getClass());
 			ReflectionUtils.makeAccessible(invocable);
-			return MethodHandles.lookup().unreflect(invocable).bindTo(bean);
+			return MethodHandles.lookup().unreflect(invocable).asFixedArity().bindTo(bean);
 		}
 		catch (IllegalStateException | IllegalAccessException ex) {
 			throw invalid("the bean's proxy does not expose it (%s)".formatted(ex.getMessage()),
@@ -113,9 +116,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	 */
 	public void checkSynchronous() {
 		for (String annotation : ASYNC_ANNOTATIONS) {
-			if (Stream.of(this.method, this.owner.type())
-				.anyMatch((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY)
-					.isPresent(annotation))) {
+			if (hasAnnotation(annotation)) {
 				String name = "@" + ClassUtils.getShortName(annotation);
 				throw invalid(
 						"it is annotated with %s, so the call would return before the work is done".formatted(name),
@@ -131,6 +132,16 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 							+ "before the work is done",
 					"Do the work in the method itself, and block until it is done");
 		}
+	}
+
+	/**
+	 * Return whether the method or its class has an annotation, whose class may be
+	 * absent.
+	 */
+	boolean hasAnnotation(String annotation) {
+		return Stream.of(this.method, this.owner.type())
+			.anyMatch(
+					(element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation));
 	}
 
 	private static boolean isReactiveStream(Class<?> type) {

@@ -4,7 +4,6 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
-import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.common.StartupException;
@@ -19,7 +18,7 @@ public final class Handler {
 	private static final MethodType INVOCATION = MethodType.methodType(Object.class, Object.class,
 			CommandContext.class);
 
-	private final String name;
+	private final HandlerSignature signature;
 
 	private final BeanMethod method;
 
@@ -31,24 +30,27 @@ public final class Handler {
 
 	private final HandlerCost cost;
 
-	Handler(String name, BeanMethod method, MessageType type) {
-		this.name = name;
+	Handler(BeanMethod method, HandlerSignature signature) {
+		MessageType type = signature.type();
+		this.signature = signature;
 		this.method = method;
 		this.type = type;
-		this.invocation = invocation(method.bind(), SingletonDeserializer.of(type.result().type().getRawClass()));
+		this.invocation = invocation(method.bind(), type);
 
 		this.longPoll = LongPoll.class.isAssignableFrom(type.messageClass());
-		this.cost = new HandlerCost(Command.class.isAssignableFrom(type.messageClass()) ? HandlerCost.FAST_COMMAND_NANOS
-				: HandlerCost.FAST_QUERY_NANOS);
+		this.cost = new HandlerCost(
+				(type.kind() == HandlerKind.COMMAND) ? HandlerCost.FAST_COMMAND_NANOS : HandlerCost.FAST_QUERY_NANOS);
 	}
 
-	private static MethodHandle invocation(MethodHandle method, @Nullable SingletonDeserializer singletonResult) {
-		MethodHandle handle = method;
+	private static MethodHandle invocation(MethodHandle method, MessageType type) {
+		MethodHandle handle = type.isArguments() ? method.asSpreader(Object[].class, method.type().parameterCount())
+				: method;
+		SingletonDeserializer singletonResult = SingletonDeserializer.of(type.result().rawClass());
 		if (method.type().returnType() == void.class && singletonResult != null) {
 			handle = MethodHandles.filterReturnValue(handle,
 					MethodHandles.constant(Object.class, singletonResult.instance()));
 		}
-		if (method.type().parameterCount() == 1) {
+		if (handle.type().parameterCount() == 1) {
 			handle = MethodHandles.dropArguments(handle, 1, CommandContext.class);
 		}
 		return handle.asType(INVOCATION);
@@ -56,6 +58,7 @@ public final class Handler {
 
 	/**
 	 * Invoke the method.
+	 * @param message the command or query object, or the arguments as an {@code Object[]}
 	 * @param context the command context, or {@code null} for a query
 	 */
 	public @Nullable Object invoke(Object message, @Nullable CommandContext context) throws Throwable {
@@ -81,7 +84,11 @@ public final class Handler {
 	}
 
 	public String name() {
-		return this.name;
+		return this.signature.name();
+	}
+
+	public HandlerSignature signature() {
+		return this.signature;
 	}
 
 	CandidateBean bean() {

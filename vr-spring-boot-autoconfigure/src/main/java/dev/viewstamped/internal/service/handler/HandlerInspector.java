@@ -2,20 +2,30 @@ package dev.viewstamped.internal.service.handler;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.json.JsonArguments;
 import dev.viewstamped.internal.service.json.JsonCheck;
+import dev.viewstamped.internal.service.json.JsonType;
 import dev.viewstamped.internal.service.json.SingletonDeserializer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Validates the signature of a command or query handler method at startup, and derives
- * its message type and wire name.
+ * its {@link HandlerSignature}.
  *
  * @param mapper the serializer for commands and queries
  * @param bean the handler method and its bean
@@ -24,10 +34,95 @@ import org.springframework.util.ClassUtils;
 record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind) {
 
 	/**
-	 * Validate the method and return the message type that it handles.
+	 * Annotations whose advice would wrap the handler, although it is meant for the call.
 	 */
-	MessageType messageType() {
+	private static final List<String> CALLER_ANNOTATIONS = List.of(
+			"org.springframework.resilience.annotation.Retryable", "org.springframework.retry.annotation.Retryable",
+			"io.github.resilience4j.retry.annotation.Retry", "org.springframework.cache.annotation.Cacheable",
+			"org.springframework.cache.annotation.CachePut", "org.springframework.cache.annotation.CacheEvict",
+			"org.springframework.cache.annotation.Caching", "javax.cache.annotation.CacheResult",
+			"javax.cache.annotation.CachePut", "javax.cache.annotation.CacheRemove",
+			"javax.cache.annotation.CacheRemoveAll");
+
+	/**
+	 * Validate the method and return its signature.
+	 */
+	HandlerSignature signature() {
 		this.bean.checkSynchronous();
+		checkAdvice();
+		boolean takesObject = HandlerSignature.takesObject(method(), this.bean.owner().type());
+		String name = takesObject ? objectName() : methodName();
+		checkLength(name);
+		return new HandlerSignature(name, takesObject ? objectType(name) : argumentsType(name), method(),
+				readOptions());
+	}
+
+	private void checkAdvice() {
+		for (String annotation : CALLER_ANNOTATIONS) {
+			if (this.bean.hasAnnotation(annotation)) {
+				String name = "@" + ClassUtils.getShortName(annotation);
+				String effect = name.startsWith("@Retry") ? "a second attempt would see the changes of the first"
+						: "the cache would belong to one replica, and would hold results that are not committed";
+				throw invalid("it is annotated with %s, but %s".formatted(name, effect),
+						"Move %s from the method and its class to the caller".formatted(name));
+			}
+		}
+	}
+
+	private ReadOptions readOptions() {
+		ReplicatedQuery query = AnnotatedElementUtils.findMergedAnnotation(method(), ReplicatedQuery.class);
+		if (query != null && query.consistency() == Consistency.CAUSAL) {
+			throw invalid("its consistency is CAUSAL, which needs a token for each call",
+					"Remove the attribute, and pass ReadOptions.causalAfter(token) to VrOperations");
+		}
+		return (query != null) ? new ReadOptions(query.consistency(), null) : ReadOptions.linearizable();
+	}
+
+	private String methodName() {
+		if ((method().getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
+			throw invalid("it is private or static, so no proxy can intercept its calls", "Remove the modifier");
+		}
+		if (Stream.of(HandlerKind.values()).allMatch((each) -> each.nameOn(method()) != null)) {
+			throw invalid("it is annotated as both a command and a query", "Remove one of the annotations");
+		}
+		String name = this.kind.nameOn(method());
+		if (name == null || name.isBlank()) {
+			throw invalid(
+					"it has no name, and it takes no %s whose class would provide one"
+						.formatted(this.kind.messageInterface().getSimpleName()),
+					"Give it a name that stays the same in all releases, such as @%s(\"%s.%s\")".formatted(
+							this.kind.annotation().getSimpleName(),
+							StringUtils.uncapitalize(this.bean.owner().type().getSimpleName()), method().getName()));
+		}
+		return name;
+	}
+
+	private MessageType argumentsType(String name) {
+		JsonMapper json = this.mapper.json(name);
+		MethodParameters inspected = new MethodParameters(this.bean, this.kind, json);
+		List<JsonArguments.Parameter> parameters = inspected.describe();
+		parameters
+			.forEach((parameter) -> checkJson(json, parameter.type(), "parameter '%s': ".formatted(parameter.name())));
+		JavaType returned = inspected.resolve(method().getGenericReturnType());
+		checkJson(json, returned, "its result: ");
+		try {
+			return new MessageType(this.kind, new JsonArguments(json, parameters), JsonType.boxing(json, returned));
+		}
+		catch (IllegalArgumentException ex) {
+			throw invalid(String.valueOf(ex.getMessage()), "Change the name in @JsonProperty or @JsonAlias");
+		}
+	}
+
+	private MessageType objectType(String name) {
+		MessageType type = this.mapper.typeOf(this.kind, messageClass(), name);
+		JsonMapper json = this.mapper.json(name);
+		checkReturnType(type);
+		checkJson(json, json.constructType(messageClass()), "");
+		checkJson(json, type.result().type(), "");
+		return type;
+	}
+
+	private String objectName() {
 		if (!takesMessage()) {
 			String context = (this.kind == HandlerKind.COMMAND) ? " and an optional CommandContext" : "";
 			throw invalid(
@@ -36,22 +131,10 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 					"Declare it like 'String handle(Message %s)', where Message is a record that implements %s<String>"
 						.formatted(this.kind, this.kind.messageInterface().getSimpleName()));
 		}
-		MessageType type = this.mapper.typeOf(this.kind, messageClass());
-		checkReturnType(type);
-		checkJson(type.message().type());
-		if (!type.result().type().hasRawClass(Void.class) && !type.result().type().hasRawClass(Object.class)) {
-			checkJson(type.result().type());
-		}
-		return type;
-	}
 
-	/**
-	 * Return the wire name of the command or query that the method handles.
-	 */
-	String wireName(MessageType type) {
 		String declared = this.kind.nameOn(method());
-		String name = (declared == null || declared.isEmpty()) ? TypeNames.of(type.messageClass()) : declared;
-		String explicit = TypeNames.explicit(type.messageClass());
+		String name = (declared == null || declared.isEmpty()) ? TypeNames.of(messageClass()) : declared;
+		String explicit = TypeNames.explicit(messageClass());
 		if (explicit != null && !explicit.equals(name)) {
 			throw invalid("its name '%s' differs from the @ReplicatedName '%s' of its %s".formatted(name, explicit,
 					this.kind), "Remove the name from the method's annotation");
@@ -60,14 +143,17 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 			throw invalid("its name '" + name + "' is blank",
 					"Give the " + this.kind + " a name, or omit the name to use the simple name of its class");
 		}
+		return name;
+	}
+
+	private void checkLength(String name) {
 		if (name.length() > TypeNames.MAX_LENGTH) {
 			throw invalid("its name '%s' has %s characters, but at most %s are allowed".formatted(name, name.length(),
 					TypeNames.MAX_LENGTH), "Give the " + this.kind + " a shorter name");
 		}
-		return name;
 	}
 
-	StartupException invalid(String reason, String action) {
+	private StartupException invalid(String reason, String action) {
 		return this.bean.invalid(reason, action);
 	}
 
@@ -111,10 +197,11 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		return result == Void.class || SingletonDeserializer.of(result) != null;
 	}
 
-	private void checkJson(JavaType type) {
-		String problem = new JsonCheck(this.mapper.json()).problemWith(type);
+	private void checkJson(JsonMapper json, JavaType type, String place) {
+		boolean unchecked = type.isPrimitive() || type.hasRawClass(Void.class) || type.hasRawClass(Object.class);
+		String problem = unchecked ? null : new JsonCheck(json).problemWith(type);
 		if (problem != null) {
-			throw invalid(problem, JsonCheck.REMEDY);
+			throw invalid(place + problem, JsonCheck.REMEDY);
 		}
 	}
 

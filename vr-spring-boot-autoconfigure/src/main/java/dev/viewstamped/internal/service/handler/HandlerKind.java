@@ -2,6 +2,7 @@ package dev.viewstamped.internal.service.handler;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.Objects;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.Query;
@@ -55,6 +56,18 @@ public enum HandlerKind {
 			.get(this.annotation)
 			.getValue(MergedAnnotation.VALUE, String.class)
 			.orElse(null);
+	}
+
+	/**
+	 * Return the topmost method in the type hierarchy that declares the same handler.
+	 */
+	Method topmostDeclarationOf(Method method) {
+		String name = nameOn(method);
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.stream(this.annotation)
+			.filter((declared) -> declared.getString(MergedAnnotation.VALUE).equals(name))
+			.map((declared) -> (Method) Objects.requireNonNull(declared.getSource()))
+			.reduce(method, (lower, upper) -> upper);
 	}
 
 	@Override

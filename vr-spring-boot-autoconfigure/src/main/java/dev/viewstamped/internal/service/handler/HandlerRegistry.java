@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.handler;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -96,7 +97,8 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Reject a command or query that could reach the handler of another class.
+	 * Reject a command or query that could reach the handler of another class. A class
+	 * may address a method that takes arguments, but only by an explicit name.
 	 * @throws CommandRejectedException if the name does not identify the class
 	 */
 	public void checkName(HandlerKind kind, Class<?> messageType, String name) {
@@ -105,11 +107,12 @@ public final class HandlerRegistry {
 			return;
 		}
 		Handler other = table.handlerNamed(name);
-		if (other != null) {
+		if (other != null && !(other.type().isArguments() && TypeNames.explicit(messageType) != null)) {
 			throw new CommandRejectedException(
 					("The %s %s has no handler, and its name '%s' is already used by %s. "
 							+ "Add a handler, or give the class a unique @ReplicatedName")
-						.formatted(kind, messageType.getName(), name, other.type().messageClass().getName()),
+						.formatted(kind, messageType.getName(), name,
+								other.type().isArguments() ? other : other.type().messageClass().getName()),
 					CommandRejectedException.Reason.OTHER);
 		}
 		if (this.hasReplica && table != HandlerTable.EMPTY && TypeNames.explicit(messageType) == null) {
@@ -127,6 +130,10 @@ public final class HandlerRegistry {
 		return this.commands.handlerOf(messageType);
 	}
 
+	public @Nullable Handler queryOf(Class<?> messageType) {
+		return this.queries.handlerOf(messageType);
+	}
+
 	public @Nullable Handler query(@Nullable String name) {
 		return this.queries.handlerNamed(name);
 	}
@@ -134,14 +141,17 @@ public final class HandlerRegistry {
 	private List<Handler> find(List<CandidateBean> beans, HandlerKind kind) {
 		return BeanMethod.find(beans, kind.annotation(), "a handler")
 			.stream()
-			.map((method) -> createHandler(method, kind))
+			.map((method) -> new Handler(method, new HandlerInspector(this.mapper, method, kind).signature()))
 			.toList();
 	}
 
-	private Handler createHandler(BeanMethod method, HandlerKind kind) {
-		HandlerInspector inspector = new HandlerInspector(this.mapper, method, kind);
-		MessageType type = inspector.messageType();
-		return new Handler(inspector.wireName(type), method, type);
+	/**
+	 * Validate an annotated method that this process calls, but need not handle.
+	 * @throws StartupException if the method cannot be a handler
+	 */
+	public HandlerSignature signatureOf(CandidateBean bean, Method method) {
+		HandlerKind kind = (HandlerKind.COMMAND.nameOn(method) != null) ? HandlerKind.COMMAND : HandlerKind.QUERY;
+		return new HandlerInspector(this.mapper, new BeanMethod(bean, method, "a handler"), kind).signature();
 	}
 
 }

@@ -30,16 +30,19 @@ final class HandlerTable {
 
 	private final Set<String> names;
 
+	private final List<Handler> handlers;
+
 	HandlerTable(HandlerKind kind, List<Handler> handlers) {
 		this.kind = kind;
+		this.handlers = handlers;
 		handlers.forEach(this::add);
 		this.names = Collections.unmodifiableSet(new TreeSet<>(this.byName.keySet()));
-		addSimpleNames(handlers);
+		addSimpleNames(handlers.stream().filter((handler) -> !handler.type().isArguments()).toList());
 	}
 
 	private void add(Handler handler) {
 		Class<?> type = handler.type().messageClass();
-		Handler other = this.byType.putIfAbsent(type, handler);
+		Handler other = handler.type().isArguments() ? null : this.byType.putIfAbsent(type, handler);
 		if (other != null) {
 			throw handler.invalid("%s already handles the %s %s".formatted(other, this.kind, type.getName()),
 					"Remove one of the two handlers");
@@ -83,8 +86,7 @@ final class HandlerTable {
 	}
 
 	List<CandidateBean> beans() {
-		return this.byType.values()
-			.stream()
+		return this.handlers.stream()
 			.map(Handler::bean)
 			.distinct()
 			.sorted(Comparator.comparing(CandidateBean::name))

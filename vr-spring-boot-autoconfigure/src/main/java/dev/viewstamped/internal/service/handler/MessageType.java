@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.service.handler;
 
+import dev.viewstamped.internal.service.json.JsonArguments;
 import dev.viewstamped.internal.service.json.JsonType;
+import dev.viewstamped.internal.service.json.MessageJson;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
@@ -8,13 +10,13 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.core.ResolvableType;
 
 /**
- * The JSON codecs for one command or query class and for its result.
+ * The JSON codecs for one command or query and for its result.
  *
- * @param kind whether the class is a command or a query
- * @param message the codec for the command or query
+ * @param kind whether it is a command or a query
+ * @param message the codec for the command or query object, or for the method's arguments
  * @param result the codec for the result
  */
-public record MessageType(HandlerKind kind, JsonType message, JsonType result) {
+public record MessageType(HandlerKind kind, MessageJson message, JsonType result) {
 
 	/**
 	 * Create the message type for a class.
@@ -34,7 +36,14 @@ public record MessageType(HandlerKind kind, JsonType message, JsonType result) {
 	}
 
 	Class<?> messageClass() {
-		return this.message.type().getRawClass();
+		return this.message.rawClass();
+	}
+
+	/**
+	 * Return whether a message is the arguments of a method, as an {@code Object[]}.
+	 */
+	public boolean isArguments() {
+		return this.message instanceof JsonArguments;
 	}
 
 	/**

@@ -2,8 +2,10 @@ package dev.viewstamped.internal.service.handler;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandFailedException;
@@ -11,7 +13,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.json.ExactJson;
-import dev.viewstamped.internal.service.json.JsonType;
+import dev.viewstamped.internal.service.json.MessageJson;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.json.UnwritableJsonException;
@@ -51,12 +53,36 @@ public final class PayloadMapper {
 
 	private final JsonMapper mapper = ExactJson.mapper();
 
+	private final JsonMapper applicationMapper;
+
 	private final ConcurrentMap<Class<?>, MessageType> commandTypes = new ConcurrentHashMap<>();
 
 	private final ConcurrentMap<Class<?>, MessageType> queryTypes = new ConcurrentHashMap<>();
 
+	public PayloadMapper() {
+		this(List.of());
+	}
+
+	/**
+	 * Create a mapper.
+	 * @param customizers change how the application's objects are serialized
+	 */
+	public PayloadMapper(List<Consumer<JsonMapper.Builder>> customizers) {
+		this.applicationMapper = customizers.isEmpty() ? this.mapper : ExactJson.mapper(customizers);
+	}
+
+	/**
+	 * Return the mapper for the library's own records, which no customizer affects.
+	 */
 	public JsonMapper json() {
 		return this.mapper;
+	}
+
+	/**
+	 * Return the mapper for the map, command, query or event with the given name.
+	 */
+	public JsonMapper json(String name) {
+		return name.startsWith(HandlerRegistry.OWN_PREFIX) ? this.mapper : this.applicationMapper;
 	}
 
 	/**
@@ -64,9 +90,19 @@ public final class PayloadMapper {
 	 * @throws IllegalArgumentException if the class does not declare its result type
 	 */
 	public MessageType typeOf(HandlerKind kind, Class<?> messageClass) {
+		return typeOf(kind, messageClass, TypeNames.of(messageClass));
+	}
+
+	/**
+	 * Return the codecs for a command or query class that has the given wire name.
+	 * @throws IllegalArgumentException if the class does not declare its result type
+	 */
+	public MessageType typeOf(HandlerKind kind, Class<?> messageClass, String name) {
 		ConcurrentMap<Class<?>, MessageType> types = (kind == HandlerKind.COMMAND) ? this.commandTypes
 				: this.queryTypes;
-		return types.computeIfAbsent(messageClass, (key) -> MessageType.of(this.mapper, kind, key));
+		MessageType known = types.get(messageClass);
+		return (known != null) ? known
+				: types.computeIfAbsent(messageClass, (key) -> MessageType.of(json(name), kind, key));
 	}
 
 	/**
@@ -162,12 +198,12 @@ public final class PayloadMapper {
 		try {
 			return type.message().unknownProperties(payload, startOfJson(payload)).isEmpty();
 		}
-		catch (JacksonException ex) {
+		catch (JacksonException | UnreadableJsonException ex) {
 			return false;
 		}
 	}
 
-	private static @Nullable Object read(byte[] bytes, int start, JsonType type) {
+	private static @Nullable Object read(byte[] bytes, int start, MessageJson type) {
 		try {
 			return type.read(bytes, start);
 		}

@@ -1,9 +1,11 @@
 package dev.viewstamped.internal.service.json;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import tools.jackson.core.JacksonException;
@@ -56,6 +58,28 @@ public final class ExactJson {
 	}
 
 	public static JsonMapper mapper() {
+		return builder().build();
+	}
+
+	/**
+	 * Create a mapper with the application's modules.
+	 */
+	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers) {
+		JsonMapper.Builder builder = builder();
+		customizers.forEach((customizer) -> customizer.accept(builder));
+		return new CustomizedMapper(builder);
+	}
+
+	/**
+	 * Return whether a mapper has the application's modules. A module can change how any
+	 * type is written, in ways that no inspection reveals, and may write other bytes each
+	 * time. No shortcut may then assume anything about the JSON.
+	 */
+	static boolean isCustomized(JsonMapper mapper) {
+		return mapper instanceof CustomizedMapper;
+	}
+
+	private static JsonMapper.Builder builder() {
 		SimpleModule module = new SimpleModule("viewstamped");
 		module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
 		module.setDeserializers(new EnumKeyedMaps());
@@ -87,8 +111,7 @@ public final class ExactJson {
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
-			.build();
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID);
 	}
 
 	/**
@@ -140,6 +163,16 @@ public final class ExactJson {
 		@Override
 		public AccessorNamingStrategy forRecord(MapperConfig<?> config, AnnotatedClass recordClass) {
 			return new AccessorNamingStrategy.Base();
+		}
+
+	}
+
+	private static final class CustomizedMapper extends JsonMapper {
+
+		private static final long serialVersionUID = 1L;
+
+		CustomizedMapper(JsonMapper.Builder builder) {
+			super(builder);
 		}
 
 	}

@@ -18,13 +18,14 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * JSON codec for one Java type, which uses a fast path for simple values and falls back
  * to Jackson.
  */
-public final class JsonType {
+public final class JsonType implements MessageJson {
 
 	/** Extra capacity for a value that is slightly larger than the previous one. */
 	private static final int SPARE_BYTES = 32;
@@ -58,10 +59,36 @@ public final class JsonType {
 		this.untyped = SingletonSupplier.of(() -> new JsonCheck(mapper).findsObjectIn(type))::obtain;
 	}
 
+	/**
+	 * Create the codec for the type of a parameter or a result, which may be primitive.
+	 */
+	public static JsonType boxing(JsonMapper mapper, JavaType type) {
+		Class<?> wrapper = type.hasRawClass(void.class) ? Void.class
+				: ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
+		return new JsonType(mapper, type.hasRawClass(wrapper) ? type : mapper.constructType(wrapper));
+	}
+
 	public JavaType type() {
 		return this.type;
 	}
 
+	@Override
+	public Class<?> rawClass() {
+		return this.type.getRawClass();
+	}
+
+	/**
+	 * Return the fast-path codec, or {@code null} if the type requires Jackson.
+	 */
+	@Nullable PlainType plain() {
+		return this.plain;
+	}
+
+	ObjectReader reader() {
+		return this.reader;
+	}
+
+	@Override
 	public String simpleName() {
 		return this.type.getRawClass().getSimpleName();
 	}
@@ -87,13 +114,7 @@ public final class JsonType {
 		return bytes;
 	}
 
-	/**
-	 * Serialize a value that must survive the round trip unchanged.
-	 * @param prefix the bytes that precede the JSON
-	 * @return those bytes, followed by the JSON
-	 * @throws IllegalArgumentException if the value would change; the message gives the
-	 * JSON path, the problem and a fix
-	 */
+	@Override
 	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
 		byte[] plainJson = writePlain(prefix, value);
 		return (plainJson != null) ? plainJson : translatingFailures(() -> {
@@ -166,6 +187,7 @@ public final class JsonType {
 		return (value.getClass() == this.type.getRawClass()) ? this.plain : null;
 	}
 
+	@Override
 	public @Nullable Object read(byte[] bytes, int start) {
 		Object value = readPlain(bytes, start);
 		return (value != null) ? value : this.reader.readValue(bytes, start, bytes.length - start);
@@ -185,12 +207,18 @@ public final class JsonType {
 		return (value != PlainType.UNSUPPORTED && in.isAtEnd()) ? value : null;
 	}
 
-	/**
-	 * Return the names of the JSON properties that the target classes do not know.
-	 */
+	@Override
 	public Set<String> unknownProperties(byte[] bytes, int start) {
 		Set<String> names = new HashSet<>();
-		this.reader.withHandler(new DeserializationProblemHandler() {
+		collectingUnknown(this.reader, names).readValue(bytes, start, bytes.length - start);
+		return names;
+	}
+
+	/**
+	 * Return a reader that adds the names of unknown properties to a set.
+	 */
+	static ObjectReader collectingUnknown(ObjectReader reader, Set<String> names) {
+		return reader.withHandler(new DeserializationProblemHandler() {
 
 			@Override
 			public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
@@ -200,8 +228,7 @@ public final class JsonType {
 				return true;
 			}
 
-		}).readValue(bytes, start, bytes.length - start);
-		return names;
+		});
 	}
 
 	@Override

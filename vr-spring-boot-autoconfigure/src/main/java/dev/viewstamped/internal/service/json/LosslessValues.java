@@ -49,6 +49,9 @@ public final class LosslessValues {
 	 * trip.
 	 */
 	public Predicate<Object> of(JavaType type) {
+		if (ExactJson.isCustomized(this.mapper)) {
+			return UNKNOWN;
+		}
 		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
 		if (raw == String.class) {
 			return (value) -> value instanceof String string && hasNoSurrogates(string);

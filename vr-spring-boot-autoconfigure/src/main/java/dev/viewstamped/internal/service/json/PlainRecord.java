@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fast JSON codec for records that have only simple components and no Jackson
- * annotations.
+ * annotations, and for argument lists of the same form.
  *
  * @param access reads and creates the records
  * @param properties the components, in serialization order
  */
-record PlainRecord(RecordAccess access, List<Property> properties) implements PlainType {
+record PlainRecord(Components access, List<Property> properties) implements PlainType {
 
 	private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
 

@@ -40,7 +40,7 @@ final class PlainTypes {
 	 * @return the codec, or {@code null} if the class requires Jackson
 	 */
 	@Nullable PlainType of(Class<?> type) {
-		return of(type, List.of());
+		return ExactJson.isCustomized(this.mapper) ? null : of(type, List.of());
 	}
 
 	private @Nullable PlainType of(Class<?> type, List<Class<?>> enclosing) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and constructs records of one class through method handles, at a fraction of the
  * cost of reflection.
  */
-public final class RecordAccess {
+public final class RecordAccess implements Components {
 
 	/** Takes an array of all components and returns a record. */
 	private final MethodHandle constructor;
@@ -56,6 +56,7 @@ public final class RecordAccess {
 		}
 	}
 
+	@Override
 	public Object create(@Nullable Object[] components) throws Exception {
 		try {
 			return (Object) this.constructor.invokeExact(components);
@@ -68,11 +69,8 @@ public final class RecordAccess {
 		}
 	}
 
-	/**
-	 * Return whether the constructor, which may validate or normalize its arguments,
-	 * leaves these components unchanged.
-	 */
-	boolean retains(@Nullable Object[] components) {
+	@Override
+	public boolean retains(@Nullable Object[] components) {
 		Object created;
 		try {
 			created = create(components);
@@ -92,6 +90,7 @@ public final class RecordAccess {
 	/**
 	 * Read a component from its field.
 	 */
+	@Override
 	public @Nullable Object get(Object value, int index) {
 		try {
 			return (Object) this.getters[index].invokeExact(value);

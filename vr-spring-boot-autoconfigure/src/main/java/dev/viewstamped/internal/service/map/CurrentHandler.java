@@ -31,6 +31,13 @@ public final class CurrentHandler {
 		}
 	}
 
+	/**
+	 * Return whether this thread is running a command, as opposed to a query or nothing.
+	 */
+	public boolean isRunningCommand() {
+		return this.current.get() instanceof UnitOfWork;
+	}
+
 	public boolean isRunning() {
 		return this.current.get() != null;
 	}

@@ -17,7 +17,6 @@ import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import dev.viewstamped.internal.service.key.KeyCodec;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.core.ResolvableType;
 
@@ -34,7 +33,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final CurrentHandler handlers = new CurrentHandler();
 
-	private final JsonMapper mapper;
+	private final PayloadMapper mapper;
 
 	private boolean sealed;
 
@@ -51,7 +50,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * @param mapper the shared mapper
 	 */
 	public ReplicatedMaps(PayloadMapper mapper) {
-		this.mapper = mapper.json();
+		this.mapper = mapper;
 	}
 
 	@Override
@@ -142,14 +141,15 @@ public final class ReplicatedMaps implements ReplicatedState {
 		checkType(name, "keyType", keyType);
 		checkType(name, "valueType", valueType);
 		KeyCodec<K> keys = create(name, "keyType", keyType, () -> new KeyCodec<>(keyType));
-		ValueCodec<V> values = create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper));
+		ValueCodec<V> values = create(name, "valueType", valueType,
+				() -> ValueCodec.of(valueType, this.mapper.json(name)));
 		return register(new TypedMap<>(name, keys, values, this.handlers), keyType, valueType);
 	}
 
 	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {
 		checkType(name, "type", type);
 		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));
-		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper));
+		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper.json(name)));
 		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
 		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers);
 		return new TypedValue<>(register(map, String.class, type), encoded);

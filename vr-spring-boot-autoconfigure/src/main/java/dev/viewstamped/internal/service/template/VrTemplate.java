@@ -3,6 +3,7 @@ package dev.viewstamped.internal.service.template;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
@@ -19,13 +20,16 @@ import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.handler.HandlerSignature;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import dev.viewstamped.internal.service.propagation.OutgoingCall;
+import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -91,8 +95,7 @@ public class VrTemplate implements VrOperations {
 
 	@Override
 	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
-		return send(this.client.waiting(), command, this.requestTimeout).await(this.threads,
-				this.requestTimeout.plus(MARGIN));
+		return awaitCommand(callOf(HandlerKind.COMMAND, command));
 	}
 
 	@Override
@@ -105,50 +108,100 @@ public class VrTemplate implements VrOperations {
 			Duration timeout) {
 		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
 				() -> "'timeout' must be positive, but is " + timeout.toMillis() + " ms");
-		return send(this.client, command, timeout).future();
+		return this.<R>send(this.client, callOf(HandlerKind.COMMAND, command), timeout).future();
+	}
+
+	@Override
+	@NullUnmarked
+	public <R extends @Nullable Object> R query(Query<R> query) {
+		Assert.notNull(query, "'query' must not be null");
+		Handler handler = this.registry.queryOf(query.getClass());
+		return query(query, (handler != null) ? handler.signature().readOptions() : ReadOptions.linearizable());
 	}
 
 	@Override
 	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
-		return send(this.client.waiting(), query, options).await(this.threads, this.requestTimeout.plus(MARGIN));
+		return awaitQuery(callOf(HandlerKind.QUERY, query), options);
 	}
 
 	@Override
 	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
 			ReadOptions options) {
-		return send(this.client, query, options).future();
+		return this.<R>send(this.client, callOf(HandlerKind.QUERY, query), options).future();
 	}
 
-	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(VrClient client, Command<R> command,
+	/**
+	 * Send the call of a handler method, and wait for its result.
+	 * @param signature the method
+	 * @param target the bean on which the method was called
+	 * @param arguments the arguments of the method
+	 * @return the handler's return value
+	 * @throws Throwable what the caller of the method is to catch
+	 */
+	public @Nullable Object invoke(HandlerSignature signature, Object target, @Nullable Object[] arguments)
+			throws Throwable {
+		MessageType type = signature.type();
+		Call call = type.isArguments() ? new Call(signature.name(), type, arguments, signature.method(), target)
+				: new Call(signature.name(), type, checkNotNull(type.kind(), arguments[0]), null, null);
+		return (call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
+				: awaitQuery(call, signature.readOptions()).value();
+	}
+
+	private Call callOf(HandlerKind kind, Object message) {
+		Class<?> messageClass = checkNotNull(kind, message).getClass();
+		String name = this.registry.nameOf(messageClass);
+		return new Call(name, this.mapper.typeOf(kind, messageClass, name), message, null, null);
+	}
+
+	private static Object checkNotNull(HandlerKind kind, @Nullable Object message) {
+		if (message == null) {
+			throw new IllegalArgumentException("'%s' must not be null".formatted(kind));
+		}
+		return message;
+	}
+
+	private <R extends @Nullable Object> CommandResult<R> awaitCommand(Call call) {
+		return this.<R>send(this.client.waiting(), call, this.requestTimeout)
+			.await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	private <R extends @Nullable Object> QueryResult<R> awaitQuery(Call call, ReadOptions options) {
+		return this.<R>send(this.client.waiting(), call, options).await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(VrClient client, Call call,
 			Duration timeout) {
-		checkNotInHandler();
-		Assert.notNull(command, "'command' must not be null");
-		String name = this.registry.nameOf(command.getClass());
-		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
-		OutgoingCall call = this.propagation.send(HandlerKind.COMMAND, name);
-		byte[] payload = encode(call, name, type, command);
-		return new PendingCall<>(HandlerKind.COMMAND, name, this.observer, call.scope(), () -> {
-			this.registry.checkName(HandlerKind.COMMAND, command.getClass(), name);
-			PayloadMapper.checkSize(HandlerKind.COMMAND, name, payload, this.maxCommandBytes);
-			return client.submit(payload, timeout);
-		}, (reply) -> result(name, type, reply));
+		return start(call, (payload) -> client.submit(payload, timeout),
+				(reply) -> result(call.name(), call.type(), reply));
 	}
 
-	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(VrClient client, Query<R> query,
+	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(VrClient client, Call call,
 			ReadOptions options) {
-		checkNotInHandler();
-		Assert.notNull(query, "'query' must not be null");
 		ReadToken token = tokenOf(options);
-		String name = this.registry.nameOf(query.getClass());
-		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
-		OutgoingCall call = this.propagation.send(HandlerKind.QUERY, name);
-		byte[] payload = encode(call, name, type, query);
-		return new PendingCall<>(HandlerKind.QUERY, name, this.observer, call.scope(), () -> {
-			this.registry.checkName(HandlerKind.QUERY, query.getClass(), name);
-			PayloadMapper.checkSize(HandlerKind.QUERY, name, payload, this.maxCommandBytes);
-			return (token != null) ? this.causalReads.read(payload, token)
-					: client.query(payload, options.consistency(), 0, this.requestTimeout);
-		}, (reply) -> result(name, type, reply));
+		return start(call,
+				(payload) -> (token != null) ? this.causalReads.read(payload, token)
+						: client.query(payload, options.consistency(), 0, this.requestTimeout),
+				(reply) -> result(call.name(), call.type(), reply));
+	}
+
+	/**
+	 * Start a call. Every command and query passes through this method, on the thread of
+	 * its caller.
+	 * @param transmit hands the payload to the client
+	 * @param result converts the reply
+	 */
+	private <A, T> PendingCall<A, T> start(Call call, Function<byte[], CompletableFuture<A>> transmit,
+			Function<A, T> result) {
+		checkNotInHandler();
+		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
+		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
+		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(), () -> {
+			if (call.method() == null) {
+				this.registry.checkName(call.kind(), call.message().getClass(), call.name());
+			}
+			PayloadMapper.checkSize(call.kind(), call.name(), payload, this.maxCommandBytes);
+			return transmit.apply(payload);
+		}, result);
 	}
 
 	private <R extends @Nullable Object> CommandResult<R> result(String name, MessageType type, Reply reply) {

@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.handler.CandidateBean;
+import dev.viewstamped.internal.spring.proxy.HandlerAdvisor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -21,16 +22,21 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 
 	private final ReplicaGroup group;
 
+	private final HandlerAdvisor advisor;
+
 	private final ConfigurableListableBeanFactory beanFactory;
 
-	public HandlerDiscovery(ReplicaGroup group, ConfigurableListableBeanFactory beanFactory) {
+	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, ConfigurableListableBeanFactory beanFactory) {
 		this.group = group;
+		this.advisor = advisor;
 		this.beanFactory = beanFactory;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.group.register(CandidateBean.allIn(this.beanFactory));
+		List<CandidateBean> beans = CandidateBean.allIn(this.beanFactory);
+		this.group.register(beans);
+		beans.forEach(this.advisor::takeFirstPlace);
 		if (this.group.hasReplica() && this.group.handlers().isEmpty()) {
 			boolean known = AutoConfigurationPackages.has(this.beanFactory);
 			warn(known ? AutoConfigurationPackages.get(this.beanFactory) : List.of());

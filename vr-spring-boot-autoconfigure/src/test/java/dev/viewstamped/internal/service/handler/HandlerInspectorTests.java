@@ -31,15 +31,21 @@ class HandlerInspectorTests {
 				+ "an optional CommandContext";
 		String action = "Declare it like 'String handle(Message command)', where Message is a record that implements "
 				+ "Command<String>";
-		assertRefused(NoParameters.class, "put()", reason, action);
-		assertRefused(TakesString.class, "put(String)", reason, action);
-		assertRefused(TakesObject.class, "put(Object)", reason, action);
-		assertRefused(TakesPrimitive.class, "put(int)", reason, action);
 		assertRefused(TakesInterface.class, "put(Command)", reason, action);
 		assertRefused(TakesTwo.class, "put(Put, String)", reason, action);
 		assertRefused(TakesRaw.class, "put(Raw)", reason, action);
 		assertRefused(PrivateMethod.class, "put(Put)", reason, action);
 		assertRefused(StaticMethod.class, "put(Put)", reason, action);
+	}
+
+	@Test
+	void methodWithArgumentsNeedsAName() {
+		String reason = "it has no name, and it takes no Command whose class would provide one";
+		String action = "Give it a name that stays the same in all releases, such as @ReplicatedCommand(\"%s.put\")";
+		assertRefused(NoParameters.class, "put()", reason, action.formatted("noParameters"));
+		assertRefused(TakesString.class, "put(String)", reason, action.formatted("takesString"));
+		assertRefused(TakesObject.class, "put(Object)", reason, action.formatted("takesObject"));
+		assertRefused(TakesPrimitive.class, "put(int)", reason, action.formatted("takesPrimitive"));
 	}
 
 	@Test
