@@ -6,8 +6,10 @@ import java.util.UUID;
 /**
  * Context of the command that a handler is executing on the primary. Provides the
  * command's op-number, timestamp and idempotency key, and lets the handler schedule
- * timers and publish events. To receive the context, declare it as the handler's second
- * parameter.
+ * timers and publish events. Inject it into the handler's bean: it stands for the command
+ * that the calling thread is executing. Outside a command, every method except those of
+ * {@link CallerContext} throws {@link IllegalStateException}. A handler that takes a
+ * {@link Command} may instead declare it as its second parameter.
  */
 public interface CommandContext extends CallerContext {
 

@@ -7,9 +7,21 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a singleton bean as the handler for a {@link Command}. The method
- * takes the command and, optionally, a {@link CommandContext}, and returns the command's
- * result.
+ * Marks a method of a singleton bean as the handler of a command. There are two styles:
+ * <ul>
+ * <li>The method has an explicit name and any parameters. <em>Calling it sends the
+ * command</em> through the bean's proxy and waits for the result, with the outcomes of
+ * {@link VrOperations#execute}. The arguments are sent by parameter name. A call that
+ * lacks one fails, unless the parameter is {@code @Nullable} or {@code Optional}, and
+ * {@code @JsonAlias} keeps an old name.</li>
+ * <li>The method takes a {@link Command} and, optionally, a {@link CommandContext}, and
+ * returns the command's result. Callers pass the command to {@link VrOperations}. A bean
+ * whose handlers all have this style gets no proxy.</li>
+ * </ul>
+ * Called inside another command, the method joins it and has no rollback of its own.
+ * Other advice, such as {@code @PreAuthorize}, runs where the handler runs.
+ * {@code @Async}, {@code @Retryable} and the cache annotations make the application fail
+ * to start.
  * <p>
  * Write the handler as you would a {@code @Transactional} method. It may read and change
  * {@link ReplicatedMap}s and {@link ReplicatedValue}s, and it may use clocks, random
@@ -35,7 +47,8 @@ public @interface ReplicatedCommand {
 
 	/**
 	 * The name of the command on the wire, which must be the same in all releases that
-	 * run side by side. Defaults to the simple name of the command class.
+	 * run side by side. Required, unless the method takes a {@link Command}: it then
+	 * defaults to the {@link ReplicatedName} or the simple name of that class.
 	 * @return the name, at most 200 characters long
 	 */
 	String value() default "";

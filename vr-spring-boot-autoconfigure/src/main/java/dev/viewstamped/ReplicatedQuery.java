@@ -7,9 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a singleton bean as the handler for a {@link Query}. The method takes
- * the query and returns its result. It may read the replicated state but must not change
- * anything.
+ * Marks a method of a singleton bean as the handler of a query. It may read the
+ * replicated state but must not change anything. As with {@link ReplicatedCommand}, the
+ * method either has an explicit name and any parameters, and calling it sends the query,
+ * or it takes a {@link Query} that callers pass to {@link VrOperations}. Called inside
+ * another handler, it reads the state of that handler.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -17,7 +19,9 @@ import java.lang.annotation.Target;
 public @interface ReplicatedQuery {
 
 	/**
-	 * The name of the query on the wire. Defaults to the simple name of the query class.
+	 * The name of the query on the wire. Required, unless the method takes a
+	 * {@link Query}: it then defaults to the {@link ReplicatedName} or the simple name of
+	 * that class.
 	 * @return the name, at most 200 characters long
 	 */
 	String value() default "";

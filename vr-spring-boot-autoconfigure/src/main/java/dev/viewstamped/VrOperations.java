@@ -79,7 +79,9 @@ public interface VrOperations {
 	<R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command, Duration timeout);
 
 	/**
-	 * Run a linearizable query and wait for its result.
+	 * Run a query and wait for its result. The query is linearizable, unless this
+	 * application has its handler and that declares another
+	 * {@link ReplicatedQuery#consistency()}.
 	 * @param query the query to run
 	 * @param <R> the result type
 	 * @return the handler's return value

@@ -1,9 +1,9 @@
 package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.CallInterceptor;
-import dev.viewstamped.CallerContext;
+import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.service.execution.CurrentCallerContext;
+import dev.viewstamped.internal.service.execution.CurrentContext;
 import dev.viewstamped.internal.service.propagation.CallTracer;
 import dev.viewstamped.internal.service.propagation.PrincipalHolder;
 import dev.viewstamped.internal.spring.propagation.MicrometerCallTracer;
@@ -31,8 +31,8 @@ import org.springframework.security.core.context.SecurityContextHolderStrategy;
 class ContextPropagationConfiguration {
 
 	@Bean
-	CallerContext vrCallerContext(ReplicaGroup group) {
-		return new CurrentCallerContext(group.maps().handlers(), group.service().propagation());
+	CommandContext vrCommandContext(ReplicaGroup group) {
+		return new CurrentContext(group.maps().handlers(), group.service().propagation());
 	}
 
 	@Bean

@@ -1,6 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.LeaderLifecycle;
@@ -134,6 +135,8 @@ public final class VrAutoConfiguration {
 			.listening(settings.replica() != null && this.context instanceof WebServerApplicationContext)
 			.guards(guards.orderedStream().toList())
 			.observers(observers.orderedStream().toList())
+			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
+				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
 			.onFatalError(liveness::report)
 			.extension(TimerExtension::new)
 			.extension(this::locks)

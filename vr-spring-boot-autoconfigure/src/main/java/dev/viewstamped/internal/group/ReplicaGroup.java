@@ -89,13 +89,13 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private volatile boolean killed;
 
-	ReplicaGroup(GroupSettings settings, UnaryOperator<ReplicaOptions> bootstrapPolicy, CommandObserver observer,
-			Departure departure, Runnable onFatalError) {
+	ReplicaGroup(GroupSettings settings, PayloadMapper mapper, UnaryOperator<ReplicaOptions> bootstrapPolicy,
+			CommandObserver observer, Departure departure, Runnable onFatalError) {
 		this.settings = settings;
 		this.departure = departure;
 		LocalReplica replica = settings.replica();
 		int maxCommandBytes = settings.transport().maxCommandBytes();
-		PayloadMapper mapper = new PayloadMapper();
+
 		this.maps = new ReplicatedMaps(mapper);
 		this.handlers = new HandlerRegistry(mapper, replica != null);
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),

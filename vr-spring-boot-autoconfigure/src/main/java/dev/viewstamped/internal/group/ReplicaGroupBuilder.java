@@ -3,12 +3,15 @@ package dev.viewstamped.internal.group;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.Departure;
 import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.template.CommandObserver;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Builds a {@link ReplicaGroup}.
@@ -35,6 +38,8 @@ public final class ReplicaGroupBuilder {
 	};
 
 	private boolean listening;
+
+	private List<Consumer<JsonMapper.Builder>> jsonCustomizers = List.of();
 
 	ReplicaGroupBuilder(GroupSettings settings) {
 		this.settings = settings;
@@ -84,6 +89,16 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
+	 * Set the customizers of the mapper for the application's objects.
+	 * @param customizers the customizers, in the order in which they are applied
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder jsonCustomizers(List<Consumer<JsonMapper.Builder>> customizers) {
+		this.jsonCustomizers = List.copyOf(customizers);
+		return this;
+	}
+
+	/**
 	 * Set how a stopping replica learns whether it leaves the group for good. By default
 	 * it expects to be restarted.
 	 * @param departure the source of that information
@@ -110,8 +125,8 @@ public final class ReplicaGroupBuilder {
 	 * @return the group
 	 */
 	public ReplicaGroup build() {
-		ReplicaGroup group = new ReplicaGroup(this.settings, this::guarded, this.observer, this.departure,
-				this.onFatalError);
+		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers), this::guarded,
+				this.observer, this.departure, this.onFatalError);
 		try {
 			this.extensions.forEach(group::add);
 			return group;

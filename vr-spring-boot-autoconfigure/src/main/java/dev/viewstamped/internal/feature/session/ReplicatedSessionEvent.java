@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
+import dev.viewstamped.internal.service.common.LibraryEvent;
+
 /**
  * Replicated event that notifies every instance that an HTTP session was created, was
  * deleted or expired.
@@ -8,7 +10,7 @@ package dev.viewstamped.internal.feature.session;
  * @param id the session ID
  * @param session the session, or its last state if it has ended
  */
-public record ReplicatedSessionEvent(Kind kind, String id, FoundSession session) {
+public record ReplicatedSessionEvent(Kind kind, String id, FoundSession session) implements LibraryEvent {
 
 	/**
 	 * The kind of event.

@@ -90,7 +90,7 @@ final class CallContext implements InternalCommandContext {
 	 * Set up the user and the trace of this call on the handler's thread.
 	 */
 	CallScope open(ContextPropagation propagation, String name) {
-		this.work.calledBy(this.envelope);
+		this.work.calledBy(this);
 		return (this.timer != null) ? propagation.follow("timer", name, null)
 				: propagation.receive(HandlerKind.COMMAND, name, this.envelope);
 	}

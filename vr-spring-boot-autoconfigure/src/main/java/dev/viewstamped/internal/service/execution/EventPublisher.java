@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.EventContext;
+import dev.viewstamped.internal.service.common.LibraryEvent;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.common.Publication.Event;
 import dev.viewstamped.internal.service.handler.EventTypes;
@@ -135,7 +136,8 @@ public final class EventPublisher {
 	}
 
 	private ValueCodec<Object> codec(Class<?> type) {
-		return this.codecs.computeIfAbsent(type, (key) -> ValueCodec.of(key, this.mapper.json()));
+		return this.codecs.computeIfAbsent(type, (key) -> ValueCodec.of(key,
+				LibraryEvent.class.isAssignableFrom(key) ? this.mapper.json() : this.mapper.applicationJson()));
 	}
 
 	/**

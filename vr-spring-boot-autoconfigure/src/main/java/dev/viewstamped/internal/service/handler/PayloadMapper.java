@@ -79,7 +79,14 @@ public final class PayloadMapper {
 	}
 
 	/**
-	 * Return the mapper for the map, command, query or event with the given name.
+	 * Return the mapper for the application's objects.
+	 */
+	public JsonMapper applicationJson() {
+		return this.applicationMapper;
+	}
+
+	/**
+	 * Return the mapper for the map, command or query with the given name.
 	 */
 	public JsonMapper json(String name) {
 		return name.startsWith(HandlerRegistry.OWN_PREFIX) ? this.mapper : this.applicationMapper;

@@ -117,6 +117,20 @@ public final class ValueCodec<V> {
 	 * @throws IllegalArgumentException in the same cases as {@link #encode}
 	 */
 	public byte[] update(byte[] before, V value) {
+		return update(before, value, false);
+	}
+
+	/**
+	 * Variant of {@link #update} for a value that a command has set explicitly. The
+	 * application's modules decide its form even if it equals the old value, which may
+	 * have been stored before they existed.
+	 */
+	public byte[] replace(byte[] before, V value) {
+		byte[] after = update(before, value, ExactJson.isCustomized(this.mapper));
+		return Arrays.equals(after, before) ? before : after;
+	}
+
+	private byte[] update(byte[] before, V value, boolean rewrite) {
 		if (decodePlain(before) != null) {
 			return updatePlain(before, value);
 		}
@@ -124,12 +138,8 @@ public final class ValueCodec<V> {
 		return this.type.translatingFailures(() -> {
 			byte[] known = this.type.write(NO_PREFIX, original);
 			byte[] json = this.type.write(NO_PREFIX, value);
-			if (Arrays.equals(known, json) && !hasUnserializedChange(before, original, value)) {
-				return before;
-			}
-			if (isPermutation(known, json) && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null) {
-				// The old and new values differ only in the iteration order of unordered
-				// collections
+			if (!rewrite && (Arrays.equals(known, json) ? !hasUnserializedChange(before, original, value)
+					: differsOnlyInForm(original, known, value, json))) {
 				return before;
 			}
 			this.type.checkWritten(value, json, 0, Purpose.STORE);
@@ -137,6 +147,17 @@ public final class ValueCodec<V> {
 			boolean sameClass = original.getClass() == value.getClass();
 			return sameClass ? withUnknownProperties(before, known, value, json) : json;
 		});
+	}
+
+	/**
+	 * Return whether a value is unchanged although its JSON differs, because an unordered
+	 * collection iterates in another order, or because a module writes other bytes each
+	 * time, as encryption with a random initialization vector does.
+	 */
+	private boolean differsOnlyInForm(V original, byte[] known, V value, byte[] json) {
+		boolean unstable = isPermutation(known, json)
+				|| (ExactJson.isCustomized(this.mapper) && !Arrays.equals(known, this.type.write(NO_PREFIX, original)));
+		return unstable && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null;
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.map;
 
 import dev.viewstamped.CallerContext;
+import dev.viewstamped.CommandContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * would not belong to any command or query.
  */
 public final class CurrentHandler {
+
+	private static final String HOW_TO_CALL = "A handler that takes plain arguments instead of a record is called "
+			+ "directly, but from another bean: a call on 'this' bypasses the proxy";
 
 	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
 
@@ -58,6 +62,20 @@ public final class CurrentHandler {
 	}
 
 	/**
+	 * Return the context of this thread's command.
+	 * @throws IllegalStateException if no command is running on this thread
+	 */
+	public CommandContext command() {
+		StateView view = this.current.get();
+		if (view != null && view.caller() instanceof CommandContext command) {
+			return command;
+		}
+		throw new IllegalStateException(("The CommandContext can only be used inside a command, but thread '%s' is %s. "
+				+ "Use it in a @ReplicatedCommand method, on that method's own thread")
+			.formatted(Thread.currentThread().getName(), (view != null) ? "only reading" : "not running one"));
+	}
+
+	/**
 	 * Return the view from which this thread's handler reads.
 	 * @throws IllegalStateException if no handler is running on this thread
 	 */
@@ -66,7 +84,7 @@ public final class CurrentHandler {
 		if (view == null) {
 			throw new IllegalStateException(("'%s' can only be read inside a command or query, but thread '%s' is "
 					+ "not running one. Read it in a @ReplicatedQuery method that is called through "
-					+ "VrOperations.query, and on that method's own thread")
+					+ "VrOperations.query, and on that method's own thread. " + HOW_TO_CALL)
 				.formatted(map, Thread.currentThread().getName()));
 		}
 		return view;
@@ -81,7 +99,7 @@ public final class CurrentHandler {
 		if (view == null) {
 			throw new IllegalStateException(("'%s' can only be changed inside a command, but thread '%s' is not "
 					+ "running one. Change it in a @ReplicatedCommand method that is called through "
-					+ "VrOperations.execute, and on that method's own thread")
+					+ "VrOperations.execute, and on that method's own thread. " + HOW_TO_CALL)
 				.formatted(map, Thread.currentThread().getName()));
 		}
 		if (!(view instanceof UnitOfWork work)) {

@@ -114,7 +114,8 @@ final class ManagedValue<V> {
 		if (!this.set && codec.isImmutable(current)) {
 			return this.stored;
 		}
-		byte[] after = this.fullyKnown ? codec.updatePlain(before, current) : codec.update(before, current);
+		byte[] after = this.fullyKnown ? codec.updatePlain(before, current)
+				: this.set ? codec.replace(before, current) : codec.update(before, current);
 		return (after == before && !this.set) ? this.stored : after;
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.spring.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.spring.proxy.ServiceProxyFactoryBean;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -34,7 +35,10 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		List<CandidateBean> beans = CandidateBean.allIn(this.beanFactory);
+		List<CandidateBean> beans = CandidateBean.allIn(this.beanFactory)
+			.stream()
+			.filter((bean) -> !ServiceProxyFactoryBean.isProxy(bean))
+			.toList();
 		this.group.register(beans);
 		beans.forEach(this.advisor::takeFirstPlace);
 		if (this.group.hasReplica() && this.group.handlers().isEmpty()) {
