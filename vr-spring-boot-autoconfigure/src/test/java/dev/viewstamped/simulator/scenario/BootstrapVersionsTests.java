@@ -1,7 +1,10 @@
 package dev.viewstamped.simulator.scenario;
 
+import java.util.Collections;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
+import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -45,8 +48,7 @@ class BootstrapVersionsTests {
 
 	@Test
 	void nextPrimaryAppendsTheVersionsIfTheFirstOneCrashes() {
-		bootstrapWith(NEWER, NEWER, NEWER).drop(0, -1, Prepare.class, NewState.class)
-			.eventually("the group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == 3)
+		formWithoutCommitting(3)
 			.now("only the coordinator has the entry", (cluster) -> cluster.replica(1).report().opNumber() == 0)
 			.crash(0)
 			.write()
@@ -56,13 +58,66 @@ class BootstrapVersionsTests {
 			.converges();
 	}
 
+	@Test
+	void groupOfOneStartsWithItsOwnVersions() {
+		bootstrapWith(NEWEST).write()
+			.succeeds()
+			.now("the first command ran with the new versions", hasAgreedOn(NEWEST))
+			.converges();
+	}
+
+	@Test
+	void startingAloneWithTheOldestVersionsIsCaught() {
+		NaiveRule.replace("this.proposed = supported();", "")
+			.isCaughtBy(getClass(), "groupOfOneStartsWithItsOwnVersions", "STORY");
+	}
+
+	@Test
+	void readsWaitForTheVersions() {
+		for (Consistency consistency : Consistency.values()) {
+			for (int member = 0; member < 2; member++) {
+				formWithoutCommitting(3).readAt(member, consistency).later(0.1).pending().pass().succeeds().converges();
+			}
+		}
+	}
+
+	@Test
+	void readingBeforeTheFirstEntryIsCaught() {
+		NaiveRule.replace("Math.max(readIndex, this.indexes.minimum())", "readIndex")
+			.isCaughtBy(getClass(), "readsWaitForTheVersions", "should be pending");
+	}
+
+	@Test
+	void backupOfLaterViewLearnsFromItsPrimaryToWait() {
+		formWithoutCommitting(5).drop(1, -1, Prepare.class, NewState.class)
+			.crash(0)
+			.eventuallyNormalIn(1, 1, 2)
+			.readAt(2, Consistency.LINEARIZABLE)
+			.later(0.1)
+			.pending()
+			.pass()
+			.succeeds();
+	}
+
+	@Test
+	void readIndexBeforeTheFirstEntryIsCaught() {
+		NaiveRule.replace("Math.max(this.announcements.readIndex(), this.minimum)", "this.announcements.readIndex()")
+			.isCaughtBy(getClass(), "backupOfLaterViewLearnsFromItsPrimaryToWait", "should be pending");
+	}
+
+	private static Story formWithoutCommitting(int size) {
+		return bootstrapWith(Collections.nCopies(size, NEWER).toArray(Versions[]::new)).drop(0, -1, Prepare.class, NewState.class)
+			.eventually("the group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == size);
+	}
+
 	private static Story bootstrapWith(Versions... releases) {
-		Story story = Story.start(3).crash(0, 1, 2);
+		int[] members = IntStream.range(0, releases.length).toArray();
+		Story story = Story.start(releases.length).crash(members);
 		for (int member = 0; member < releases.length; member++) {
 			int id = member;
 			story.happens((cluster) -> cluster.releases().set(id, releases[id]));
 		}
-		return story.restart(0, 1, 2);
+		return story.restart(members);
 	}
 
 	private static Predicate<Cluster> hasAgreedOn(Versions versions) {

@@ -183,6 +183,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.state.participants().updatePeersIfChanged();
 		this.applier.becameNormal();
 		this.sequencer.enteredView();
+		this.reads.enteredView(this.bootstrap.initialVersions());
 		this.normalCase.enteredView();
 		// The upgrade and epoch sub-protocols may hold back requests or append an entry,
 		// so they run after the resets, which would undo that work

@@ -41,6 +41,9 @@ final class ReadIndexes {
 
 	private final Set<Integer> confirmedBy = new HashSet<>();
 
+	/** The op-number that must be applied before any read is served. */
+	private long minimum;
+
 	private long round;
 
 	private boolean roundInFlight;
@@ -77,7 +80,15 @@ final class ReadIndexes {
 	 * Return the read index, which is valid if no later view has started.
 	 */
 	long current() {
-		return this.announcements.readIndex();
+		return Math.max(this.announcements.readIndex(), this.minimum);
+	}
+
+	long minimum() {
+		return this.minimum;
+	}
+
+	void setMinimum(long opNumber) {
+		this.minimum = opNumber;
 	}
 
 	/**

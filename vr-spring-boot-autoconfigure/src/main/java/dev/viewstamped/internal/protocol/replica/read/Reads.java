@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
 import dev.viewstamped.internal.protocol.message.GetReadIndex;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
@@ -104,7 +105,7 @@ public final class Reads {
 	}
 
 	private boolean isApplied(long readIndex) {
-		return readIndex <= this.applier.appliedNumber();
+		return Math.max(readIndex, this.indexes.minimum()) <= this.applier.appliedNumber();
 	}
 
 	/**
@@ -170,6 +171,17 @@ public final class Reads {
 	 */
 	public void dropLease() {
 		this.lease.drop();
+	}
+
+	/**
+	 * Start a view. Like commands, the reads of a new group wait for its first entry, which
+	 * sets the versions of the initial members. A backup can count on that entry only in
+	 * view 0, because a later primary may not be one of those members.
+	 * @param initialVersions the newest versions that all initial members support
+	 */
+	public void enteredView(Versions initialVersions) {
+		boolean primaryKnowsThem = this.state.isPrimary() || this.state.view() == 0;
+		this.indexes.setMinimum((primaryKnowsThem && !Versions.FIRST.cover(initialVersions)) ? 1 : 0);
 	}
 
 	/**
