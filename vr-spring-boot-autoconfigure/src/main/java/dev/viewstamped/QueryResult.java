@@ -4,9 +4,9 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a query.
+ * The result of a query or read.
  *
- * @param value the handler's return value
+ * @param value the return value of the handler or read
  * @param opNumber the op-number of the last command that the responding replica had
  * applied
  * @param token an opaque token that identifies the state the query saw, for use in

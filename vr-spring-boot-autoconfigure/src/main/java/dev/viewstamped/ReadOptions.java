@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The read consistency of a query: linearizable, lease-based, causal or stale.
+ * The consistency of a query or read: linearizable, lease-based, causal or stale.
  *
  * @param consistency the consistency level
  * @param token for a causal read, the token of the state that must be visible

@@ -2,6 +2,7 @@ package dev.viewstamped;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Client API for sending commands and queries to the replica group (VR Revisited §4.1 and
  * §4.5). It works the same way on the primary, on a backup, and in an application that
- * has no replica. The methods may be called from any thread, but throw
- * {@link IllegalStateException} if called from within a handler.
+ * has no replica. The methods may be called from any thread, but those that send a
+ * command or query throw {@link IllegalStateException} inside a handler or a
+ * {@linkplain #read(Supplier) read}.
  * <p>
  * A returned future is either already complete or completes on one of the client's
  * threads. It fails with the same exceptions that the blocking methods throw.
@@ -133,5 +135,57 @@ public interface VrOperations {
 	 * @return the future result
 	 */
 	<R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query, ReadOptions options);
+
+	/**
+	 * Run a linearizable read on the calling thread.
+	 * @param read reads replicated maps and values
+	 * @param <T> the result type
+	 * @return what {@code read} returned
+	 * @see #read(ReadOptions, Supplier)
+	 */
+	@NullUnmarked
+	default <T extends @Nullable Object> T read(Supplier<T> read) {
+		return read(ReadOptions.linearizable(), read);
+	}
+
+	/**
+	 * Run a read on the calling thread, against a snapshot of the local replica's state
+	 * that has the given consistency. The read runs once, and commands go on meanwhile
+	 * without affecting it. Its result is not serialized, and its exceptions propagate
+	 * unchanged. It cannot change the state, or send commands or queries.
+	 * <p>
+	 * Inside another read or a handler, the read sees the same state as that one,
+	 * whatever the options say.
+	 * @param options the required read consistency
+	 * @param read reads replicated maps and values, and consumes their streams before it
+	 * returns
+	 * @param <T> the result type
+	 * @return what {@code read} returned
+	 * @throws ReplicaUnavailableException if the local replica did not have a fresh
+	 * enough state in time; {@code read} did not run
+	 * @throws CommandRejectedException if the replica is busy; {@code read} did not run
+	 * @throws IllegalStateException if this process has no replica
+	 */
+	@NullUnmarked
+	default <T extends @Nullable Object> T read(ReadOptions options, Supplier<T> read) {
+		return readForResult(options, read).value();
+	}
+
+	/**
+	 * Run a read as {@link #read(ReadOptions, Supplier)} does, and also identify the
+	 * state that it saw.
+	 * @param options the required read consistency
+	 * @param read reads replicated maps and values
+	 * @param <T> the result type
+	 * @return what {@code read} returned, with a token for causal reads
+	 * @throws ReplicaUnavailableException if the local replica did not have a fresh
+	 * enough state in time; {@code read} did not run
+	 * @throws CommandRejectedException if the replica is busy; {@code read} did not run
+	 * @throws IllegalStateException if this process has no replica, or if called inside a
+	 * handler, whose state has no token
+	 */
+	default <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement readForResult");
+	}
 
 }

@@ -111,7 +111,7 @@ public final class ReplicaGroup implements AutoCloseable {
 						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
 		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service::isHandling,
 				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
-				this.service::readsEnvelopes);
+				this.service::readsEnvelopes, (replica != null) ? this.service.snapshots() : null);
 	}
 
 	/**

@@ -83,6 +83,16 @@ class ReplicaGroupTests {
 	}
 
 	@Test
+	void firstCommandOfAGroupOfOneSeesItsLevel() {
+		this.environment.setProperty("vr.application.level", "4");
+		try (ReplicaGroup group = builder().build()) {
+			group.register(List.of(CandidateBean.of("reporter", new LevelReporter())));
+			group.start();
+			assertThat(group.operations().execute(new ReportLevel())).isEqualTo(4);
+		}
+	}
+
+	@Test
 	void fastCommandsMoveToTheEventLoop() {
 		try (ReplicaGroup group = startThreadReporter()) {
 			Awaitility.await()
@@ -315,6 +325,19 @@ class ReplicaGroupTests {
 		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
 		void onOneInstance(Expired event) {
 			this.refunded.add(event.item());
+		}
+
+	}
+
+	record ReportLevel() implements Command<Integer> {
+
+	}
+
+	static class LevelReporter {
+
+		@ReplicatedCommand
+		int level(ReportLevel command, CommandContext context) {
+			return context.level();
 		}
 
 	}

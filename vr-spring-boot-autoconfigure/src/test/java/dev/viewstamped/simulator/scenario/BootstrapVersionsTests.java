@@ -106,7 +106,8 @@ class BootstrapVersionsTests {
 	}
 
 	private static Story formWithoutCommitting(int size) {
-		return bootstrapWith(Collections.nCopies(size, NEWER).toArray(Versions[]::new)).drop(0, -1, Prepare.class, NewState.class)
+		return bootstrapWith(Collections.nCopies(size, NEWER).toArray(Versions[]::new))
+			.drop(0, -1, Prepare.class, NewState.class)
 			.eventually("the group is formed", (cluster) -> cluster.count(SimulatedReplica::isNormal) == size);
 	}
 

@@ -14,6 +14,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.execution.EventPublisher;
 
@@ -142,11 +143,11 @@ final class Outbox {
 
 	}
 
-	record FindNext(Key after) implements Query<List<Next>> {
+	record FindNext(Key after) implements LocalQuery<List<Next>> {
 
 	}
 
-	record FindListeners() implements Query<List<String>> {
+	record FindListeners() implements LocalQuery<List<String>> {
 
 	}
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 import dev.viewstamped.Query;
+import dev.viewstamped.internal.service.common.LocalQuery;
 
 /**
  * Query for a page of the distributed locks that are currently held, ordered by name.
@@ -11,7 +12,7 @@ import dev.viewstamped.Query;
  * @param from the name at which to start, or an empty string for the first page
  * @param limit the maximum number of locks to list
  */
-public record ListLocks(String from, int limit) implements Query<List<ListLocks.ListedLock>> {
+public record ListLocks(String from, int limit) implements LocalQuery<List<ListLocks.ListedLock>> {
 
 	/**
 	 * A lock that is currently held.

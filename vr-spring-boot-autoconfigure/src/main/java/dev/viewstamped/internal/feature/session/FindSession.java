@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import dev.viewstamped.Query;
+import dev.viewstamped.internal.service.common.LocalQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the session ID
  */
-public record FindSession(String id) implements Query<@Nullable FoundSession> {
+public record FindSession(String id) implements LocalQuery<@Nullable FoundSession> {
 
 }

@@ -3,12 +3,13 @@ package dev.viewstamped.internal.feature.session;
 import java.util.List;
 
 import dev.viewstamped.Query;
+import dev.viewstamped.internal.service.common.LocalQuery;
 
 /**
  * Query for the IDs of a user's HTTP sessions.
  *
  * @param user the user name
  */
-public record FindSessionsOfUser(String user) implements Query<List<String>> {
+public record FindSessionsOfUser(String user) implements LocalQuery<List<String>> {
 
 }

@@ -43,6 +43,8 @@ final class RunningReplica implements EventLoop.Handler {
 
 	private final ClientSession session;
 
+	private final StateMachine stateMachine;
+
 	private boolean awaitingRepair;
 
 	private boolean ended;
@@ -61,6 +63,7 @@ final class RunningReplica implements EventLoop.Handler {
 		this.context = context;
 		this.loop = loop;
 		this.ownAddress = ownAddress;
+		this.stateMachine = stateMachine;
 		this.membershipWatch = new MembershipWatch(options.memberId(), ownAddress, loop.mayJoin());
 		this.network = new ReplicaNetwork(context.transport());
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());
@@ -223,6 +226,7 @@ final class RunningReplica implements EventLoop.Handler {
 	 */
 	private void close() {
 
+		this.stateMachine.stopped();
 		this.background.close();
 		this.session.close();
 	}

@@ -127,6 +127,13 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Called when the replica has stopped serving its state, at least until the next
+	 * {@link #restore}.
+	 */
+	default void stopped() {
+	}
+
+	/**
 	 * Return how much of a quota the applied state uses, for reports.
 	 * @param quotaBytes the state quota of the group
 	 * @return the usage, or {@link StateQuota#NONE} if the service enforces no quota

@@ -28,6 +28,7 @@ import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,8 @@ public final class ServiceStateMachine implements StateMachine {
 	private final TimerQueue timers;
 
 	private final FailedTimers failedTimers;
+
+	private final LocalSnapshots snapshots;
 
 	/**
 	 * The protocol version that the group has agreed on, according to the applied state.
@@ -137,6 +140,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.failures = new HandlerFailures(mapper, onFatalError);
 		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes);
 		this.failedTimers = new FailedTimers(mapper);
+		this.snapshots = new LocalSnapshots(() -> new StateView(snapshot()::map), maps.handlers());
 		this.changes.listen(this.timers.map(), this.failedTimers);
 	}
 
@@ -223,8 +227,22 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return whether the calling thread is inside a handler. May be called on any thread.
-	 * @return {@code true} inside a handler
+	 * Return the source of snapshots for reads on other threads.
+	 * @return the snapshots
+	 */
+	public LocalSnapshots snapshots() {
+		return this.snapshots;
+	}
+
+	@Override
+	public void stopped() {
+		this.snapshots.invalidate();
+	}
+
+	/**
+	 * Return whether the calling thread is inside a handler or a read. May be called on
+	 * any thread.
+	 * @return {@code true} inside a handler or a read
 	 */
 	public boolean isHandling() {
 		return this.maps.handlers().isRunning();
@@ -260,6 +278,7 @@ public final class ServiceStateMachine implements StateMachine {
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.seal();
 		this.speculative.forget();
+		this.snapshots.invalidate();
 		this.applied.restore(snapshot);
 		this.cachedSnapshot = null;
 		this.changes.restored(opNumber);
@@ -281,7 +300,8 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public boolean answers(byte[] query) {
 		String name = this.mapper.nameIn(query);
-		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name);
+		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name)
+				|| LocalSnapshots.QUERY.equals(name);
 	}
 
 	/**
@@ -376,6 +396,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
+		this.snapshots.invalidate();
 		this.changes.beforeApply(viewstamp.opNumber());
 		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
 		this.cachedSnapshot = null;
@@ -417,7 +438,9 @@ public final class ServiceStateMachine implements StateMachine {
 		String name = this.mapper.nameIn(query);
 		Handler handler = this.registry.query(name);
 		if (handler == null) {
-			return HandlerResult.of(unknown(name));
+			this.maps.seal();
+			byte[] captured = this.snapshots.answer(query);
+			return HandlerResult.of((captured != null) ? captured : unknown(name));
 		}
 		ServiceReader reader = reader(envelope);
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;

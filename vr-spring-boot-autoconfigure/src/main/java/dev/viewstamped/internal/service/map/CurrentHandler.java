@@ -5,9 +5,9 @@ import dev.viewstamped.CommandContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread-local holder for the view of the replicated state that the running command or
- * query handler uses. Access from a thread without a handler is rejected, because it
- * would not belong to any command or query.
+ * Thread-local holder for the view of the replicated state that the running handler or
+ * read uses. Access from any other thread is rejected, because it would not belong to any
+ * command, query or read.
  */
 public final class CurrentHandler {
 
@@ -42,6 +42,24 @@ public final class CurrentHandler {
 		return this.current.get() instanceof UnitOfWork;
 	}
 
+	/**
+	 * Run a read on the calling thread. A read that is already running gets its view back
+	 * afterwards.
+	 */
+	public <T extends @Nullable Object, E extends Throwable> T read(StateView view, Read<T, E> read) throws E {
+		StateView outer = this.current.get();
+		this.current.set(view);
+		try {
+			return read.call();
+		}
+		finally {
+			this.current.set(outer);
+		}
+	}
+
+	/**
+	 * Return whether the calling thread is inside a handler or a read.
+	 */
 	public boolean isRunning() {
 		return this.current.get() != null;
 	}
@@ -82,10 +100,11 @@ public final class CurrentHandler {
 	StateView forReading(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
-			throw new IllegalStateException(("'%s' can only be read inside a command or query, but thread '%s' is "
-					+ "not running one. Read it in a @ReplicatedQuery method that is called through "
-					+ "VrOperations.query, and on that method's own thread. " + HOW_TO_CALL)
-				.formatted(map, Thread.currentThread().getName()));
+			throw new IllegalStateException(
+					("'%s' can only be read inside a command, query or read, but thread '%s' is "
+							+ "not running one. Read it in VrOperations.read or in a @ReplicatedQuery method, without passing "
+							+ "the work to another thread. " + HOW_TO_CALL)
+						.formatted(map, Thread.currentThread().getName()));
 		}
 		return view;
 	}
@@ -98,13 +117,13 @@ public final class CurrentHandler {
 		StateView view = this.current.get();
 		if (view == null) {
 			throw new IllegalStateException(("'%s' can only be changed inside a command, but thread '%s' is not "
-					+ "running one. Change it in a @ReplicatedCommand method that is called through "
-					+ "VrOperations.execute, and on that method's own thread. " + HOW_TO_CALL)
+					+ "running one. Change it in a @ReplicatedCommand method, on that method's own thread. "
+					+ HOW_TO_CALL)
 				.formatted(map, Thread.currentThread().getName()));
 		}
 		if (!(view instanceof UnitOfWork work)) {
-			throw new IllegalStateException(("'%s' cannot be changed inside a query, which runs on one replica "
-					+ "only. Change it in a @ReplicatedCommand method that is called through VrOperations.execute")
+			throw new IllegalStateException(("'%s' cannot be changed inside a query or read, which runs on one "
+					+ "replica only. Change it in a @ReplicatedCommand method, and call that method from outside the query or read")
 				.formatted(map));
 		}
 		return work;
@@ -115,8 +134,8 @@ public final class CurrentHandler {
 	 */
 	void requireSame(StateView view, String map) {
 		if (this.current.get() != view) {
-			throw new IllegalStateException(("The entries of '%s' can only be read by the handler that requested "
-					+ "them, on its own thread and before it returns. Collect them inside the handler")
+			throw new IllegalStateException(("The entries of '%s' can only be read by the handler or read that "
+					+ "requested them, on its own thread and before it returns. Collect them there, for example with toList()")
 				.formatted(map));
 		}
 	}
@@ -128,6 +147,16 @@ public final class CurrentHandler {
 	public interface Call<T extends @Nullable Object> {
 
 		T call() throws Throwable;
+
+	}
+
+	/**
+	 * Callback that reads the state.
+	 */
+	@FunctionalInterface
+	public interface Read<T extends @Nullable Object, E extends Throwable> {
+
+		T call() throws E;
 
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
@@ -19,6 +20,8 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.service.common.LocalQuery;
+import dev.viewstamped.internal.service.execution.LocalSnapshots;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
@@ -27,6 +30,7 @@ import dev.viewstamped.internal.service.handler.HandlerSignature;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import dev.viewstamped.internal.service.propagation.CallScope;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import dev.viewstamped.internal.service.propagation.OutgoingCall;
 import org.jspecify.annotations.NullUnmarked;
@@ -64,6 +68,8 @@ public class VrTemplate implements VrOperations {
 
 	private final CausalReads causalReads;
 
+	private final @Nullable LocalReads reads;
+
 	private final WaitingThreads threads = new WaitingThreads();
 
 	/**
@@ -71,17 +77,18 @@ public class VrTemplate implements VrOperations {
 	 * @param client the client of the group
 	 * @param mapper encodes commands and queries, and decodes results
 	 * @param registry provides the names of commands and queries
-	 * @param insideHandler whether the calling thread is running a handler
+	 * @param insideHandler whether the calling thread is running a handler or a read
 	 * @param requestTimeout how long a call waits
 	 * @param maxCommandBytes the maximum size of a command or query
 	 * @param observer notified when a call completes
 	 * @param propagation provides the context of each call
 	 * @param agreedLocally whether this process has a replica that knows that the group
 	 * reads a {@link CallEnvelope}
+	 * @param snapshots the snapshots of the local replica, or {@code null} in client mode
 	 */
 	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
 			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, ContextPropagation propagation,
-			BooleanSupplier agreedLocally) {
+			BooleanSupplier agreedLocally, @Nullable LocalSnapshots snapshots) {
 		this.client = new EnvelopeClient(client, mapper, agreedLocally);
 		this.mapper = mapper;
 		this.registry = registry;
@@ -91,6 +98,7 @@ public class VrTemplate implements VrOperations {
 		this.observer = observer;
 		this.propagation = propagation;
 		this.causalReads = new CausalReads(this.client, requestTimeout);
+		this.reads = (snapshots != null) ? new LocalReads(snapshots, this::awaitReply, requestTimeout) : null;
 	}
 
 	@Override
@@ -121,13 +129,52 @@ public class VrTemplate implements VrOperations {
 
 	@Override
 	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
-		return awaitQuery(callOf(HandlerKind.QUERY, query), options);
+		QueryResult<R> local = (query instanceof LocalQuery) ? runLocally(query, options) : null;
+		return (local != null) ? local : awaitQuery(callOf(HandlerKind.QUERY, query), options);
 	}
 
 	@Override
 	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
 			ReadOptions options) {
 		return this.<R>send(this.client, callOf(HandlerKind.QUERY, query), options).future();
+	}
+
+	@Override
+	public <T extends @Nullable Object> T read(ReadOptions options, Supplier<T> read) {
+		ReadToken after = tokenOf(options);
+		return this.insideHandler.getAsBoolean() ? read.get()
+				: reads().read(options.consistency(), after, read, (value, token) -> value);
+	}
+
+	@Override
+	public <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
+		Assert.state(!this.insideHandler.getAsBoolean() || reads().isReading(),
+				"The state that a handler sees has no token. Use read instead of readForResult inside a handler");
+		return reads().read(options.consistency(), tokenOf(options), read, LocalReads::withToken);
+	}
+
+	private LocalReads reads() {
+		Assert.state(this.reads != null, "A read needs a replica in this process, but vr.mode is 'client'. "
+				+ "Put the code into a @ReplicatedQuery method of the replicas, and send that query");
+		return this.reads;
+	}
+
+	private <R extends @Nullable Object> @Nullable QueryResult<R> runLocally(Query<R> query, ReadOptions options) {
+		String name = this.registry.nameOf(query.getClass());
+		checkMaySend(name);
+		Handler handler = this.registry.query(name);
+		return (this.reads != null && handler != null)
+				? this.reads.query(handler, query, options.consistency(), tokenOf(options)) : null;
+	}
+
+	private QueryReply awaitReply(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
+			Duration timeout) {
+		return new PendingCall<QueryReply, QueryReply>(HandlerKind.QUERY, name, this.observer, CallScope.NONE,
+				() -> (consistency == Consistency.CAUSAL && after != null) ? this.causalReads.read(query, after)
+						: this.client.waiting()
+							.query(query, consistency, (after != null) ? after.opNumber() : 0, timeout),
+				Function.identity())
+			.await(this.threads, timeout.plus(MARGIN));
 	}
 
 	/**
@@ -192,7 +239,7 @@ public class VrTemplate implements VrOperations {
 	 */
 	private <A, T> PendingCall<A, T> start(Call call, Function<byte[], CompletableFuture<A>> transmit,
 			Function<A, T> result) {
-		checkNotInHandler();
+		checkMaySend(call.name());
 		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
 		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
 		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(), () -> {
@@ -249,11 +296,23 @@ public class VrTemplate implements VrOperations {
 		}
 	}
 
-	private void checkNotInHandler() {
-		if (this.insideHandler.getAsBoolean()) {
+	/**
+	 * Reject a call from inside a handler or a read. The library's own calls may happen
+	 * inside a read, for example when it touches a lazily loaded HTTP session.
+	 */
+	private void checkMaySend(String name) {
+		if (!this.insideHandler.getAsBoolean()) {
+			return;
+		}
+		if (this.reads == null || !this.reads.isReading()) {
 			throw new IllegalStateException("A handler cannot send commands or queries or acquire locks, because "
 					+ "its replica would deadlock. Call the other handler's method directly, or send the command "
 					+ "from outside the handler");
+		}
+		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			throw new IllegalStateException(("'%s' cannot be sent inside VrOperations.read, because it would not "
+					+ "run on the snapshot of that read. Send it before or after the read")
+				.formatted(name));
 		}
 	}
 

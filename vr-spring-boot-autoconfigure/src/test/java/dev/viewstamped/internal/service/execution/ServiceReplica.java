@@ -127,9 +127,16 @@ public final class ServiceReplica {
 	 * @param timeout the timeout of each call
 	 */
 	public VrTemplate template(VrClient client, Duration timeout) {
-		return new VrTemplate(client, this.mapper, this.registry, () -> false, timeout, 1 << 20,
+		return template(client, timeout, false);
+	}
+
+	/**
+	 * Create a template that may read this replica's state on the caller's thread.
+	 */
+	public VrTemplate template(VrClient client, Duration timeout, boolean readsLocally) {
+		return new VrTemplate(client, this.mapper, this.registry, this.service::isHandling, timeout, 1 << 20,
 				(command, outcome, nanos) -> {
-				}, this.service.propagation(), () -> false);
+				}, this.service.propagation(), () -> false, readsLocally ? this.service.snapshots() : null);
 	}
 
 	public ServiceStateMachine service() {
@@ -146,6 +153,14 @@ public final class ServiceReplica {
 	 */
 	public <R> @Nullable R run(long opNumber, Command<R> command) {
 		return decode(command, apply(opNumber, execute(opNumber, command)));
+	}
+
+	/**
+	 * Execute and commit an encoded command.
+	 * @return the reply for the client
+	 */
+	public byte[] commit(long opNumber, byte[] command) {
+		return apply(opNumber, execute(opNumber, command));
 	}
 
 	/**

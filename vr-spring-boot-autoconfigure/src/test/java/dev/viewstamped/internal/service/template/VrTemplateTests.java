@@ -66,7 +66,7 @@ class VrTemplateTests {
 	private VrTemplate template(Duration timeout) {
 		return new VrTemplate(this.client, this.mapper, this.registry, this.handling::get, timeout, 1000,
 				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)),
-				new ContextPropagation(), () -> true);
+				new ContextPropagation(), () -> true, null);
 	}
 
 	@Test
@@ -264,7 +264,7 @@ class VrTemplateTests {
 		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.handling::get,
 				Duration.ofSeconds(5), 1000, (command, outcome, nanos) -> {
 					throw new IllegalStateException("no meter");
-				}, new ContextPropagation(), () -> true);
+				}, new ContextPropagation(), () -> true, null);
 		this.client.replies.add(CompletableFuture.completedFuture(FakeVrClient.reply(result("null"))));
 		assertThat(observedBadly.execute(new Put("a", "1"))).isEmpty();
 		assertThat(output).contains("The observer of the command 'Put' failed; the command itself is not affected");

@@ -174,9 +174,9 @@ public final class Reads {
 	}
 
 	/**
-	 * Start a view. Like commands, the reads of a new group wait for its first entry, which
-	 * sets the versions of the initial members. A backup can count on that entry only in
-	 * view 0, because a later primary may not be one of those members.
+	 * Start a view. Like commands, the reads of a new group wait for its first entry,
+	 * which sets the versions of the initial members. A backup can count on that entry
+	 * only in view 0, because a later primary may not be one of those members.
 	 * @param initialVersions the newest versions that all initial members support
 	 */
 	public void enteredView(Versions initialVersions) {
