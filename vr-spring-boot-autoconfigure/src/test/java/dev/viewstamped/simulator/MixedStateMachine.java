@@ -6,6 +6,7 @@ import java.util.Set;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -125,6 +126,11 @@ final class MixedStateMachine implements StateMachine {
 	@Override
 	public Snapshot snapshot() {
 		return SnapshotParts.union(this.recorder.snapshot(), this.service.snapshot());
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.service.reached(timestampNanos, versions);
 	}
 
 	@Override

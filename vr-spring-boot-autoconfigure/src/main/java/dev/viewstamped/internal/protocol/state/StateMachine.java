@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.state;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
  * The replicated service as the protocol sees it, with the two up-calls of VR Revisited.
@@ -98,6 +99,16 @@ public interface StateMachine {
 	 * @return the result for the client
 	 */
 	byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload);
+
+	/**
+	 * Called after an entry of any type has been applied, and after a checkpoint has been
+	 * restored. The arguments are the same on every replica at the same op-number.
+	 * @param timestampNanos the replicated time of the last applied entry, in nanoseconds
+	 * since the Unix epoch
+	 * @param versions the versions that the group had agreed on by that entry
+	 */
+	default void reached(long timestampNanos, Versions versions) {
+	}
 
 	/**
 	 * Run a query against the applied state. A handler's exception is returned as a

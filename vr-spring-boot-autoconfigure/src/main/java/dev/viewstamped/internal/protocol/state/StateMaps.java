@@ -41,6 +41,16 @@ public final class StateMaps {
 	}
 
 	/**
+	 * Return the current entries of a map, without creating the map.
+	 * @param name the name
+	 * @return the entries, which are valid only until the next change
+	 */
+	public PageTree entries(String name) {
+		StateMap map = this.maps.get(name);
+		return (map != null) ? map.entries() : PageTree.EMPTY;
+	}
+
+	/**
 	 * Return the current size of the state. The cost is constant for each map.
 	 * @return the size
 	 */

@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.ChangeObserver;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
+import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,10 @@ public final class ChangeFeed implements ChangeObserver {
 	private volatile long opNumber;
 
 	private volatile long appliedNumber;
+
+	private long timeNanos;
+
+	private Versions versions = Versions.FIRST;
 
 	ChangeFeed(StateMaps applied) {
 		this.applied = applied;
@@ -119,6 +127,21 @@ public final class ChangeFeed implements ChangeObserver {
 			.forEach((mapSubscriptions) -> mapSubscriptions
 				.forEach((subscription) -> subscription.listener().onRestore()));
 		this.awaited.restored();
+	}
+
+	/**
+	 * Called with the time and the agreed versions of the applied state.
+	 */
+	void reached(long newTimeNanos, Versions newVersions) {
+		this.timeNanos = newTimeNanos;
+		this.versions = newVersions;
+	}
+
+	/**
+	 * Return a view of the given maps at the time of the last applied entry.
+	 */
+	StateView viewOf(Function<String, PageTree> maps) {
+		return new StateView(maps, this.timeNanos, this.versions);
 	}
 
 	@Override

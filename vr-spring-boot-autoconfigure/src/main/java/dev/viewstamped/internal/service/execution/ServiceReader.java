@@ -6,7 +6,6 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
-import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
@@ -31,7 +30,7 @@ final class ServiceReader {
 
 	private final CurrentHandler handlers;
 
-	private final Snapshot state;
+	private final StateView state;
 
 	private final LongSupplier nanoTime;
 
@@ -39,7 +38,7 @@ final class ServiceReader {
 
 	private final CallEnvelope envelope;
 
-	ServiceReader(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, Snapshot state,
+	ServiceReader(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, StateView state,
 			LongSupplier nanoTime, ContextPropagation propagation, CallEnvelope envelope) {
 		this.propagation = propagation;
 		this.envelope = envelope;
@@ -92,9 +91,8 @@ final class ServiceReader {
 	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
 		long startNanos = this.nanoTime.getAsLong();
 		try {
-			StateView view = new StateView(this.state::map);
-			view.calledBy(this.envelope);
-			return this.handlers.run(view, call);
+			this.state.calledBy(this.envelope);
+			return this.handlers.run(this.state, call);
 		}
 		finally {
 			handler.cost().record(this.nanoTime.getAsLong() - startNanos);

@@ -140,7 +140,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.failures = new HandlerFailures(mapper, onFatalError);
 		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes);
 		this.failedTimers = new FailedTimers(mapper);
-		this.snapshots = new LocalSnapshots(() -> new StateView(snapshot()::map), maps.handlers());
+		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.changes.listen(this.timers.map(), this.failedTimers);
 	}
 
@@ -274,6 +274,19 @@ public final class ServiceStateMachine implements StateMachine {
 		return current;
 	}
 
+	/**
+	 * Return a read-only view of the applied state. Must be called on the loop.
+	 * @return the view, which any thread may use and which later entries do not affect
+	 */
+	public StateView view() {
+		return this.changes.viewOf(snapshot()::map);
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.changes.reached(timestampNanos, versions);
+	}
+
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.seal();
@@ -338,7 +351,8 @@ public final class ServiceStateMachine implements StateMachine {
 		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
 		boolean inline = mayRunInline(handler) && !suspicious;
 		StateMaps state = this.speculative.maps();
-		UnitOfWork work = new UnitOfWork(inline ? (map) -> state.map(map).entries() : state.snapshot()::map);
+		UnitOfWork work = new UnitOfWork(inline ? state::entries : state.snapshot()::map, invocation.timestampNanos(),
+				new Versions(invocation.protocol(), invocation.level()));
 		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota);
 		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
 				this.maps.handlers(), this.propagation, this.maxReplyBytes);
@@ -477,7 +491,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private ServiceReader reader(CallEnvelope envelope) {
 		this.maps.seal();
-		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), snapshot(), this.nanoTime,
+		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), view(), this.nanoTime,
 				this.propagation, envelope);
 	}
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import dev.viewstamped.CallerContext;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,29 @@ public class StateView {
 
 	private @Nullable CallerContext caller;
 
+	private final long timeNanos;
+
+	private final Versions versions;
+
 	/**
 	 * Create a new view.
 	 * @param state returns the entries of the map with a given name
+	 * @param timeNanos the replicated time by which expiry is judged, in nanoseconds
+	 * since the Unix epoch
+	 * @param versions the versions that the group has agreed on
 	 */
-	public StateView(Function<String, PageTree> state) {
+	public StateView(Function<String, PageTree> state, long timeNanos, Versions versions) {
 		this.state = state;
+		this.timeNanos = timeNanos;
+		this.versions = versions;
+	}
+
+	public final long timeNanos() {
+		return this.timeNanos;
+	}
+
+	public final Versions versions() {
+		return this.versions;
 	}
 
 	final PageTree tree(TypedMap<?, ?> map) {

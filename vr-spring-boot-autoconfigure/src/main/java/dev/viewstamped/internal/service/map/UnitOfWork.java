@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.json.LossyValueException;
@@ -37,9 +38,11 @@ public final class UnitOfWork extends StateView {
 	 * Create the unit of work for a command.
 	 * @param state returns the entries of the map with a given name, which must not
 	 * change while the command runs
+	 * @param timeNanos the command's timestamp
+	 * @param versions the versions that the group has agreed on
 	 */
-	public UnitOfWork(Function<String, PageTree> state) {
-		super(state);
+	public UnitOfWork(Function<String, PageTree> state, long timeNanos, Versions versions) {
+		super(state, timeNanos, versions);
 	}
 
 	/**

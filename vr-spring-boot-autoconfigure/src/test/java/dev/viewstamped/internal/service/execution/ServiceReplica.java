@@ -206,7 +206,9 @@ public final class ServiceReplica {
 	 */
 	byte[] apply(long opNumber, byte[] payload) {
 		this.last = new Viewstamp(0, 0, opNumber);
-		return this.service.apply(this.last, opNumber * 1000, payload);
+		byte[] reply = this.service.apply(this.last, opNumber * 1000, payload);
+		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
+		return reply;
 	}
 
 	byte[] payload(Command<?> command) {

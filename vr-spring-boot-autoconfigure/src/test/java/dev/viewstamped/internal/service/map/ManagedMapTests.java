@@ -6,6 +6,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateMap;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import org.junit.jupiter.api.Test;
@@ -28,12 +30,14 @@ class ManagedMapTests {
 			TreeMap<String, Integer> model = new TreeMap<>();
 			KEYS.stream().filter((key) -> random.nextBoolean()).forEach((key) -> model.put(key, 0));
 			StateMap stored = stored(model.keySet().stream());
-			this.map.handlers().run(new UnitOfWork((name) -> stored.entries()), () -> {
-				for (int step = 1; step < 30; step++) {
-					step(model, random, step);
-				}
-				return model;
-			});
+			this.map.handlers()
+				.run(new UnitOfWork((name) -> name.equals("m") ? stored.entries() : PageTree.EMPTY, 0, Versions.FIRST),
+						() -> {
+							for (int step = 1; step < 30; step++) {
+								step(model, random, step);
+							}
+							return model;
+						});
 		}
 	}
 

@@ -164,6 +164,7 @@ public final class Checkpoints {
 		try {
 			ProtocolSection section = section(checkpoint);
 			this.stateMachine.restore(checkpoint.opNumber(), checkpoint.snapshot());
+			this.stateMachine.reached(section.timestampNanos(), section.membership().versions());
 			rebase(section.base());
 			this.state.commit(checkpoint.opNumber());
 			this.applier.install(checkpoint.opNumber(), section.clientTable(), section.membership());

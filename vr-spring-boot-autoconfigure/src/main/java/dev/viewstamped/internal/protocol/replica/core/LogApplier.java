@@ -142,6 +142,7 @@ public final class LogApplier {
 			applyCommitted(entry);
 			if (this.state.status() != Status.STOPPED) {
 				this.appliedNumber++;
+				this.stateMachine.reached(entry.timestampNanos(), appliedMembership().versions());
 				this.inFlight.applied(entry);
 				this.onApplied.accept(entry);
 			}
