@@ -21,9 +21,9 @@ public final class Layers {
 	public static final List<List<String>> ALL = Stream
 		.of(DATA, below("internal.protocol.", "replica", "client"), below("internal.", "thread"),
 				below("internal.io.", "storage wire websocket", "tomcat", "transport", "runtime"),
-				below("internal.service.", "common", "json", "key", "handler", "propagation", "map", "execution",
-						"template"),
-				below("internal.", "group"),
+				below("internal.service.", "common", "json", "key", "failure", "handler", "propagation", "map",
+						"execution", "template"),
+				below("internal.", "group problem"),
 				below("internal.feature.", "event timer", "lock", "leader kubernetes session"),
 				below("", "integration shedlock"),
 				below("internal.spring.", "actuate config diagnostics propagation proxy", "web", "context"),

@@ -75,7 +75,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @ConditionalOnClass({ JsonMapper.class, WebSocketHandler.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(VrProperties.class)
-@Import({ ContextPropagationConfiguration.class, HandlerProxyRegistrar.class })
+@Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, HandlerProxyRegistrar.class })
 public final class VrAutoConfiguration {
 
 	private final VrProperties properties;

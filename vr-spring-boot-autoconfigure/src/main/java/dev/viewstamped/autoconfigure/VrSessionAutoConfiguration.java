@@ -6,6 +6,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.session.SessionRequestFilter;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import jakarta.servlet.DispatcherType;
@@ -89,9 +90,12 @@ public final class VrSessionAutoConfiguration {
 
 	@Bean
 	FilterRegistrationBean<SessionRequestFilter> vrSessionRequestFilter(
-			ObjectProvider<SessionRepositoryFilter<?>> sessionFilter, SessionProperties properties) {
+			ObjectProvider<SessionRepositoryFilter<?>> sessionFilter, SessionProperties properties,
+			ObjectProvider<ReplicaGroup> group) {
+
 		FilterRegistrationBean<SessionRequestFilter> registration = new FilterRegistrationBean<>(
-				new SessionRequestFilter(SingletonSupplier.of(sessionFilter::getObject)));
+				new SessionRequestFilter(SingletonSupplier.of(sessionFilter::getObject),
+						() -> group.getObject().service().propagation().traceId()));
 		registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC, DispatcherType.ERROR);
 		registration.setOrder(Math.max(properties.getServlet().getFilterOrder(), Integer.MIN_VALUE + 1) - 1);
 		return registration;

@@ -23,6 +23,7 @@ import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.io.runtime.SystemTime;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
@@ -109,6 +110,10 @@ public final class ReplicaGroup implements AutoCloseable {
 						replica.join(), this.threads, onFatalError)
 				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
 						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
+		this.service.setMemberId(() -> {
+			ReplicaReport report = node().report().replica();
+			return (report != null) ? report.memberId() : settings.transport().memberId();
+		});
 		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service::isHandling,
 				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
 				this.service::readsEnvelopes, (replica != null) ? this.service.snapshots() : null);

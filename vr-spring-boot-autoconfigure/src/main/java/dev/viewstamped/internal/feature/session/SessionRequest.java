@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.problem.Problem;
 import dev.viewstamped.session.ReplicatedSession;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
@@ -130,6 +131,10 @@ public final class SessionRequest {
 		}
 		catch (VrException ex) {
 			this.failure = ex;
+			HttpServletRequest current = this.request;
+			if (current != null) {
+				current.setAttribute(Problem.SESSION_FAILURE, ex);
+			}
 			throw ex;
 		}
 	}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.problem.Problem;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.DispatcherType;
@@ -16,6 +17,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
 
@@ -32,12 +34,16 @@ public final class SessionRequestFilter implements Filter {
 
 	private final Supplier<? extends Filter> sessionFilter;
 
+	private final Supplier<@Nullable String> traceId;
+
 	/**
 	 * Create a new filter, which must be registered immediately before Spring Session's.
 	 * @param sessionFilter supplies Spring Session's filter, and is not called before the
 	 * first request
+	 * @param traceId supplies the ID of the calling thread's trace, if there is one
 	 */
-	public SessionRequestFilter(Supplier<? extends Filter> sessionFilter) {
+	public SessionRequestFilter(Supplier<? extends Filter> sessionFilter, Supplier<@Nullable String> traceId) {
+		this.traceId = traceId;
 		this.sessionFilter = sessionFilter;
 	}
 
@@ -88,13 +94,13 @@ public final class SessionRequestFilter implements Filter {
 			if (failure == null || response.isCommitted()) {
 				throw ex;
 			}
-			SessionProblem problem = (errorPage && status != null)
-					? new SessionProblem(status, "session-unavailable",
+			Problem problem = (errorPage && status != null)
+					? new Problem(status, "session-unavailable",
 							"The error page requires the session, which is unavailable.")
 					: SessionProblem.of(failure, state.hasWriteFailedAfterServlet());
 			logger.warn("Responding with %s, because the HTTP session could not be loaded or saved: %s"
 				.formatted(problem.status().value(), failure.getMessage()));
-			problem.writeTo(response);
+			Problem.write(problem.toResponse(failure), this.traceId.get(), response);
 		}
 		finally {
 			unbind.run();

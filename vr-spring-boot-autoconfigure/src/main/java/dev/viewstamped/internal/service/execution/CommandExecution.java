@@ -5,9 +5,10 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.failure.FailureTranslator;
+import dev.viewstamped.internal.service.handler.FailedCall;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
-import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.CurrentHandler;
 import dev.viewstamped.internal.service.map.UnitOfWork;
@@ -53,6 +54,9 @@ final class CommandExecution {
 
 	private volatile @Nullable QuotaRefusal refusal;
 
+	/** Kept for the thread that aborts the command. */
+	private volatile @Nullable String traceId;
+
 	CommandExecution(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
 			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation, int maxReplyBytes) {
 		this.handler = handler;
@@ -78,17 +82,20 @@ final class CommandExecution {
 		CallScope scope = CallScope.NONE;
 		try {
 			scope = this.context.open(this.propagation, this.handler.name());
+			if (scope != CallScope.NONE) {
+				this.traceId = this.propagation.traceId();
+			}
 			byte[] reply = this.handlers.run(this.work, () -> {
 				this.context.consumeTimer();
 				return this.handler.invoke(this.mapper, this.command, this.context);
 			});
 			if (reply.length > this.maxReplyBytes) {
-				return failureRecord(this.failures.resultTooLarge(this.handler, reply.length, this.maxReplyBytes));
+				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes));
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 			this.work.addTo(record);
 			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
-				return failureRecord(this.failures.tooLarge(this.handler, record.changes(), record.length()));
+				return failureRecord(this.failures.tooLarge(failedCall(), record.changes(), record.length()));
 			}
 			QuotaRefusal refused = this.context.checkQuota(record.growth());
 			return (refused != null) ? refuse(refused) : record.toByteArray();
@@ -98,7 +105,7 @@ final class CommandExecution {
 			this.work.clear();
 			Throwable failure = this.context.envelope().refusalOr(ex);
 			scope.failed(failure);
-			return failureRecord(this.failures.of(HandlerKind.COMMAND, this.handler, failure));
+			return failureRecord(this.failures.of(failedCall(), failure));
 		}
 		finally {
 			detachThread();
@@ -124,7 +131,7 @@ final class CommandExecution {
 	 */
 	private byte[] refuse(QuotaRefusal refused) {
 		this.refusal = refused;
-		byte[] reply = this.mapper.encodeFailure(PayloadMapper.STATE_FULL, refused.message(this.handler.name()));
+		byte[] reply = this.mapper.encodeFailure(FailureTranslator.STATE_FULL, refused.message(this.handler.name()));
 		return new WriteSetWriter(this.handler.name(), reply).toByteArray();
 	}
 
@@ -134,6 +141,10 @@ final class CommandExecution {
 	 */
 	@Nullable QuotaRefusal refusal() {
 		return this.refusal;
+	}
+
+	private FailedCall failedCall() {
+		return new FailedCall(this.handler, this.context.envelope().isPresent(), this.traceId);
 	}
 
 	private byte[] failureRecord(byte[] reply) {
@@ -153,7 +164,7 @@ final class CommandExecution {
 			this.aborted = true;
 		}
 		interrupt();
-		return failureRecord(this.failures.timedOut(this.handler));
+		return failureRecord(this.failures.timedOut(failedCall()));
 	}
 
 	synchronized boolean isRunning() {
@@ -166,7 +177,7 @@ final class CommandExecution {
 	synchronized void interrupt() {
 		Thread running = this.thread;
 		if (running != null) {
-			this.failures.logInterrupt(this.handler, running.getStackTrace());
+			this.failures.logInterrupt(failedCall(), running.getStackTrace());
 			this.handler.cost().markSlow();
 			running.interrupt();
 		}

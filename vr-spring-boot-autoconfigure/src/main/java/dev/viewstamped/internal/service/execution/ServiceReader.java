@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.FailedCall;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;
@@ -55,14 +56,16 @@ final class ServiceReader {
 	 */
 	byte[] runQuery(Handler handler, byte[] query) {
 		CallScope scope = CallScope.NONE;
+		String traceId = null;
 		try {
 			scope = this.propagation.receive(HandlerKind.QUERY, handler.name(), this.envelope);
+			traceId = (scope != CallScope.NONE) ? this.propagation.traceId() : null;
 			return call(handler, () -> handler.invoke(this.mapper, query, null));
 		}
 		catch (Throwable ex) {
 			Throwable failure = this.envelope.refusalOr(ex);
 			scope.failed(failure);
-			return this.failures.of(HandlerKind.QUERY, handler, failure);
+			return this.failures.of(new FailedCall(handler, this.envelope.isPresent(), traceId), failure);
 		}
 		finally {
 			scope.close();
@@ -84,7 +87,7 @@ final class ServiceReader {
 			});
 		}
 		catch (Throwable ex) {
-			return HandlerResult.of(this.failures.of(HandlerKind.QUERY, handler, ex));
+			return HandlerResult.of(this.failures.of(new FailedCall(handler, false, null), ex));
 		}
 	}
 

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.service.execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -84,6 +85,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final LocalSnapshots snapshots;
 
+	private volatile IntSupplier memberId = () -> 0;
+
 	/**
 	 * The protocol version that the group has agreed on, according to the applied state.
 	 */
@@ -137,7 +140,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.maps = maps;
 		this.events = new EventPublisher(maps, mapper);
 		this.nanoTime = nanoTime;
-		this.failures = new HandlerFailures(mapper, onFatalError);
+		this.failures = new HandlerFailures(mapper.failures(), () -> this.memberId.getAsInt(), onFatalError);
 		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes);
 		this.failedTimers = new FailedTimers(mapper);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
@@ -208,6 +211,14 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public void onTimersChanged(LongConsumer listener) {
 		this.timers.listen(this.changes, this.applied, listener);
+	}
+
+	/**
+	 * Set the member ID that callers are told when a handler fails.
+	 * @param memberId supplies the ID, which a joining replica learns only later
+	 */
+	public void setMemberId(IntSupplier memberId) {
+		this.memberId = memberId;
 	}
 
 	/**

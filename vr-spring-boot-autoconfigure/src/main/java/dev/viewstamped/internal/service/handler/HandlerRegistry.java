@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.failure.AllowedExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,6 +127,13 @@ public final class HandlerRegistry {
 		return this.commands.handlerNamed(name);
 	}
 
+	/**
+	 * Return the exception types that callers in this process may rebuild.
+	 */
+	public AllowedExceptions allowedExceptions() {
+		return this.mapper.failures().allowed();
+	}
+
 	public @Nullable Handler commandOf(Class<?> messageType) {
 		return this.commands.handlerOf(messageType);
 	}
@@ -141,7 +149,7 @@ public final class HandlerRegistry {
 	private List<Handler> find(List<CandidateBean> beans, HandlerKind kind) {
 		return BeanMethod.find(beans, kind.annotation(), "a handler")
 			.stream()
-			.map((method) -> new Handler(method, new HandlerInspector(this.mapper, method, kind).signature()))
+			.map((method) -> new Handler(method, signatureOf(method, kind)))
 			.toList();
 	}
 
@@ -151,7 +159,13 @@ public final class HandlerRegistry {
 	 */
 	public HandlerSignature signatureOf(CandidateBean bean, Method method) {
 		HandlerKind kind = (HandlerKind.COMMAND.nameOn(method) != null) ? HandlerKind.COMMAND : HandlerKind.QUERY;
-		return new HandlerInspector(this.mapper, new BeanMethod(bean, method, "a handler"), kind).signature();
+		return signatureOf(new BeanMethod(bean, method, "a handler"), kind);
+	}
+
+	private HandlerSignature signatureOf(BeanMethod method, HandlerKind kind) {
+		HandlerSignature signature = new HandlerInspector(this.mapper, method, kind).signature();
+		this.mapper.failures().allowed().addDeclaredBy(signature.method());
+		return signature;
 	}
 
 }

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.VrException;
-import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.failure.Failure;
+import dev.viewstamped.internal.service.failure.FailureTranslator;
 import dev.viewstamped.internal.service.json.ExactJson;
 import dev.viewstamped.internal.service.json.MessageJson;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
@@ -25,35 +24,23 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Serializes commands, queries and their results. A command or query is encoded as its
  * name (a two-byte length, then UTF-8), followed by JSON, and possibly preceded by a
- * {@link CallEnvelope}. A result is encoded as a status byte, followed either by JSON
- * (omitted for {@code null}) or by a failure code and message. The JSON format is that of
- * {@link ExactJson}.
+ * {@link CallEnvelope}. A result is a zero byte followed by JSON (omitted for
+ * {@code null}) or a {@link Failure}. The JSON format is that of {@link ExactJson}.
  */
 public final class PayloadMapper {
-
-	/** The transmitted failure code of a command that the state quota refused. */
-	public static final String STATE_FULL = "vr.state-full";
-
-	/** The transmitted failure code that applications see as {@code timeout}. */
-	static final String TIMEOUT = "took-too-long";
-
-	/**
-	 * Precedes the reason in the transmitted failure code of a {@link HandlerRefusal}.
-	 */
-	private static final String REFUSED = "vr.refused.";
 
 	/** The transmitted failure code with which a replica asks for a withheld envelope. */
 	static final String ENVELOPE_WANTED = "vr.envelope-wanted";
 
 	private static final byte SUCCEEDED = 0;
 
-	private static final byte FAILED = 1;
-
 	private static final byte[] SUCCESS = { SUCCEEDED };
 
 	private final JsonMapper mapper = ExactJson.mapper();
 
 	private final JsonMapper applicationMapper;
+
+	private final FailureTranslator failures;
 
 	private final ConcurrentMap<Class<?>, MessageType> commandTypes = new ConcurrentHashMap<>();
 
@@ -69,6 +56,14 @@ public final class PayloadMapper {
 	 */
 	public PayloadMapper(List<Consumer<JsonMapper.Builder>> customizers) {
 		this.applicationMapper = customizers.isEmpty() ? this.mapper : ExactJson.mapper(customizers);
+		this.failures = new FailureTranslator(this.applicationMapper);
+	}
+
+	/**
+	 * Return the translator between failures and exceptions.
+	 */
+	public FailureTranslator failures() {
+		return this.failures;
 	}
 
 	/**
@@ -249,38 +244,15 @@ public final class PayloadMapper {
 	 * Encode the failure of a command or query.
 	 */
 	public byte[] encodeFailure(String code, String message) {
-		byte[] codeBytes = code.getBytes(StandardCharsets.UTF_8);
-		byte[] messageBytes = message.getBytes(StandardCharsets.UTF_8);
-		byte[] result = new byte[2 + codeBytes.length + messageBytes.length];
-		result[0] = FAILED;
-		result[1] = (byte) codeBytes.length;
-		System.arraycopy(codeBytes, 0, result, 2, codeBytes.length);
-		System.arraycopy(messageBytes, 0, result, 2 + codeBytes.length, messageBytes.length);
-		return result;
-	}
-
-	/**
-	 * Encode the refusal of a command or query.
-	 */
-	byte[] encodeRefusal(HandlerRefusal refusal) {
-		return encodeFailure(REFUSED + refusal.getReason(), String.valueOf(refusal.getMessage()));
-	}
-
-	/**
-	 * Encode the failure of a command or query with its HTTP status. The status is
-	 * appended to the code after a space, which codes never contain. Earlier releases
-	 * treat the status as part of the code.
-	 * @param status the HTTP status, or 0 for none
-	 */
-	byte[] encodeFailure(String code, int status, String message) {
-		return encodeFailure((status > 0) ? code + " " + status : code, message);
+		return new Failure(code, message).encode();
 	}
 
 	/**
 	 * Return the failure that a result describes, or {@code null} if it is not a failure.
 	 */
 	public @Nullable CommandFailedException failureIn(byte[] result) {
-		return (result.length > 0 && result[0] == FAILED && failure(result) instanceof CommandFailedException failed)
+		Failure failure = Failure.in(result);
+		return (failure != null && FailureTranslator.toPlainException(failure) instanceof CommandFailedException failed)
 				? failed : null;
 	}
 
@@ -288,15 +260,7 @@ public final class PayloadMapper {
 	 * Return whether a result asks the caller to repeat the call with its envelope.
 	 */
 	public boolean wantsEnvelope(byte[] result) {
-		return isFailure(result, ENVELOPE_WANTED);
-	}
-
-	/**
-	 * Return whether a result is a failure with the given code.
-	 */
-	boolean isFailure(byte[] result, String code) {
-		return result.length > 2 && result[0] == FAILED && result[1] == code.length()
-				&& code.equals(new String(result, 2, code.length(), StandardCharsets.UTF_8));
+		return Failure.hasCode(result, ENVELOPE_WANTED);
 	}
 
 	/**
@@ -304,42 +268,14 @@ public final class PayloadMapper {
 	 * @throws UnreadableJsonException if the result does not have the expected type
 	 */
 	public @Nullable Object decodeResult(byte[] result, MessageType type) {
-		if (result.length == 0 || (result[0] != SUCCEEDED && result[0] != FAILED)) {
+		if (result.length > 0 && result[0] == SUCCEEDED) {
+			return (result.length > 1) ? read(result, 1, type.result()) : null;
+		}
+		Failure failure = Failure.in(result);
+		if (failure == null) {
 			throw new UnreadableJsonException("The result has an unknown status");
 		}
-		if (result[0] == FAILED) {
-			throw failure(result);
-		}
-		return (result.length > 1) ? read(result, 1, type.result()) : null;
-	}
-
-	private static VrException failure(byte[] result) {
-		int codeLength = (result.length > 1) ? result[1] & 0xff : 0;
-		int messageStart = 2 + codeLength;
-		if (result.length < messageStart) {
-			throw new UnreadableJsonException("The result is truncated");
-		}
-		String code = new String(result, 2, codeLength, StandardCharsets.UTF_8);
-		String message = new String(result, messageStart, result.length - messageStart, StandardCharsets.UTF_8);
-		if (code.equals(STATE_FULL)) {
-			return new CommandRejectedException(message, CommandRejectedException.Reason.STATE_FULL);
-		}
-		if (code.startsWith(REFUSED)) {
-			return new CommandRejectedException(message,
-					Stream.of(CommandRejectedException.Reason.values())
-						.filter((reason) -> code.equals(REFUSED + reason))
-						.findFirst()
-						.orElse(CommandRejectedException.Reason.OTHER));
-		}
-		if (code.equals(TIMEOUT)) {
-			return new CommandFailedException("timeout", message);
-		}
-		int space = code.indexOf(' ');
-		if (space < 0) {
-			return new CommandFailedException(code, message);
-		}
-		int status = Integer.parseInt(code, space + 1, code.length(), 10);
-		return new CommandFailedException(code.substring(0, space), message, HttpError.exception(status, message));
+		throw this.failures.toException(failure);
 	}
 
 	private static int startOfJson(byte[] payload) {

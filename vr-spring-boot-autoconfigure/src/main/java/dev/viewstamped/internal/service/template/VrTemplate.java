@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.execution.LocalSnapshots;
+import dev.viewstamped.internal.service.failure.FailureTranslator;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
@@ -190,8 +191,13 @@ public class VrTemplate implements VrOperations {
 		MessageType type = signature.type();
 		Call call = type.isArguments() ? new Call(signature.name(), type, arguments, signature.method(), target)
 				: new Call(signature.name(), type, checkNotNull(type.kind(), arguments[0]), null, null);
-		return (call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
-				: awaitQuery(call, signature.readOptions()).value();
+		try {
+			return (call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
+					: awaitQuery(call, signature.readOptions()).value();
+		}
+		catch (CommandFailedException ex) {
+			throw FailureTranslator.thrownBy(signature.method(), ex);
+		}
 	}
 
 	private Call callOf(HandlerKind kind, Object message) {

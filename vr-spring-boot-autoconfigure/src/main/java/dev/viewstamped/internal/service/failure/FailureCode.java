@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.service.handler;
+package dev.viewstamped.internal.service.failure;
 
 import java.io.ObjectStreamException;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param code the exception type in kebab case
  * @param message the truncated message, or an empty string if there is none
  */
-record FailureCode(String code, String message) {
+public record FailureCode(String code, String message) {
 
 	private static final int MAX_CODE_LENGTH = 100;
 
@@ -49,7 +49,7 @@ record FailureCode(String code, String message) {
 	 */
 	private static final Pattern WORD_BOUNDARY = Pattern.compile("(?<=\\P{Lu})(?=[A-Z])|(?<=.)(?=[A-Z]\\p{Ll})");
 
-	static FailureCode of(Throwable failure) {
+	public static FailureCode of(Throwable failure) {
 		return new FailureCode(codeOf(failure.getClass()), messageOf(failure));
 	}
 

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.service.handler;
+package dev.viewstamped.internal.service.failure;
 
 import java.io.IOException;
 import java.util.List;

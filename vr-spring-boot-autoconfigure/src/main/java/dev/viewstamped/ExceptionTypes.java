@@ -1,0 +1,30 @@
+package dev.viewstamped;
+
+/**
+ * The exception types that a caller may rebuild when a handler throws one. The list
+ * starts with the application's packages and with the types that handlers declare. No
+ * class is built only because another process names it.
+ *
+ * @see ExceptionTypesCustomizer
+ */
+public interface ExceptionTypes {
+
+	/**
+	 * Add an exception type, and its subclasses in the same package. Other subclasses
+	 * reach the caller as the given type, unless that is abstract.
+	 * @param type the type to add
+	 * @return this list
+	 * @throws IllegalArgumentException if the type is {@link Exception} or
+	 * {@link RuntimeException}
+	 */
+	ExceptionTypes add(Class<? extends Exception> type);
+
+	/**
+	 * Add all exception types of a package and its subpackages.
+	 * @param name the name of the package, such as {@code com.example.shared}
+	 * @return this list
+	 * @throws IllegalArgumentException if the name is not that of a package
+	 */
+	ExceptionTypes addPackage(String name);
+
+}

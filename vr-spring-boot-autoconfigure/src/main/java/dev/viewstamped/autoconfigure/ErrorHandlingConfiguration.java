@@ -1,0 +1,65 @@
+package dev.viewstamped.autoconfigure;
+
+import java.util.List;
+
+import dev.viewstamped.ExceptionTypesCustomizer;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.service.failure.AllowedExceptions;
+import dev.viewstamped.internal.spring.web.CauseExceptionResolver;
+import dev.viewstamped.internal.spring.web.ProblemExceptionResolver;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/**
+ * Configures which exceptions reach the caller as themselves, and the default responses
+ * of Spring MVC.
+ */
+@Configuration(proxyBeanMethods = false)
+class ErrorHandlingConfiguration {
+
+	@Bean
+	SmartInitializingSingleton vrExceptionTypesConfigurer(ReplicaGroup group,
+			ConfigurableListableBeanFactory beanFactory, ObjectProvider<ExceptionTypesCustomizer> customizers) {
+		return () -> {
+			AllowedExceptions allowed = group.handlers().allowedExceptions();
+			allowed.setApplication(beanFactory.getBeanClassLoader(), AutoConfigurationPackages.has(beanFactory)
+					? AutoConfigurationPackages.get(beanFactory) : List.of());
+			customizers.orderedStream().forEach((customizer) -> customizer.customize(allowed));
+		};
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	@ConditionalOnClass(WebMvcConfigurer.class)
+	static class WebMvcConfiguration {
+
+		@Bean
+		ProblemExceptionResolver vrProblemExceptionResolver(ObjectProvider<ReplicaGroup> group) {
+			return new ProblemExceptionResolver(() -> group.getObject().service().propagation().traceId());
+		}
+
+		@Bean
+		WebMvcConfigurer vrExceptionResolversConfigurer(ProblemExceptionResolver problems) {
+			return new WebMvcConfigurer() {
+
+				@Override
+				public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+					CauseExceptionResolver.addTo(resolvers, problems);
+				}
+
+			};
+		}
+
+	}
+
+}

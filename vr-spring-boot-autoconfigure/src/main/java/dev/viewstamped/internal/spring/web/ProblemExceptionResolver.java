@@ -1,0 +1,97 @@
+package dev.viewstamped.internal.spring.web;
+
+import java.io.IOException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.problem.Problem;
+import dev.viewstamped.internal.service.failure.Denial;
+import dev.viewstamped.internal.service.failure.RemoteStatusException;
+import dev.viewstamped.internal.service.failure.Violations;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.Ordered;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.filter.ServerHttpObservationFilter;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
+
+/**
+ * Answers the library's exceptions with problem details. It is the last resolver, so it
+ * sees only what the application does not handle.
+ */
+public final class ProblemExceptionResolver implements HandlerExceptionResolver, Ordered {
+
+	private static final Log logger = LogFactory.getLog(ProblemExceptionResolver.class);
+
+	private final Supplier<@Nullable String> traceId;
+
+	/**
+	 * Create a resolver.
+	 * @param traceId supplies the ID of the calling thread's trace, if there is one
+	 */
+	public ProblemExceptionResolver(Supplier<@Nullable String> traceId) {
+		this.traceId = traceId;
+	}
+
+	@Override
+	public int getOrder() {
+		return LOWEST_PRECEDENCE;
+	}
+
+	@Override
+	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
+			@Nullable Object handler, Exception ex) {
+		Throwable failure = unwrap(ex);
+		// Spring Security's filter decides between 401, 403 and a login page
+		if (response.isCommitted() || failure == request.getAttribute(Problem.SESSION_FAILURE)
+				|| Denial.of(failure) != Denial.NONE) {
+			return null;
+		}
+		ErrorResponse error = responseTo(failure);
+		if (error == null) {
+			return null;
+		}
+		if (error.getStatusCode().is5xxServerError()) {
+			ServerHttpObservationFilter.findObservationContext(request)
+				.ifPresent((context) -> context.setError(failure));
+			logger.warn("Responding with %s: %s".formatted(error.getStatusCode().value(), failure));
+		}
+		try {
+			Problem.write(error, this.traceId.get(), response);
+		}
+		catch (IOException disconnected) {
+			logger.debug("The problem detail could not be sent", disconnected);
+		}
+		return new ModelAndView();
+	}
+
+	/**
+	 * Remove what {@code join()} or {@code get()} of a future has added.
+	 */
+	static Throwable unwrap(Exception ex) {
+		return ((ex instanceof CompletionException || ex instanceof ExecutionException) && ex.getCause() != null)
+				? ex.getCause() : ex;
+	}
+
+	private static @Nullable ErrorResponse responseTo(Throwable failure) {
+		Throwable thrown = (failure instanceof CommandFailedException && failure.getCause() != null)
+				? failure.getCause() : failure;
+		if (thrown instanceof RemoteStatusException remote) {
+			return remote;
+		}
+		Violations violations = Violations.ofCall(thrown);
+		if (violations != null) {
+			return violations.toResponse(thrown);
+		}
+		return (failure instanceof VrException own) ? Problem.of(own).toResponse(own) : null;
+	}
+
+}
