@@ -58,10 +58,11 @@ public interface CommandContext extends CallerContext {
 	 * discarded.
 	 * <p>
 	 * If the handler of the scheduled command throws an exception or times out, its
-	 * changes are discarded, the primary logs the cause, and the timer is removed. A
-	 * command that needs a retry must schedule itself again. If the primary runs a
-	 * release that has no handler for the command, or cannot deserialize it, the timer
-	 * remains pending without delaying other timers.
+	 * changes are discarded and the primary logs a warning. The timer is retried as
+	 * {@link ReplicatedCommand#timerAttempts()} allows, and then parked for an operator.
+	 * Later timers do not wait for it. If the primary runs a release that has no handler
+	 * for the command, or cannot deserialize it, the timer remains pending without
+	 * delaying other timers.
 	 * @param when the time at which to execute the command, rounded up to microseconds; a
 	 * time in the past means as soon as possible
 	 * @param command the command, which is serialized during this call
@@ -76,7 +77,7 @@ public interface CommandContext extends CallerContext {
 	UUID schedule(Instant when, Command<?> command);
 
 	/**
-	 * Cancel a timer.
+	 * Cancel a timer, including one that is waiting for a retry or is parked.
 	 * @param timer the ID that {@link #schedule} returned, in this command or an earlier
 	 * one
 	 * @return {@code false} if there is no such timer, for example because it has already

@@ -53,4 +53,24 @@ public @interface ReplicatedCommand {
 	 */
 	String value() default "";
 
+	/**
+	 * How often the command is attempted when it runs as a
+	 * {@linkplain CommandContext#schedule timer}. After the last failed attempt, the
+	 * timer is parked until an operator retries or discards it. Regardless of this value,
+	 * a timer has at most one more attempt after it has exceeded
+	 * {@code vr.limits.command-time}, and none after an {@link Error}. A command that a
+	 * caller sends is never retried after a failure.
+	 * @return the number of attempts, including the first; at least 1
+	 */
+	int timerAttempts() default 1;
+
+	/**
+	 * The delay before the first retry of a timer, measured by
+	 * {@link CommandContext#time()}. It doubles with each further retry, but doubling
+	 * does not take it beyond one hour.
+	 * @return a duration between {@code 1ms} and {@code 365d}, such as {@code 30s} or
+	 * {@code PT5M}
+	 */
+	String timerBackoff() default "1s";
+
 }

@@ -56,6 +56,18 @@ public @interface ReplicatedEventListener {
 	String id() default "";
 
 	/**
+	 * How often the delivery of an event to this method is attempted with
+	 * {@link Delivery#ONE_INSTANCE} delivery. After the last failed attempt, the event is
+	 * parked until an operator retries or discards it, and later events are delivered.
+	 * Failed attempts are counted in the replicated state. While the method has
+	 * {@code vr.limits.parked} parked events, no further event is parked, and the
+	 * attempts continue.
+	 * @return the number of attempts, including the first; at least 1, and unlimited by
+	 * default
+	 */
+	int maxAttempts() default Integer.MAX_VALUE;
+
+	/**
 	 * Determines which application instances receive an event.
 	 */
 	enum Delivery {
@@ -73,9 +85,10 @@ public @interface ReplicatedEventListener {
 		 * <p>
 		 * The event stays in the replicated state until the listener returns normally. If
 		 * the listener throws an exception, it is retried with a backoff of up to one
-		 * minute, and later events wait. If the instance fails, another one takes over
-		 * and may redeliver an event that was already handled. A redelivered event has
-		 * the same {@link EventContext#id()}.
+		 * minute, and later events wait, until
+		 * {@link ReplicatedEventListener#maxAttempts()} is reached. If the instance
+		 * fails, another one takes over and may redeliver an event that was already
+		 * handled. A redelivered event has the same {@link EventContext#id()}.
 		 */
 		ONE_INSTANCE
 

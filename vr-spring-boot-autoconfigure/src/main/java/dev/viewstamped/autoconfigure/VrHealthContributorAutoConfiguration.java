@@ -1,7 +1,11 @@
 package dev.viewstamped.autoconfigure;
 
+import java.util.Map;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.spring.actuate.Backlog;
 import dev.viewstamped.internal.spring.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.spring.actuate.VrHealthIndicator;
 
@@ -39,8 +43,11 @@ public final class VrHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "vrHealthIndicator")
-	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards) {
-		return new VrHealthIndicator(node, guards.orderedStream().toList());
+	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards,
+			ObjectProvider<ReplicaGroup> groups) {
+		ReplicaGroup group = groups.getIfAvailable();
+		return new VrHealthIndicator(node, guards.orderedStream().toList(),
+				(group != null && group.hasReplica()) ? new Backlog(group)::warnings : Map::of);
 	}
 
 	@Configuration(proxyBeanMethods = false)

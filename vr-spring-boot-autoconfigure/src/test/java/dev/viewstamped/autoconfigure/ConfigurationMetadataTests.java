@@ -30,9 +30,9 @@ class ConfigurationMetadataTests {
 			"vr.client.max-sessions", "vr.client.secret", "vr.transport.trusted-network", "vr.checkpoint.interval",
 			"vr.log.max-entries", "vr.log.max-size", "vr.limits.command-size", "vr.limits.command-time",
 			"vr.limits.state-size", "vr.limits.state-shares.sessions", "vr.limits.state-shares.outbox",
-			"vr.limits.state-shares.timers", "vr.handlers.inline", "vr.reads.lease", "vr.transport.path",
-			"vr.transport.secret", "vr.transport.ssl-bundle", "vr.transport.customize-tomcat", "vr.drain.timeout",
-			"vr.upgrade.soak", "vr.application.release", "vr.application.level", "vr.locks.lease",
+			"vr.limits.state-shares.timers", "vr.limits.parked", "vr.handlers.inline", "vr.reads.lease",
+			"vr.transport.path", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.transport.customize-tomcat",
+			"vr.drain.timeout", "vr.upgrade.soak", "vr.application.release", "vr.application.level", "vr.locks.lease",
 			"vr.kubernetes.enabled", "vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker");
 
 	@Test

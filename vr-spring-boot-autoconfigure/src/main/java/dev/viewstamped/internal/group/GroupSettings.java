@@ -22,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param requestTimeout how long a call waits before it fails with an unknown outcome
  * @param viewChangeTimeout how long the primary may be silent before it is suspected
  * @param shares the shares of the state quota that features may use
+ * @param maxParked the maximum number of parked timers, and of parked events for each
+ * listener
  * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
-		Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, HeapBudget heap,
+		Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked, HeapBudget heap,
 		@Nullable LocalReplica replica) {
 
 	/**

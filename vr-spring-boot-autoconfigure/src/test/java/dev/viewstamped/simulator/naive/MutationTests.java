@@ -156,7 +156,7 @@ class MutationTests {
 				.from(30),
 			Mutation
 				.of("repeats a timer whose command was aborted",
-						NaiveRule.replace("this.context.removeTimer(record);", ""), "TIMER-ONCE")
+						NaiveRule.replace("this.context.failTimer(cause, reply, record);", ""), "TIMER-ONCE")
 				.from(606),
 			Mutation
 				.of("expires lock leases early",

@@ -3,6 +3,8 @@ package dev.viewstamped.internal.feature.event;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.GroupEvent;
@@ -32,6 +34,11 @@ public final class EventExtension implements GroupExtension {
 
 	private final Duration stopTimeout;
 
+	/**
+	 * The consumers that wait for the listeners, or {@code null} once these are known.
+	 */
+	private @Nullable List<BiConsumer<String, Number>> listenerConsumers = new ArrayList<>();
+
 	private boolean outboxChecked;
 
 	/**
@@ -46,13 +53,14 @@ public final class EventExtension implements GroupExtension {
 				System::nanoTime);
 		this.handlers.add(recent);
 		this.handlers.add(new RemoteSubscriptions(group.maps(), changes, recent));
-		Outbox outbox = group.hasReplica() ? new Outbox(group.maps()) : null;
+		Outbox outbox = group.hasReplica() ? new Outbox(group.maps(), group.settings().maxParked()) : null;
 		this.listeners = new EventListeners(group.maps(), group.service(), recent, outbox, group.operations(), locks,
 				() -> group.monitor().status().isPrimary(), group.threads());
 		this.group = group;
 		this.stopTimeout = stopTimeout;
 		if (outbox != null) {
 			this.handlers.add(outbox);
+			this.handlers.add(new OutboxOperations(outbox));
 			group.monitor().addListener(this::statusChanged);
 		}
 	}
@@ -92,6 +100,20 @@ public final class EventExtension implements GroupExtension {
 		return this.listeners.missed();
 	}
 
+	/**
+	 * Pass the outbox listeners to a consumer, as soon as they are registered.
+	 * @param consumer receives the ID of each listener, and the counter of its failed
+	 * attempts on this instance
+	 */
+	public synchronized void forEachOutboxListener(BiConsumer<String, Number> consumer) {
+		if (this.listenerConsumers != null) {
+			this.listenerConsumers.add(consumer);
+		}
+		else {
+			this.listeners.forEachOutboxListener(consumer);
+		}
+	}
+
 	@Override
 	public List<Object> handlers() {
 		return this.handlers;
@@ -100,6 +122,10 @@ public final class EventExtension implements GroupExtension {
 	@Override
 	public void register(List<CandidateBean> beans) {
 		this.listeners.register(beans);
+		synchronized (this) {
+			Objects.requireNonNull(this.listenerConsumers).forEach(this.listeners::forEachOutboxListener);
+			this.listenerConsumers = null;
+		}
 	}
 
 	@Override

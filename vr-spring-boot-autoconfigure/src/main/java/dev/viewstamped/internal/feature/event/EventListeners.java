@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.EventsMissed;
@@ -15,7 +16,8 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.event.Outbox.FindListeners;
+import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
+import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.EventPublisher;
@@ -167,11 +169,11 @@ final class EventListeners {
 	 */
 	private void connectOutbox(Outbox eventOutbox) {
 		EventPublisher publisher = this.service.events();
-		publisher.observe((publication, index) -> {
+		publisher.observe((command, publication, index) -> {
 			Class<?> type = publisher.classOf(publication.events().get(index));
 			this.deliveries.forEach((id, delivery) -> {
 				if (delivery.accepts(type)) {
-					eventOutbox.store(id, publication, index);
+					eventOutbox.store(id, command, publication, index);
 				}
 			});
 		});
@@ -179,8 +181,13 @@ final class EventListeners {
 
 			@Override
 			public void onChange(Change<Outbox.Key, Outbox.StoredEvent> change) {
-				if (!change.isRemoval()) {
-					onRestore();
+				if (!change.isRemoval() && change.before() == null) {
+					wakeDeliveries();
+					return;
+				}
+				OutboxDelivery delivery = EventListeners.this.deliveries.get(change.key().listener());
+				if (delivery != null) {
+					delivery.changed(change.key());
 				}
 			}
 
@@ -204,8 +211,11 @@ final class EventListeners {
 	 */
 	void checkOutbox() {
 		try {
-			List<String> unknown = new ArrayList<>(this.operations.query(new FindListeners(), ReadOptions.stale()));
-			unknown.removeAll(this.deliveries.keySet());
+			List<String> unknown = this.operations.query(new CountEvents(), ReadOptions.stale())
+				.stream()
+				.map(EventCounts::listener)
+				.filter((listener) -> !this.deliveries.containsKey(listener))
+				.toList();
 			if (!unknown.isEmpty()) {
 				logger.warn(("The replicated state holds events for @ReplicatedEventListener methods that do not "
 						+ "exist in this release: %s. To deliver the events, set these names as the 'id' of the "
@@ -225,6 +235,13 @@ final class EventListeners {
 	 */
 	long missed() {
 		return this.missed.sum();
+	}
+
+	/**
+	 * Pass each outbox listener's ID and its counter of failed attempts to a consumer.
+	 */
+	void forEachOutboxListener(BiConsumer<String, Number> consumer) {
+		this.deliveries.forEach((id, delivery) -> consumer.accept(id, delivery.failures()));
 	}
 
 	/**

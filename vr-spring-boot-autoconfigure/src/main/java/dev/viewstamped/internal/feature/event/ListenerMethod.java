@@ -104,6 +104,14 @@ final class ListenerMethod {
 					"Call CommandContext.publish in the commands that "
 							+ "change the map, and listen to that event instead");
 		}
+		if (maxAttempts() < 1) {
+			throw invalid("its 'maxAttempts' is " + maxAttempts(),
+					"Use 1 for no retries, or remove 'maxAttempts' for unlimited retries");
+		}
+		if (maxAttempts() != Integer.MAX_VALUE && !isForOneInstance()) {
+			throw invalid("it has 'maxAttempts', but only ONE_INSTANCE delivery is retried",
+					"Add 'delivery = ONE_INSTANCE', or remove 'maxAttempts'");
+		}
 		if (id().length() > MAX_ID_LENGTH) {
 			throw invalid(
 					"its ID has %s characters, but at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
@@ -129,6 +137,10 @@ final class ListenerMethod {
 
 	boolean isForOneInstance() {
 		return this.annotation.delivery() == Delivery.ONE_INSTANCE;
+	}
+
+	int maxAttempts() {
+		return this.annotation.maxAttempts();
 	}
 
 	String id() {

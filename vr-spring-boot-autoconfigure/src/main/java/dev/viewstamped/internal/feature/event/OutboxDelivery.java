@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -17,10 +18,15 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.Outbox.Consequence;
+import dev.viewstamped.internal.feature.event.Outbox.Failed;
 import dev.viewstamped.internal.feature.event.Outbox.FindNext;
 import dev.viewstamped.internal.feature.event.Outbox.Handled;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
 import dev.viewstamped.internal.feature.event.Outbox.Next;
+import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.execution.EventPublisher;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -28,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Outbox relay that runs on the primary. Delivers the events in the {@link Outbox} to one
- * listener in order, retrying each until it succeeds.
+ * listener in order, retrying each until it succeeds or is parked.
  * <p>
  * The primary can change while a listener is running. The relay therefore acquires a
  * distributed lock before it reads events, and holds it until the group has removed the
@@ -69,7 +75,7 @@ final class OutboxDelivery implements Runnable {
 	private final Key first;
 
 	/** The last event that the listener handled on this instance. */
-	private Key handled;
+	private volatile Key handled;
 
 	/** The last event for which an acknowledgement was sent to the group. */
 	private Key lastSent;
@@ -81,6 +87,17 @@ final class OutboxDelivery implements Runnable {
 	 * that did not fail.
 	 */
 	private boolean quotaRejected;
+
+	/** The event whose attempt failed last on this instance. */
+	private @Nullable Key failed;
+
+	/** When that event may be attempted again. */
+	private long retryNanos;
+
+	private final AtomicLong failures = new AtomicLong();
+
+	/** Whether an event that has not been handled has changed since it was read. */
+	private volatile boolean outdated;
 
 	private volatile boolean woken;
 
@@ -118,6 +135,24 @@ final class OutboxDelivery implements Runnable {
 	void wake() {
 		this.woken = true;
 		this.signal.raise();
+	}
+
+	/**
+	 * Signal that a stored event was changed or removed. Can be called from any thread
+	 * and does not block.
+	 */
+	void changed(Key event) {
+		if (!this.outdated && event.isAfter(this.handled)) {
+			this.outdated = true;
+			this.signal.raise();
+		}
+	}
+
+	/**
+	 * Return the counter of the attempts that failed on this instance.
+	 */
+	Number failures() {
+		return this.failures;
 	}
 
 	void stop() {
@@ -182,16 +217,19 @@ final class OutboxDelivery implements Runnable {
 		this.lastSent = this.first;
 		try {
 			// This replica may not have applied the previous holder's acknowledgement yet
-			List<Next> events = this.operations.query(new FindNext(this.first), ReadOptions.linearizable());
-			while (!events.isEmpty()) {
+			this.outdated = true;
+			for (List<Next> events = read(); !events.isEmpty(); events = read()) {
 				for (Next event : events) {
-					if (!deliver(event, lock)) {
+					awaitBackoff(event, lock);
+					if (!mayDeliver(lock)) {
 						return false;
+					}
+					if (this.outdated || !deliver(event, lock)) {
+						break;
 					}
 					this.handled = event.key();
 					acknowledge();
 				}
-				events = this.operations.query(new FindNext(this.handled), ReadOptions.stale());
 			}
 			return this.handled != this.first;
 		}
@@ -200,41 +238,98 @@ final class OutboxDelivery implements Runnable {
 		}
 	}
 
+	private List<Next> read() {
+		ReadOptions options = this.outdated ? ReadOptions.linearizable() : ReadOptions.stale();
+		this.outdated = false;
+		return this.operations.query(new FindNext(this.handled), options);
+	}
+
 	private boolean mayDeliver(HeldLock lock) {
 		return !this.stopped && this.primary.getAsBoolean() && lock.isHeld();
 	}
 
 	/**
-	 * Deliver an event, retrying with backoff until the listener succeeds.
-	 * @return {@code false} if the event is left to the next holder of the lock
+	 * Wait until an event that has failed may be attempted again, unless an operator has
+	 * retried it.
 	 */
-	private boolean deliver(Next event, HeldLock lock) {
-		long backoffNanos = INITIAL_BACKOFF_NANOS;
-		while (mayDeliver(lock)) {
-			try {
-				Object value = this.publisher.read(this.listener.eventClass(), event.kept().event());
-				this.listener.invoke(value, new EventContext(event.key().opNumber(), event.kept().id()));
-				return true;
-			}
-			catch (Throwable ex) {
-				logger.error(("%s failed to handle an event of op %s. It will be retried in %s ms, and later events "
-						+ "wait until it succeeds")
-					.formatted(this.listener, event.key().opNumber(), TimeUnit.NANOSECONDS.toMillis(backoffNanos)), ex);
-			}
-			backOff(backoffNanos, lock);
-			backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
+	private void awaitBackoff(Next event, HeldLock lock) {
+		if (event.kept().usedAttempts() == 0 || !event.key().equals(this.failed)) {
+			return;
 		}
-		return false;
+		long leftNanos = this.retryNanos - this.nanoTime.getAsLong();
+		while (leftNanos > 0 && !this.outdated && mayDeliver(lock)) {
+			acknowledge();
+			this.signal.await(() -> this.stopped || this.outdated, Math.min(leftNanos, IDLE_NANOS));
+			leftNanos = this.retryNanos - this.nanoTime.getAsLong();
+		}
 	}
 
-	private void backOff(long nanos, HeldLock lock) {
-		long startNanos = this.nanoTime.getAsLong();
-		for (long left = nanos; left > 0; left = nanos - (this.nanoTime.getAsLong() - startNanos)) {
-			if (!mayDeliver(lock)) {
+	/**
+	 * Make one attempt to deliver an event.
+	 * @return whether the listener succeeded
+	 */
+	private boolean deliver(Next event, HeldLock lock) throws InterruptedException {
+		StoredEvent stored = event.kept();
+		try {
+			Object value = this.publisher.read(this.listener.eventClass(), stored.event());
+			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id()));
+			return true;
+		}
+		catch (Throwable ex) {
+			onFailure(event, ex, lock);
+			return false;
+		}
+	}
+
+	private void onFailure(Next event, Throwable failure, HeldLock lock) throws InterruptedException {
+		this.failures.incrementAndGet();
+		int attempt = event.kept().usedAttempts() + 1;
+		boolean last = attempt >= this.listener.maxAttempts();
+		long backoffNanos = Math.min(INITIAL_BACKOFF_NANOS << Math.min(attempt - 1, Short.SIZE), MAX_BACKOFF_NANOS);
+		this.failed = event.key();
+		this.retryNanos = this.nanoTime.getAsLong() + backoffNanos;
+		String outlook = last ? "It has no attempts left" : "It will be retried in %s ms, and later events wait for it"
+			.formatted(TimeUnit.NANOSECONDS.toMillis(backoffNanos));
+		logger.error("%s failed to handle an event of op %s in attempt %s. %s".formatted(this.listener,
+				event.kept().opNumber(event.key()), attempt, outlook), failure);
+		// The shutdown may have caused the failure
+		if (!this.stopped) {
+			record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
+					FailedAttempt.abbreviate(failure.getMessage())), lock);
+		}
+		this.outdated = true;
+	}
+
+	/**
+	 * Record a failed attempt. No further attempt is made until that has succeeded, so
+	 * that each is counted.
+	 */
+	private void record(Failed attempt, HeldLock lock) throws InterruptedException {
+		do {
+			try {
+				report(attempt.key(), this.operations.execute(attempt));
 				return;
 			}
-			acknowledge();
-			this.signal.await(() -> this.stopped, Math.min(left, IDLE_NANOS));
+			catch (VrException ex) {
+				logger.debug("The failure of " + this.listener + " has not been recorded yet", ex);
+				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
+			}
+		}
+		while (mayDeliver(lock));
+	}
+
+	private void report(Key event, Consequence consequence) {
+		String report = switch (consequence) {
+			case PARKED -> "is parked, and later events are delivered. Retry it with POST /actuator/vr/events/"
+					+ event.toText() + ", or discard it with DELETE";
+			case TOO_MANY_PARKED -> "cannot be parked, so it is retried and later events wait. Retry or discard the "
+					+ "listener's parked events, or increase vr.limits.parked";
+			case UPGRADE_PENDING -> "cannot be parked, so it is retried and later events wait. Events are parked only "
+					+ "once the group has agreed on protocol version " + Versions.PROGRAMMING_MODEL_PROTOCOL;
+			case WAITING, GONE -> null;
+		};
+		if (report != null) {
+			logger.warn("The event %s for %s %s".formatted(event.toText(), this.listener, report));
 		}
 	}
 

@@ -1,23 +1,29 @@
 package dev.viewstamped.internal.feature.timer;
 
+import java.util.List;
+
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.service.execution.TimerOperations;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds timers to a group: runs the {@link TimerDispatcher} of the local replica. It does
- * nothing in client mode.
+ * Adds timers to a group: runs the {@link TimerDispatcher} of the local replica, and
+ * provides the operations for operators.
  */
 public final class TimerExtension implements GroupExtension {
 
 	private static final Log logger = LogFactory.getLog(TimerExtension.class);
 
+	private final TimerOperations operations;
+
 	private final @Nullable Thread thread;
 
 	public TimerExtension(ReplicaGroup group) {
+		this.operations = group.service().timerOperations();
 		this.thread = group.hasReplica() ? dispatcherThread(group) : null;
 	}
 
@@ -46,6 +52,11 @@ public final class TimerExtension implements GroupExtension {
 		catch (InterruptedException ex) {
 			logger.debug("The timer dispatcher stops with its group");
 		}
+	}
+
+	@Override
+	public List<Object> handlers() {
+		return List.of(this.operations);
 	}
 
 	@Override

@@ -51,8 +51,8 @@ public enum StateArea {
 		}
 		return switch (map) {
 			case "vr.events" -> null;
-			case "vr.outbox" -> OUTBOX;
-			case "vr.timers" -> TIMERS;
+			case "vr.outbox", "vr.outbox.parked" -> OUTBOX;
+			case "vr.timers", "vr.timer.failures", "vr.timer.parked" -> TIMERS;
 			default -> APPLICATION;
 		};
 	}

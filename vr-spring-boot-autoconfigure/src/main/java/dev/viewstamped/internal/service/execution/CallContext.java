@@ -188,11 +188,11 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Remove the timer that triggered this call, even though the call failed.
+	 * Retry, park or discard the timer that triggered this call, because the call failed.
 	 */
-	void removeTimer(WriteSetWriter record) {
+	void failTimer(FailedTimers.Cause cause, byte[] reply, WriteSetWriter record) {
 		if (this.timer != null) {
-			this.timers.remove(this.timer, record);
+			this.timers.failed().fail(this.timer, cause, reply, this.invocation, this.quota, record);
 		}
 	}
 

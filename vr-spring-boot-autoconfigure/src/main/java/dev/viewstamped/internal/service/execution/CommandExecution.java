@@ -7,6 +7,9 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.failure.FailureTranslator;
 import dev.viewstamped.internal.service.handler.FailedCall;
+
+import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.execution.FailedTimers.Cause;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
@@ -21,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One execution of a command on the primary. Calls the handler in a unit of work, and
  * serializes the changes and the result for the log entry. If the handler throws, the
- * record carries the failure as its reply, and its only change is the removal of the
- * timer that triggered the command, if any.
+ * record carries the failure as its reply, and its only changes concern the timer that
+ * triggered the command, if any.
  */
 final class CommandExecution {
 
@@ -52,10 +55,14 @@ final class CommandExecution {
 
 	private boolean aborted;
 
+	private volatile boolean interrupted;
+
 	private volatile @Nullable QuotaRefusal refusal;
 
 	/** Kept for the thread that aborts the command. */
 	private volatile @Nullable String traceId;
+
+	private volatile @Nullable HandlerRefusal handlerRefusal;
 
 	CommandExecution(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
 			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation, int maxReplyBytes) {
@@ -90,12 +97,14 @@ final class CommandExecution {
 				return this.handler.invoke(this.mapper, this.command, this.context);
 			});
 			if (reply.length > this.maxReplyBytes) {
-				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes));
+				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes),
+						Cause.EXCEPTION);
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 			this.work.addTo(record);
 			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
-				return failureRecord(this.failures.tooLarge(failedCall(), record.changes(), record.length()));
+				return failureRecord(this.failures.tooLarge(failedCall(), record.changes(), record.length()),
+						Cause.EXCEPTION);
 			}
 			QuotaRefusal refused = this.context.checkQuota(record.growth());
 			return (refused != null) ? refuse(refused) : record.toByteArray();
@@ -105,7 +114,7 @@ final class CommandExecution {
 			this.work.clear();
 			Throwable failure = this.context.envelope().refusalOr(ex);
 			scope.failed(failure);
-			return failureRecord(this.failures.of(failedCall(), failure));
+			return failureRecord(this.failures.of(failedCall(), failure), failure);
 		}
 		finally {
 			detachThread();
@@ -147,9 +156,29 @@ final class CommandExecution {
 		return new FailedCall(this.handler, this.context.envelope().isPresent(), this.traceId);
 	}
 
-	private byte[] failureRecord(byte[] reply) {
+	/**
+	 * Return why the command could not be served yet.
+	 * @return the refusal, or {@code null} if the handler did not throw one
+	 */
+	@Nullable HandlerRefusal handlerRefusal() {
+		return this.handlerRefusal;
+	}
+
+	private byte[] failureRecord(byte[] reply, Throwable failure) {
+		if (failure instanceof HandlerRefusal refused) {
+			this.handlerRefusal = refused;
+			return new WriteSetWriter(this.handler.name(), reply).toByteArray();
+		}
+		if (failure instanceof Error) {
+			return failureRecord(reply, Cause.ERROR);
+		}
+		// A command on the loop cannot be aborted, and times out through an interrupt
+		return failureRecord(reply, this.interrupted ? Cause.TIMEOUT : Cause.EXCEPTION);
+	}
+
+	private byte[] failureRecord(byte[] reply, Cause cause) {
 		WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
-		this.context.removeTimer(record);
+		this.context.failTimer(cause, reply, record);
 		return record.toByteArray();
 	}
 
@@ -164,7 +193,7 @@ final class CommandExecution {
 			this.aborted = true;
 		}
 		interrupt();
-		return failureRecord(this.failures.timedOut(failedCall()));
+		return failureRecord(this.failures.timedOut(failedCall()), Cause.TIMEOUT);
 	}
 
 	synchronized boolean isRunning() {
@@ -179,6 +208,7 @@ final class CommandExecution {
 		if (running != null) {
 			this.failures.logInterrupt(failedCall(), running.getStackTrace());
 			this.handler.cost().markSlow();
+			this.interrupted = true;
 			running.interrupt();
 		}
 	}

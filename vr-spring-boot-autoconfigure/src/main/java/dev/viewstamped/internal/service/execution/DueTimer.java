@@ -7,12 +7,22 @@ import dev.viewstamped.internal.service.handler.Handler;
 /**
  * A scheduled command that is due, with the handler that the primary will run for it.
  *
- * @param id the timer's ID
+ * @param position the timer's key in the queue
  * @param command the command, encoded as a client would send it
  * @param handler the handler for the command
  * @param suspicious whether the command may have caused an earlier primary to fail
  * @param stored the timer's encoded value in the state
+ * @param history what the state says about earlier failures
  */
-record DueTimer(UUID id, byte[] command, Handler handler, boolean suspicious, byte[] stored) {
+record DueTimer(UUID position, byte[] command, Handler handler, boolean suspicious, byte[] stored,
+		FailedTimers.History history) {
+
+	/**
+	 * Return the timer's ID, which is the position that it had before any retry.
+	 */
+	UUID id() {
+		TimerFailure earlier = this.history.failure();
+		return (earlier != null) ? earlier.id() : this.position;
+	}
 
 }

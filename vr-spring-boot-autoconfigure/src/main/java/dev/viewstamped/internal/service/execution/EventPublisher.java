@@ -40,7 +40,7 @@ public final class EventPublisher {
 
 	private final EventTypes types = new EventTypes();
 
-	private volatile Observer observer = (published, index) -> {
+	private volatile Observer observer = (command, published, index) -> {
 	};
 
 	EventPublisher(ReplicatedMaps maps, PayloadMapper mapper) {
@@ -72,7 +72,7 @@ public final class EventPublisher {
 		// so that calls from other threads are rejected
 		this.map.put("", all);
 		all.events().add(event);
-		this.observer.published(all, all.events().size() - 1);
+		this.observer.published(command, all, all.events().size() - 1);
 		return all;
 	}
 
@@ -148,10 +148,11 @@ public final class EventPublisher {
 
 		/**
 		 * Called when a command publishes an event.
+		 * @param command the context of the command
 		 * @param published all events that the command has published so far
 		 * @param index the index of the new event
 		 */
-		void published(Publication published, int index);
+		void published(CommandContext command, Publication published, int index);
 
 	}
 

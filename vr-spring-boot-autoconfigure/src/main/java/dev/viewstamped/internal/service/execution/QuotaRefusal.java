@@ -37,8 +37,8 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 	private static String remedy(StateArea share) {
 		return switch (share) {
 			case SESSIONS -> "Store less data in sessions, shorten their timeout";
-			case OUTBOX -> "Fix the listener that is failing or falling behind";
-			case TIMERS -> "Cancel timers";
+			case OUTBOX -> "Fix the listener that is failing or falling behind, retry or discard parked events";
+			case TIMERS -> "Cancel timers, retry or discard parked ones";
 			case APPLICATION, LOCKS -> "Remove entries";
 		};
 	}

@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
@@ -81,8 +82,6 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final TimerQueue timers;
 
-	private final FailedTimers failedTimers;
-
 	private final LocalSnapshots snapshots;
 
 	private volatile IntSupplier memberId = () -> 0;
@@ -97,6 +96,9 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/** The command whose entry is appended next. */
 	private @Nullable CommandExecution latest;
+
+	/** The timer whose entry is appended next. */
+	private @Nullable DueTimer latestTimer;
 
 	private final AtomicLong refusals = new AtomicLong();
 
@@ -125,13 +127,15 @@ public final class ServiceStateMachine implements StateMachine {
 	 * @param maps the replicated maps of the handlers
 	 * @param maxReplyBytes the maximum size of a command's result
 	 * @param shares the parts of the state quota that features may use
+	 * @param maxParkedTimers the maximum number of parked timers
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param nanoTime the clock that measures how long handlers take
 	 * @param onFatalError called on any thread when the process should be restarted,
 	 * because a handler ran out of memory or because timed-out handlers ignore interrupts
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			StateShares shares, boolean inlineHandlers, LongSupplier nanoTime, Runnable onFatalError) {
+			StateShares shares, int maxParkedTimers, boolean inlineHandlers, LongSupplier nanoTime,
+			Runnable onFatalError) {
 		this.shares = shares;
 		this.inlineHandlers = inlineHandlers;
 		this.maxReplyBytes = maxReplyBytes;
@@ -141,10 +145,8 @@ public final class ServiceStateMachine implements StateMachine {
 		this.events = new EventPublisher(maps, mapper);
 		this.nanoTime = nanoTime;
 		this.failures = new HandlerFailures(mapper.failures(), () -> this.memberId.getAsInt(), onFatalError);
-		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes);
-		this.failedTimers = new FailedTimers(mapper);
+		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes, maxParkedTimers);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
-		this.changes.listen(this.timers.map(), this.failedTimers);
 	}
 
 	/**
@@ -172,12 +174,19 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return the number of timers that were removed because their command failed, among
-	 * the entries that this replica has applied. May be called from any thread.
-	 * @return the number of failed timers
+	 * Return the part of the timer queue that deals with failures.
+	 * @return the failed timers
 	 */
-	public long failedTimers() {
-		return this.failedTimers.count();
+	public FailedTimers failedTimers() {
+		return this.timers.failed();
+	}
+
+	/**
+	 * Create the handlers with which operators manage timers.
+	 * @return the handlers
+	 */
+	public TimerOperations timerOperations() {
+		return this.timers.operations();
 	}
 
 	/**
@@ -368,6 +377,7 @@ public final class ServiceStateMachine implements StateMachine {
 		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
 				this.maps.handlers(), this.propagation, this.maxReplyBytes);
 		this.latest = run;
+		this.latestTimer = timer;
 		if (inline) {
 			this.onLoop = run;
 			byte[] payload = run.run(this.nanoTime);
@@ -404,6 +414,11 @@ public final class ServiceStateMachine implements StateMachine {
 	public void appended(long opNumber, byte[] payload) {
 		this.running = null;
 		this.speculative.appended(opNumber, payload);
+		DueTimer timer = this.latestTimer;
+		if (timer != null) {
+			this.latestTimer = null;
+			timerAppended(timer, opNumber, payload);
+		}
 		QuotaRefusal refusal = (this.latest != null) ? this.latest.refusal() : null;
 		this.latest = null;
 		if (refusal != null) {
@@ -412,8 +427,19 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 	}
 
+	private void timerAppended(DueTimer timer, long opNumber, byte[] payload) {
+		HandlerRefusal refusal = (this.latest != null) ? this.latest.handlerRefusal() : null;
+		if (refusal != null) {
+			this.timers.postpone(timer, refusal);
+		}
+		else {
+			failedTimers().report(timer, opNumber, WriteSet.decode(payload).reply(), this.speculative.maps());
+		}
+	}
+
 	@Override
 	public void forgetAppended() {
+		this.latestTimer = null;
 		this.latest = null;
 		this.timers.reset();
 		this.speculative.forget();
@@ -425,7 +451,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.changes.beforeApply(viewstamp.opNumber());
 		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
 		this.cachedSnapshot = null;
-		this.failedTimers.beforeNotify(writeSet);
+
 		this.changes.applied();
 		if (this.failures.isTimeout(writeSet.reply())) {
 			Handler handler = this.registry.command(writeSet.command());

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
@@ -27,6 +27,7 @@ import dev.viewstamped.internal.service.map.TypedMap;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 /**
@@ -36,8 +37,9 @@ import org.springframework.util.Assert;
  * the same unit of work. Timers therefore fire exactly once and in order, no matter who
  * sends the trigger or how often.
  * <p>
- * A timer stays in the queue if the state quota refuses its command. Later timers
- * overtake it, because they may free the space that it needs.
+ * A timer stays in the queue if the state quota refuses its command, or if the command
+ * cannot be served yet. Later timers overtake it, because they may remove the obstacle.
+ * {@link FailedTimers} deals with a timer whose command fails.
  */
 public final class TimerQueue {
 
@@ -69,6 +71,8 @@ public final class TimerQueue {
 
 	private final TypedMap<UUID, ScheduledCommand> timers;
 
+	private final FailedTimers failed;
+
 	private final HandlerRegistry registry;
 
 	private final PayloadMapper mapper;
@@ -99,6 +103,9 @@ public final class TimerQueue {
 	/** The pending timers that the quota has refused in this view. */
 	private final Map<UUID, Refusal> refusals = new HashMap<>();
 
+	/** The pending timers whose commands could not be served yet in this view. */
+	private final Map<UUID, Postponement> postponements = new HashMap<>();
+
 	/** When {@link #start} was last reset. */
 	private long rewoundNanos;
 
@@ -111,8 +118,10 @@ public final class TimerQueue {
 	/** The due time of the next timer, as last reported to the listener. */
 	private long nextNanos = Long.MAX_VALUE;
 
-	TimerQueue(ReplicatedMaps maps, HandlerRegistry registry, PayloadMapper mapper, int maxCommandBytes) {
+	TimerQueue(ReplicatedMaps maps, HandlerRegistry registry, PayloadMapper mapper, int maxCommandBytes,
+			int maxParked) {
 		this.timers = maps.createMap("vr.timers", UUID.class, ScheduledCommand.class);
+		this.failed = new FailedTimers(maps, this.timers, mapper, maxParked);
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maxCommandBytes = maxCommandBytes;
@@ -126,8 +135,12 @@ public final class TimerQueue {
 		return PayloadMapper.header(RUN);
 	}
 
-	TypedMap<UUID, ScheduledCommand> map() {
-		return this.timers;
+	FailedTimers failed() {
+		return this.failed;
+	}
+
+	TimerOperations operations() {
+		return new TimerOperations(this.timers, this.failed, this.mapper);
 	}
 
 	/**
@@ -148,10 +161,33 @@ public final class TimerQueue {
 					.formatted(command.getClass().getName()));
 		byte[] payload = this.mapper.encode(handler.name(), handler.type(), command);
 		PayloadMapper.checkSize(HandlerKind.COMMAND, handler.name(), payload, this.maxCommandBytes);
-		long micros = -Math.floorDiv(-(when.getEpochSecond() * NANOS_PER_SECOND + when.getNano()), NANOS_PER_MICRO);
-		UUID id = CallContext.uuid((micros << 4 & ~0xffffL) | (micros & 0xfff), (opNumber << NUMBER_BITS) | number);
+		UUID id = position(when, (opNumber << NUMBER_BITS) | number);
 		this.timers.put(id, new ScheduledCommand(payload));
 		return id;
+	}
+
+	/**
+	 * Return the key under which a timer waits for a retry.
+	 */
+	static UUID position(Instant when, UUID timer) {
+		return position(when, serial(timer));
+	}
+
+	private static UUID position(Instant when, long serial) {
+		long micros = -Math.floorDiv(-(when.getEpochSecond() * NANOS_PER_SECOND + when.getNano()), NANOS_PER_MICRO);
+		return CallContext.uuid((micros << 4 & ~0xffffL) | (micros & 0xfff), serial);
+	}
+
+	/**
+	 * Return the number that is unique to a timer, and that its ID has in common with all
+	 * of its positions.
+	 */
+	static long serial(UUID timer) {
+		return timer.getLeastSignificantBits();
+	}
+
+	static Instant due(UUID position) {
+		return Instant.ofEpochSecond(0, dueNanos(position));
 	}
 
 	private static long dueNanos(UUID timer) {
@@ -163,18 +199,11 @@ public final class TimerQueue {
 	 * Remove a timer as part of the command that is running on this thread.
 	 */
 	boolean cancel(UUID timer) {
-		boolean present = this.timers.containsKey(timer);
-		if (present) {
-			this.timers.remove(timer);
+		if (!this.timers.containsKey(timer)) {
+			return this.failed.cancel(timer);
 		}
-		return present;
-	}
-
-	/**
-	 * Add the removal of a timer to a record that has no other changes.
-	 */
-	void remove(DueTimer timer, WriteSetWriter record) {
-		record.remove(this.timers.name(), this.timers.keys().encode(timer.id()), timer.stored());
+		this.timers.remove(timer);
+		return true;
 	}
 
 	/**
@@ -198,14 +227,20 @@ public final class TimerQueue {
 				return null;
 			}
 			if (isStillRefused(id, quota)) {
-				skipRefused(cursor.key());
+				skipUntil(cursor.key(), nowNanos);
+				continue;
+			}
+			Postponement postponement = this.postponements.get(id);
+			if (postponement != null && nowNanos < postponement.untilNanos()) {
+				skipUntil(cursor.key(), postponement.untilNanos());
 				continue;
 			}
 			byte[] command = this.timers.values().decode(cursor.value()).command();
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
 			if (handler != null && this.mapper.canDecode(command, handler.type())) {
 				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
-					return new DueTimer(id, command, handler, dueNanos(id) <= this.viewStartNanos, cursor.value());
+					return new DueTimer(id, command, handler, dueNanos(id) <= this.viewStartNanos, cursor.value(),
+							this.failed.historyOf(id, state));
 				}
 				// Postpone the rescan until all such timers are skipped, because
 				// executable ones may follow them
@@ -248,13 +283,32 @@ public final class TimerQueue {
 			logger.warn("Timer %s is due but is delayed until the state has capacity for its changes. %s"
 				.formatted(timer.id(), refusal.message(timer.handler().name())));
 		}
-		this.refusals.put(timer.id(), new Refusal(refusal.growth(), this.lastNanos));
-		skipRefused(this.timers.keys().encode(timer.id()));
+		this.refusals.put(timer.position(), new Refusal(refusal.growth(), this.lastNanos));
+		skipUntil(this.timers.keys().encode(timer.position()), this.lastNanos);
 	}
 
-	private void skipRefused(byte[] key) {
+	/**
+	 * Skip a timer whose command cannot be served yet, for twice as long as the last
+	 * time.
+	 */
+	void postpone(DueTimer timer, HandlerRefusal refusal) {
+		if (this.postponements.isEmpty()) {
+			logger.warn("Timer %s is due but is delayed until its command '%s' can be served. %s".formatted(timer.id(),
+					timer.handler().name(), refusal.getMessage()));
+		}
+		Postponement earlier = this.postponements.get(timer.position());
+		long delayNanos = (earlier != null) ? Math.min(2 * earlier.delayNanos(), REFUSED_RETRY_NANOS) : RESCAN_NANOS;
+		this.postponements.put(timer.position(), new Postponement(delayNanos, this.lastNanos + delayNanos));
+		skipUntil(this.timers.keys().encode(timer.position()), this.lastNanos + delayNanos);
+	}
+
+	/**
+	 * Skip a timer until a rescan, which happens no earlier than the given time requires,
+	 * and at most once a second.
+	 */
+	private void skipUntil(byte[] key, long untilNanos) {
 		this.start = Arrays.copyOf(key, key.length + 1);
-		this.rescanNanos = Math.min(this.rescanNanos, this.lastNanos + RESCAN_NANOS);
+		this.rescanNanos = Math.min(this.rescanNanos, Math.max(untilNanos, this.lastNanos + RESCAN_NANOS));
 		this.onNextChanged.run();
 	}
 
@@ -273,6 +327,7 @@ public final class TimerQueue {
 	 */
 	void reset() {
 		this.refusals.clear();
+		this.postponements.clear();
 		this.viewStartNanos = Long.MAX_VALUE;
 		rewind();
 	}
@@ -302,6 +357,7 @@ public final class TimerQueue {
 				if (!TimerQueue.this.refusals.isEmpty()) {
 					TimerQueue.this.refusals.remove(change.key());
 				}
+				TimerQueue.this.postponements.remove(change.key());
 				if (dueNanos(change.key()) <= TimerQueue.this.nextNanos) {
 					TimerQueue.this.onNextChanged.run();
 				}
@@ -320,6 +376,13 @@ public final class TimerQueue {
 	 * refused it.
 	 */
 	private record Refusal(StateGrowth growth, long atNanos) {
+
+	}
+
+	/**
+	 * For how long, and until when, a timer is skipped.
+	 */
+	private record Postponement(long delayNanos, long untilNanos) {
 
 	}
 

@@ -30,10 +30,13 @@ public final class Handler {
 
 	private final HandlerCost cost;
 
+	private final TimerRetries timerRetries;
+
 	Handler(BeanMethod method, HandlerSignature signature) {
 		MessageType type = signature.type();
 		this.signature = signature;
 		this.method = method;
+		this.timerRetries = TimerRetries.of(method);
 		this.type = type;
 		this.invocation = invocation(method.bind(), type);
 
@@ -77,6 +80,10 @@ public final class Handler {
 	 */
 	public boolean isLongPoll() {
 		return this.longPoll;
+	}
+
+	public TimerRetries timerRetries() {
+		return this.timerRetries;
 	}
 
 	public HandlerCost cost() {

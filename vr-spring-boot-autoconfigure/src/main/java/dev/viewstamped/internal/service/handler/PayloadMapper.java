@@ -169,6 +169,14 @@ public final class PayloadMapper {
 	}
 
 	/**
+	 * Return the JSON in a payload, which must contain a name.
+	 */
+	public static String jsonIn(byte[] payload) {
+		int start = startOfJson(payload);
+		return new String(payload, start, payload.length - start, StandardCharsets.UTF_8);
+	}
+
+	/**
 	 * Deserialize the command or query in a payload, which must contain a name.
 	 * @throws UnreadableJsonException if the JSON does not match the type
 	 */

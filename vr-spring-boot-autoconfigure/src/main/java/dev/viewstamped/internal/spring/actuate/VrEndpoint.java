@@ -73,6 +73,10 @@ public class VrEndpoint {
 		if (this.locks != null) {
 			this.parts.put(LOCKS, this.locks);
 		}
+		if (operations != null) {
+			this.parts.put("timers", new TimersPart(operations));
+			this.parts.put("events", new EventsPart(operations));
+		}
 	}
 
 	/**

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.spring.actuate;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
@@ -29,14 +31,19 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 
 	private final List<BootstrapGuard> guards;
 
+	private final Supplier<Map<String, String>> warnings;
+
 	/**
 	 * Create a new health indicator.
 	 * @param node the local replica or client
 	 * @param guards the guards that must record a new group before it accepts traffic
+	 * @param warnings supplies details about work that is stuck. They do not affect the
+	 * status, because taking replicas out of service would not help
 	 */
-	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards) {
+	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<Map<String, String>> warnings) {
 		super("Replica health check failed");
 		this.node = node;
+		this.warnings = warnings;
 		this.guards = List.copyOf(guards);
 	}
 
@@ -46,7 +53,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		ReplicaReport replica = report.replica();
 		boolean admitted = replica == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(replica));
 		if (report.isAvailable() && admitted) {
-			builder.up();
+			builder.up().withDetails(this.warnings.get());
 		}
 		else if (replica != null && replica.status() == Status.STOPPED) {
 			builder.down();

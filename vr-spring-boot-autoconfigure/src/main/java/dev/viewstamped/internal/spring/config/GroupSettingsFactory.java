@@ -130,7 +130,8 @@ public final class GroupSettingsFactory {
 		VrProperties.Limits.StateShares shares = this.properties.limits().stateShares();
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, timing.requestTimeout(), timing.viewChangeTimeout(),
-				new StateShares(shares.sessions(), shares.outbox(), shares.timers()), this.heap, replica);
+				new StateShares(shares.sessions(), shares.outbox(), shares.timers()), this.properties.limits().parked(),
+				this.heap, replica);
 	}
 
 	private void checkWeb(String what, boolean servletApplication) {

@@ -82,6 +82,8 @@ public final class VrPropertiesCheck {
 		checkRange("vr.limits.command-time", this.properties.limits().commandTime(), MIN_DURATION, MAX_DURATION,
 				DURATION_ACTION);
 		checkStateQuota(this.properties.limits());
+		checkRange("vr.limits.parked", this.properties.limits().parked(), 1, 100_000,
+				"Use a number that operators can work through, such as 1000.");
 		checkRange("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
 		if (this.properties.group() != null && this.properties.group().isBlank()) {

@@ -62,7 +62,7 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, true, System::nanoTime, () -> {
+			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, 1, true, System::nanoTime, () -> {
 			});
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
@@ -75,7 +75,7 @@ class EventListenersTests {
 	private volatile boolean primary;
 
 	private final EventListeners listeners = new EventListeners(this.maps, this.service, this.recent,
-			new Outbox(this.maps), this.operations, this.locks, () -> this.primary, new GroupThreads());
+			new Outbox(this.maps, 1), this.operations, this.locks, () -> this.primary, new GroupThreads());
 
 	@AfterEach
 	void stop() {

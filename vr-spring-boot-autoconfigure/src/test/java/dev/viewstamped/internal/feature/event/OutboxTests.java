@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OutboxTests {
 
 	private final ServiceReplica group = ServiceReplica.of((state) -> {
-		Outbox outbox = new Outbox(state);
+		Outbox outbox = new Outbox(state, 1);
 		return List.of(outbox, new Shop(outbox));
 	});
 
@@ -56,7 +56,7 @@ class OutboxTests {
 		void order(Order command, CommandContext context) {
 			this.outbox.events()
 				.put(new Key("mails", context.opNumber(), 0), new StoredEvent(new UUID(0, 0),
-						new Publication.Event("Ordered", "x".repeat(command.characters()), null)));
+						new Publication.Event("Ordered", "x".repeat(command.characters()), null), null, null));
 		}
 
 	}

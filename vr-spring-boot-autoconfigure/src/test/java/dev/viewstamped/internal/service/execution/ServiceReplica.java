@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceReplica {
 
+	/** The maximum number of parked timers. */
+	static final int MAX_PARKED = 3;
+
 	private static final UUID CLIENT = new UUID(0xC11E47, 1);
 
 	private final PayloadMapper mapper = new PayloadMapper();
@@ -89,7 +92,7 @@ public final class ServiceReplica {
 
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
-				inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
+				MAX_PARKED, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
 		List<CandidateBean> beans = new ArrayList<>();
 		for (Object bean : release.apply(this)) {
 			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));

@@ -66,8 +66,8 @@ class TimerQueueTests {
 				+ "reason illegal-argument (it must not)");
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Note("fail")));
 		this.group.execute(new Cancel(schedule(99, new Note("cancelled"))));
-		assertThat(this.group.replica(0).service().failedTimers()).isOne();
-		assertThat(this.group.replica(1).service().failedTimers()).isOne();
+		assertThat(this.group.replica(0).service().failedTimers().failedAttempts()).isOne();
+		assertThat(this.group.replica(0).service().failedTimers().discarded()).isOne();
 		assertThat(this.group.execute(new Cancel(timer))).isFalse();
 	}
 
