@@ -3,11 +3,16 @@ package dev.viewstamped.internal.protocol.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterator over a key range of a B+tree, in ascending key order.
+ * Iterator over a key range of a B+tree, in ascending or descending key order.
  */
 public final class Cursor {
 
-	private final byte @Nullable [] toExclusive;
+	private final byte @Nullable [] fromInclusive;
+
+private final byte @Nullable [] toExclusive;
+
+/** 1 in ascending order, and -1 in descending order. */
+private final int step;
 
 	/**
 	 * The branches above the current leaf, indexed by height, and the index of the
@@ -22,15 +27,20 @@ public final class Cursor {
 
 	private int index;
 
-	/** The index after the leaf's last entry in the range. */
+	/** The index of the leaf's first entry in the range. */
+private int start;
+
+/** The index after the leaf's last entry in the range. */
 	private int end;
 
-	Cursor(Page root, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
+	Cursor(Page root, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
+this.fromInclusive = fromInclusive;
+this.step = descending ? -1 : 1;
 		this.toExclusive = toExclusive;
 		int height = PageBytes.height(root.bytes());
 		this.path = new Branch[height + 1];
 		this.childIndexes = new int[height + 1];
-		descend(root, fromInclusive);
+		descend(root, descending ? toExclusive : fromInclusive);
 	}
 
 	/**
@@ -38,15 +48,15 @@ public final class Cursor {
 	 * @return {@code false} if the range has no more entries
 	 */
 	public boolean next() {
-		this.index++;
-		while (this.index >= this.end) {
-			if (this.end < PageBytes.width(this.page) || !nextLeaf()) {
-				this.index = this.end;
-				return false;
-			}
-		}
-		return true;
-	}
+		while (this.index + this.step < this.start || this.index + this.step >= this.end) {
+boolean endsInLeaf = (this.step > 0) ? this.end < PageBytes.width(this.page) : this.start > 0;
+if (endsInLeaf || !nextLeaf()) {
+return false;
+}
+}
+this.index += this.step;
+return true;
+}
 
 	/**
 	 * Return the key of the current entry.
@@ -66,30 +76,35 @@ public final class Cursor {
 
 	private boolean nextLeaf() {
 		for (int height = 1; height < this.path.length; height++) {
-			int next = this.childIndexes[height] + 1;
-			if (next < this.path[height].width()) {
+			int next = this.childIndexes[height] + this.step;
+if (next >= 0 && next < this.path[height].width()) {
 				this.childIndexes[height] = next;
 				descend(this.path[height].child(next), null);
-				this.index++;
 				return true;
 			}
 		}
 		return false;
 	}
 
-	/** Move to the position before the first entry in the range. */
-	private void descend(Page top, byte @Nullable [] fromInclusive) {
-		Page page = top;
-		while (page instanceof Branch branch) {
-			int height = PageBytes.height(branch.bytes());
-			int child = (fromInclusive != null) ? branch.childFor(fromInclusive) : 0;
-			this.path[height] = branch;
-			this.childIndexes[height] = child;
-			page = branch.child(child);
-		}
-		this.page = ((Leaf) page).pack();
-		this.index = ((fromInclusive != null) ? ceiling(fromInclusive) : 0) - 1;
-		this.end = (this.toExclusive != null) ? ceiling(this.toExclusive) : PageBytes.width(this.page);
+	/**
+	 * Move to the position before the first entry of a leaf that is in the range.
+	 * @param key a key that selects the leaf, or {@code null} for the first leaf in the
+	 * direction of this cursor
+	 */
+	private void descend(Page top, byte @Nullable [] key) {
+	Page page = top;
+	while (page instanceof Branch branch) {
+	int height = PageBytes.height(branch.bytes());
+	int first = (this.step > 0) ? 0 : branch.width() - 1;
+	int child = (key != null) ? branch.childFor(key) : first;
+	this.path[height] = branch;
+	this.childIndexes[height] = child;
+	page = branch.child(child);
+	}
+	this.page = ((Leaf) page).pack();
+	this.start = (this.fromInclusive != null) ? ceiling(this.fromInclusive) : 0;
+	this.end = (this.toExclusive != null) ? ceiling(this.toExclusive) : PageBytes.width(this.page);
+	this.index = (this.step > 0) ? this.start - 1 : this.end;
 	}
 
 	private int ceiling(byte[] key) {

@@ -69,7 +69,30 @@ public final class PageTree {
 	 * if its end precedes its start.
 	 */
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
-		return new Cursor(this.root, fromInclusive, toExclusive);
+		return cursor(fromInclusive, toExclusive, false);
+}
+
+	/**
+	 * Iterate over a range of keys in either direction.
+	 * @param fromInclusive the lower bound, or {@code null} for none
+	 * @param toExclusive the upper bound, or {@code null} for none
+	 * @param descending whether to start at the upper bound
+	 * @return a cursor positioned before the first entry in that direction
+	 */
+	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
+	return new Cursor(this.root, fromInclusive, toExclusive, descending);
+	}
+
+	/**
+	 * Return the size of the entries as the quota counts it.
+	 * @return the size in bytes
+	 */
+	public long sizeBytes() {
+	return sizeBytes(this.size, this.entryBytes);
+	}
+
+	static long sizeBytes(long entries, long entryBytes) {
+	return entryBytes + entries * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
 	}
 
 	private Leaf leafFor(byte[] key) {

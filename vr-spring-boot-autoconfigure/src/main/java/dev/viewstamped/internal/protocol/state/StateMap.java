@@ -77,7 +77,7 @@ public final class StateMap {
 	 * Return the size of the entries as the quota counts it.
 	 */
 	long sizeBytes() {
-		return this.owner.bytes() + this.owner.size() * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
+		return PageTree.sizeBytes(this.owner.size(), this.owner.bytes());
 	}
 
 	private void setRoot(Page changed) {

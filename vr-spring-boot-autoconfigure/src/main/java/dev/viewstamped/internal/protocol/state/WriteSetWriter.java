@@ -89,8 +89,30 @@ public final class WriteSetWriter {
 	public void remove(String mapName, byte[] key, byte[] before) {
 		writeKey(mapName, key);
 		count(-StateSize.ofEntry(key, before));
-		this.removesEntries |= this.area == StateArea.APPLICATION;
+		// An update also removes entries from indexes, but frees no space
+this.removesEntries |= this.area == StateArea.APPLICATION && !mapName.startsWith("vr.");
 		this.out.writeNumber(REMOVED);
+	}
+
+	/**
+	 * Record a new value or a removal, unless nothing changes.
+	 * @param mapName the name of the map
+	 * @param key the key
+	 * @param before the previous value, or {@code null} if there was none
+	 * @param after the new value, or {@code null} if there is none
+	 * @return whether a change was recorded
+	 */
+	public boolean change(String mapName, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+	if (Arrays.equals(before, after)) {
+	return false;
+	}
+	if (after != null) {
+	put(mapName, key, after, before);
+	}
+	else if (before != null) {
+	remove(mapName, key, before);
+	}
+	return true;
 	}
 
 	private void count(long bytes) {

@@ -79,7 +79,7 @@ public final class ChangeFeed implements ChangeObserver {
 	public <K> List<K> keys(ReplicatedMap<K, ?> map) {
 		List<K> keys = new ArrayList<>();
 		for (Cursor cursor = this.applied.map(map.name()).entries().cursor(null, null); cursor.next();) {
-			keys.add(typed(map).keys().decode(cursor.key()));
+			keys.add(typed(map).keyCodec().decode(cursor.key()));
 		}
 		return keys;
 	}

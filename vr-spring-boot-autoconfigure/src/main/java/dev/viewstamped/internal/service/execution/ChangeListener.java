@@ -96,7 +96,7 @@ public interface ChangeListener<K, V> {
 		public K key() {
 			K cached = this.key;
 			if (cached == null) {
-				cached = this.map.keys().decode(this.encodedKey);
+				cached = this.map.keyCodec().decode(this.encodedKey);
 				this.key = cached;
 			}
 			return cached;

@@ -75,12 +75,12 @@ public final class FailedTimers {
 	 */
 	History historyOf(UUID position, StateMaps state) {
 		byte[] stored = state.map(this.failures.name()).entries().get(failureKey(position));
-		return new History((stored != null) ? this.failures.values().decode(stored) : null, stored,
+		return new History((stored != null) ? this.failures.valueCodec().decode(stored) : null, stored,
 				state.map(this.parked.name()).entries().size());
 	}
 
 	private byte[] failureKey(UUID timer) {
-		return this.failures.keys().encode(TimerQueue.serial(timer));
+		return this.failures.keyCodec().encode(TimerQueue.serial(timer));
 	}
 
 	/**
@@ -89,7 +89,7 @@ public final class FailedTimers {
 	 */
 	void fail(DueTimer timer, Cause cause, byte[] reply, Invocation invocation, StateQuota quota,
 			WriteSetWriter record) {
-		record.remove(this.queue.name(), this.queue.keys().encode(timer.position()), timer.stored());
+		record.remove(this.queue.name(), this.queue.keyCodec().encode(timer.position()), timer.stored());
 		History history = timer.history();
 		TimerFailure earlier = history.failure();
 		int attempts = (earlier != null) ? earlier.attempts() + 1 : 1;
@@ -106,14 +106,14 @@ public final class FailedTimers {
 		Instant now = Instant.ofEpochSecond(0, invocation.timestampNanos());
 		UUID position = retry ? TimerQueue.position(now.plus(retries.delayAfter(attempts)), timer.id()) : null;
 		if (position != null) {
-			record.put(this.queue.name(), this.queue.keys().encode(position), timer.stored(), null);
+			record.put(this.queue.name(), this.queue.keyCodec().encode(position), timer.stored(), null);
 		}
 		else {
-			record.put(this.parked.name(), this.parked.keys().encode(timer.id()), timer.stored(), null);
+			record.put(this.parked.name(), this.parked.keyCodec().encode(timer.id()), timer.stored(), null);
 		}
 		TimerFailure failure = new TimerFailure(timer.id(), position, attempts, describe(reply, now, quota),
 				cause == Cause.TIMEOUT);
-		record.put(this.failures.name(), failureKey(timer.id()), this.failures.values().encode(failure),
+		record.put(this.failures.name(), failureKey(timer.id()), this.failures.valueCodec().encode(failure),
 				history.stored());
 	}
 

@@ -222,7 +222,7 @@ public final class TimerQueue {
 		}
 		Cursor cursor = queue.cursor(this.start, null);
 		for (int skipped = 0; skipped < MAX_SKIPPED && cursor.next(); skipped++) {
-			UUID id = this.timers.keys().decode(cursor.key());
+			UUID id = this.timers.keyCodec().decode(cursor.key());
 			if (dueNanos(id) > nowNanos) {
 				return null;
 			}
@@ -235,7 +235,7 @@ public final class TimerQueue {
 				skipUntil(cursor.key(), postponement.untilNanos());
 				continue;
 			}
-			byte[] command = this.timers.values().decode(cursor.value()).command();
+			byte[] command = this.timers.valueCodec().decode(cursor.value()).command();
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
 			if (handler != null && this.mapper.canDecode(command, handler.type())) {
 				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
@@ -257,7 +257,7 @@ public final class TimerQueue {
 	 */
 	private boolean isPassComplete(PageTree queue) {
 		Cursor cursor = queue.cursor(this.start, null);
-		return !cursor.next() || dueNanos(this.timers.keys().decode(cursor.key())) > this.rewoundNanos;
+		return !cursor.next() || dueNanos(this.timers.keyCodec().decode(cursor.key())) > this.rewoundNanos;
 	}
 
 	/**
@@ -284,7 +284,7 @@ public final class TimerQueue {
 				.formatted(timer.id(), refusal.message(timer.handler().name())));
 		}
 		this.refusals.put(timer.position(), new Refusal(refusal.growth(), this.lastNanos));
-		skipUntil(this.timers.keys().encode(timer.position()), this.lastNanos);
+		skipUntil(this.timers.keyCodec().encode(timer.position()), this.lastNanos);
 	}
 
 	/**
@@ -299,7 +299,7 @@ public final class TimerQueue {
 		Postponement earlier = this.postponements.get(timer.position());
 		long delayNanos = (earlier != null) ? Math.min(2 * earlier.delayNanos(), REFUSED_RETRY_NANOS) : RESCAN_NANOS;
 		this.postponements.put(timer.position(), new Postponement(delayNanos, this.lastNanos + delayNanos));
-		skipUntil(this.timers.keys().encode(timer.position()), this.lastNanos + delayNanos);
+		skipUntil(this.timers.keyCodec().encode(timer.position()), this.lastNanos + delayNanos);
 	}
 
 	/**
@@ -346,7 +346,7 @@ public final class TimerQueue {
 	void listen(ChangeFeed changes, StateMaps applied, LongConsumer listener) {
 		this.onNextChanged = () -> {
 			Cursor cursor = applied.map(this.timers.name()).entries().cursor(this.start, null);
-			long dueNanos = cursor.next() ? dueNanos(this.timers.keys().decode(cursor.key())) : Long.MAX_VALUE;
+			long dueNanos = cursor.next() ? dueNanos(this.timers.keyCodec().decode(cursor.key())) : Long.MAX_VALUE;
 			this.nextNanos = Math.min(dueNanos, this.rescanNanos);
 			listener.accept(this.nextNanos);
 		};

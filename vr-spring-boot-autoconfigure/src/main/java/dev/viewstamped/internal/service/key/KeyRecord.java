@@ -2,11 +2,15 @@ package dev.viewstamped.internal.service.key;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.service.json.RecordAccess;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 /**
  * Order-preserving encoding of composite map keys that are Java records. The components
@@ -40,12 +44,32 @@ record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implem
 	@Override
 	public void write(Object value, KeyOutput out) {
 		for (int i = 0; i < this.components.size(); i++) {
-			Object part = this.access.get(value, i);
-			out.writeByte((part != null) ? 1 : 0);
-			if (part != null) {
-				this.components.get(i).write(part, out);
-			}
-		}
+			writeComponent(i, this.access.get(value, i), out);
+}
+}
+
+	/**
+	 * Write the leading components of a record.
+	 * @param declared the components of the record type
+	 * @throws IllegalArgumentException if the parts do not match the components
+	 */
+	void writePrefix(RecordComponent[] declared, @Nullable Object[] parts, KeyOutput out) {
+	Assert.isTrue(parts.length <= declared.length, () -> "%s has more components than %s".formatted(Arrays.toString(parts), Arrays.toString(declared)));
+	for (int i = 0; i < parts.length; i++) {
+	Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared[i].getType());
+	Object part = (type == Long.class && parts[i] instanceof Integer number) ? (Object) number.longValue() : parts[i];
+	if (part != null && !type.isInstance(part)) {
+	throw new IllegalArgumentException("'%s' is a %s, but the component '%s' of %s is a %s".formatted(part, part.getClass().getName(), declared[i].getName(), declared[i].getDeclaringRecord().getName(), type.getName()));
+	}
+	writeComponent(i, part, out);
+	}
+	}
+
+	private void writeComponent(int index, @Nullable Object part, KeyOutput out) {
+	out.writeByte((part != null) ? 1 : 0);
+	if (part != null) {
+	this.components.get(index).write(part, out);
+	}
 	}
 
 	@Override

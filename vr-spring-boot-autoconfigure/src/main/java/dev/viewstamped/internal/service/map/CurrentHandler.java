@@ -97,7 +97,7 @@ public final class CurrentHandler {
 	 * Return the view from which this thread's handler reads.
 	 * @throws IllegalStateException if no handler is running on this thread
 	 */
-	StateView forReading(String map) {
+	public StateView forReading(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
 			throw new IllegalStateException(
@@ -113,7 +113,7 @@ public final class CurrentHandler {
 	 * Return the unit of work of this thread's command.
 	 * @throws IllegalStateException if no command is running on this thread
 	 */
-	UnitOfWork forWriting(String map) {
+	public UnitOfWork forWriting(String map) {
 		StateView view = this.current.get();
 		if (view == null) {
 			throw new IllegalStateException(("'%s' can only be changed inside a command, but thread '%s' is not "

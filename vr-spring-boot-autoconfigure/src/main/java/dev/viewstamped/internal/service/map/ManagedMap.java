@@ -1,12 +1,20 @@
 package dev.viewstamped.internal.service.map;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
+import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.json.LossyValueException;
+import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.map.EntryScan.PendingEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,12 +23,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManagedMap<V> {
 
-	/** Sorts before all other keys. */
-	static final byte[] MIN_KEY = {};
+	
 
 	private final TypedMap<?, V> map;
 
-	private final PageTree stored;
+	private final StateView view;
+
+private final PageTree stored;
+
+private final ExpiryTimes expiry;
+
+/** The indexes that the command has read. */
+private final Map<MapIndex<?, ?, V>, IndexOverlay<V>> overlays = new HashMap<>(0);
 
 	private final TreeMap<byte[], ManagedValue<V>> values = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -29,23 +43,28 @@ final class ManagedMap<V> {
 	/**
 	 * The inclusive start of a key range in which the command has removed all entries.
 	 */
-	private byte[] emptyFrom = MIN_KEY;
+	private byte[] emptyFrom = KeyRange.MIN_KEY;
 
 	/** The exclusive end of that range. */
-	private byte[] emptyTo = MIN_KEY;
+	private byte[] emptyTo = KeyRange.MIN_KEY;
 
-	ManagedMap(TypedMap<?, V> map, PageTree stored) {
-		this.map = map;
-		this.stored = stored;
-		this.size = stored.size();
-	}
+	ManagedMap(TypedMap<?, V> map, StateView view) {
+this.map = map;
+this.view = view;
+this.stored = view.tree(map.name());
+this.expiry = view.expiry(map);
+this.size = this.stored.size();
+}
 
 	boolean isOf(TypedMap<?, ?> other) {
 		return this.map == other;
 	}
 
-	PageTree stored() {
-		return this.stored;
+	/**
+	 * Return the stored value of a key, unless it has expired.
+	 */
+	byte @Nullable [] stored(byte[] key) {
+	return this.expiry.isExpired(key) ? null : this.stored.get(key);
 	}
 
 	long size() {
@@ -61,23 +80,43 @@ final class ManagedMap<V> {
 	 */
 	void read(byte[] key, ManagedValue<V> value) {
 		this.values.put(key, value);
-	}
+accessed(key, value);
+}
+
+private void accessed(byte[] key, ManagedValue<V> value) {
+if (!this.overlays.isEmpty()) {
+this.overlays.values().forEach((overlay) -> overlay.accessed(key, value));
+}
+}
 
 	/**
 	 * Set a value.
 	 * @param origin the bytes from which the value was decoded, if the command read it
 	 * from another entry
+	 * @return the entry
 	 */
-	void put(byte[] key, V value, byte @Nullable [] origin) {
-		detach(key).set(value, origin);
+	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
+	ManagedValue<V> entry = detach(key);
+	entry.set(value, origin);
 		this.size++;
 		if (isInEmptyRange(key)) {
 			this.emptyTo = key;
 		}
+return entry;
 	}
 
 	void remove(byte[] key) {
 		detach(key).remove();
+	}
+
+	/**
+	 * Remove all entries, including the expired ones.
+	 */
+	void removeAll() {
+	List.copyOf(this.values.keySet()).forEach(this::remove);
+	for (Cursor cursor = KeyRange.ALL.cursor(this.stored); cursor.next();) {
+	remove(cursor.key());
+	}
 	}
 
 	/**
@@ -90,7 +129,34 @@ final class ManagedMap<V> {
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
 			this.size--;
 		}
+accessed(key, value);
 		return value;
+	}
+
+	/**
+	 * Start a scan over a snapshot of a range of keys.
+	 */
+	EntryScan<V> scan(KeyRange keys) {
+	KeyRange range = keys.descending() ? keys : new KeyRange(skipRemoved(keys.from(), keys.to()), keys.to(), false);
+	TreeMap<byte[], @Nullable PendingEntry<V>> touched = new TreeMap<>(Arrays::compareUnsigned);
+	range.select(this.values).forEach((key, entry) -> {
+	V value = entry.value();
+	touched.put(key, (value != null) ? new PendingEntry<>(key, value) : null);
+	});
+	return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, this.stored, touched), false);
+	}
+
+	/**
+	 * Start a scan over a snapshot of a range of positions in a complete index.
+	 */
+	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+	PageTree positions = this.view.tree(index.treeName());
+	IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index, (key) -> {
+	IndexOverlay<V> created = new IndexOverlay<>(index, positions);
+	this.values.forEach(created::accessed);
+	return created;
+	});
+	return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, positions, overlay.snapshot(range)), true);
 	}
 
 	/**
@@ -100,11 +166,11 @@ final class ManagedMap<V> {
 	 */
 	byte[] skipRemoved(byte[] from, byte @Nullable [] to) {
 		byte[] start = isInEmptyRange(from) ? this.emptyTo : from;
-		for (Map.Entry<byte[], ManagedValue<V>> next : range(start, to).entrySet()) {
+		for (Map.Entry<byte[], ManagedValue<V>> next : new KeyRange(start, to, false).select(this.values).entrySet()) {
 			if (next.getValue().value() != null || this.stored.cursor(start, next.getKey()).next()) {
 				break;
 			}
-			start = Arrays.copyOf(next.getKey(), next.getKey().length + 1);
+			start = KeyRange.successor(next.getKey());
 			this.emptyFrom = from;
 			this.emptyTo = start;
 		}
@@ -116,47 +182,55 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Return a snapshot of the entries in a range that the command has accessed.
-	 * @param to the exclusive upper bound, or {@code null} for none
-	 * @return a copy, with {@code null} values for removed entries
+	 * Add this map's changes to the write set, and derive the changes to its indexes, expiry
+	 * times and status.
+	 * @param trees supplies the place for the derived changes, which most commands do not have
+	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 */
-	TreeMap<byte[], @Nullable V> touched(byte[] from, byte @Nullable [] to) {
-		TreeMap<byte[], @Nullable V> snapshot = new TreeMap<>(Arrays::compareUnsigned);
-		range(from, to).forEach((key, value) -> snapshot.put(key, value.value()));
-		return snapshot;
+	void addTo(WriteSetWriter record, Supplier<PendingTrees> trees) {
+	boolean indexed = !this.map.indexes().isEmpty() || !this.map.status(this.view).indexes().isEmpty();
+	List<IndexUpdate.Change<V>> changes = new ArrayList<>(0);
+	int changesBefore = record.changes();
+	this.values.forEach((key, value) -> {
+	boolean changed = record.change(this.map.name(), key, value.stored(), encode(key, value));
+	long expiryNanos = value.expiryNanos();
+	if (expiryNanos != ManagedValue.SAME_EXPIRY && expiryNanos != this.expiry.timeOf(key)) {
+	new IndexTree(trees.get().tree(this.map.expiryTreeName())).set(key, ExpiryTimes.indexKeys(expiryNanos));
 	}
-
-	private Map<byte[], ManagedValue<V>> range(byte[] from, byte @Nullable [] to) {
-		if (to == null) {
-			return this.values.tailMap(from);
-		}
-		return (Arrays.compareUnsigned(from, to) < 0) ? this.values.subMap(from, to) : Map.of();
+	if (indexed) {
+	boolean expired = this.expiry.isExpired(key);
+	if (changed || expired) {
+	changes.add(new IndexUpdate.Change<>(key, expired ? null : value.stored(), value.value()));
+	}
+	}
+	});
+	if (!changes.isEmpty()) {
+	new IndexUpdate<>(this.view, this.map, trees.get(), changes, (key) -> this.values.containsKey(key) || !this.expiry.isExpired(key)).run();
+	}
+	if (this.stored.size() == 0 && record.changes() > changesBefore) {
+	skipMigrations(trees);
+	}
 	}
 
 	/**
-	 * Add this map's changes to the write set.
-	 * @throws LossyValueException if a value would not survive a JSON round trip
+	 * Record that the migrations of this map are complete, because it was empty.
 	 */
-	void addTo(WriteSetWriter record) {
-		this.values.forEach((key, value) -> {
-			byte[] before = value.stored();
-			byte[] after = encode(key, value);
-			if (after == null && before != null) {
-				record.remove(this.map.name(), key, before);
-			}
-			else if (after != null && after != before && !Arrays.equals(after, before)) {
-				record.put(this.map.name(), key, after, before);
-			}
-		});
+	private void skipMigrations(Supplier<PendingTrees> trees) {
+	Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
+	for (Migration<?, ?> migration : this.map.migrations()) {
+	if (migration.mayRun(this.view.versions()) && !this.map.status(this.view).migrations().containsKey(migration.name())) {
+	trees.get().updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(), new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));
+	}
+	}
 	}
 
 	private byte @Nullable [] encode(byte[] key, ManagedValue<V> value) {
 		try {
-			return value.encode(this.map.values());
+			return value.encode(this.map.valueCodec());
 		}
 		catch (IllegalArgumentException ex) {
 			throw new LossyValueException("The value of key '%s' in '%s' cannot be stored: %s"
-				.formatted(this.map.keys().decode(key), this.map.name(), ex.getMessage()), ex);
+				.formatted(this.map.keyCodec().decode(key), this.map.name(), ex.getMessage()), ex);
 		}
 	}
 

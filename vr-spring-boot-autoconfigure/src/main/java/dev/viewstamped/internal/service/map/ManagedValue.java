@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManagedValue<V> {
 
+static final long SAME_EXPIRY = Long.MIN_VALUE;
+
 	/** The stored bytes, or {@code null} if the state has no value. */
 	private final byte @Nullable [] stored;
 
@@ -24,6 +26,9 @@ final class ManagedValue<V> {
 	private @Nullable V value;
 
 	private boolean set;
+
+	/** The new expiry time, or {@link #SAME_EXPIRY} if the command has not set one. */
+	private long expiryNanos = SAME_EXPIRY;
 
 	private ManagedValue(byte @Nullable [] stored) {
 		this.stored = stored;
@@ -90,7 +95,16 @@ final class ManagedValue<V> {
 		}
 	}
 
-	void remove() {
+	long expiryNanos() {
+return this.expiryNanos;
+}
+
+void expireAt(long nanos) {
+this.expiryNanos = nanos;
+}
+
+void remove() {
+this.expiryNanos = ExpiryTimes.NEVER;
 		this.value = null;
 		this.readFrom = null;
 		this.set = true;

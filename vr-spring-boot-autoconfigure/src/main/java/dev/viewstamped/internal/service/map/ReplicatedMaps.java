@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.service.map;
 
 import java.lang.reflect.Type;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -35,7 +37,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final PayloadMapper mapper;
 
-	private boolean sealed;
+	private final Declarations declarations = new Declarations();
 
 	/**
 	 * Create a factory with its own mapper.
@@ -112,7 +114,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * @param name the name of the map
 	 * @return the map, or {@code null} if no bean has declared it
 	 */
-	public synchronized @Nullable ReplicatedMap<?, ?> find(String name) {
+	public synchronized @Nullable TypedMap<?, ?> find(String name) {
 		Declared known = this.declared.get(name);
 		return (known != null) ? known.map() : null;
 	}
@@ -123,7 +125,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	@SuppressWarnings("unchecked")
 	public synchronized byte[] encodeKey(String name, Object key) {
 		Declared known = Objects.requireNonNull(this.declared.get(name));
-		return ((TypedMap<Object, ?>) known.map()).keys().encode(key);
+		return ((TypedMap<Object, ?>) known.map()).keyCodec().encode(key);
 	}
 
 	public CurrentHandler handlers() {
@@ -133,8 +135,22 @@ public final class ReplicatedMaps implements ReplicatedState {
 	/**
 	 * Prevent the creation of further maps. Idempotent.
 	 */
-	public synchronized void seal() {
-		this.sealed = true;
+	public void seal() {
+this.declarations.seal();
+}
+
+	/**
+	 * Return the declared maps, including those behind replicated values, ordered by name.
+	 */
+	public synchronized List<TypedMap<?, ?>> all() {
+	return this.declared.values().stream().<TypedMap<?, ?>>map(Declared::map).sorted(Comparator.comparing(TypedMap::name)).toList();
+	}
+
+	/**
+	 * Return the migrations of all maps, in the order in which they run.
+	 */
+	public List<Migration<?, ?>> migrations() {
+	return this.declarations.migrations();
 	}
 
 	public <K, V> TypedMap<K, V> createMap(String name, Class<K> keyType, Type valueType) {
@@ -143,7 +159,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		KeyCodec<K> keys = create(name, "keyType", keyType, () -> new KeyCodec<>(keyType));
 		ValueCodec<V> values = create(name, "valueType", valueType,
 				() -> ValueCodec.of(valueType, this.mapper.json(name)));
-		return register(new TypedMap<>(name, keys, values, this.handlers), keyType, valueType);
+		return register(new TypedMap<>(name, keys, values, this.handlers, this.declarations), keyType, valueType);
 	}
 
 	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {
@@ -151,7 +167,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));
 		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper.json(name)));
 		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
-		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers);
+		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers, this.declarations);
 		return new TypedValue<>(register(map, String.class, type), encoded);
 	}
 
@@ -168,12 +184,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	private synchronized <K, V> TypedMap<K, V> register(TypedMap<K, V> map, Class<K> keyType, Type valueType) {
 		String name = map.name();
 		checkName(name);
-		if (this.sealed) {
-			throw new IllegalStateException(("'%s' cannot be created because the replica has already started. "
-					+ "Create maps and values during bean creation, for example in a constructor, so that they "
-					+ "exist before the first command")
-				.formatted(name));
-		}
+		this.declarations.checkOpen("'%s'".formatted(name));
 		ResolvableType change = ResolvableType.forClassWithGenerics(MapChange.class, ResolvableType.forClass(keyType),
 				ResolvableType.forType(valueType));
 		if (this.declared.putIfAbsent(name, new Declared(map, change)) != null) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.map;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -10,6 +11,7 @@ import java.util.stream.StreamSupport;
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,13 +49,23 @@ public class StateView {
 		return this.versions;
 	}
 
-	final PageTree tree(TypedMap<?, ?> map) {
-		return this.state.apply(map.name());
+	/**
+	 * Return the stored entries of a map, without any changes of the current command.
+	 */
+	public final PageTree tree(String name) {
+	return this.state.apply(name);
+	}
+
+	/**
+	 * Return the stored expiry times of a map.
+	 */
+	public final ExpiryTimes expiry(TypedMap<?, ?> map) {
+	return new ExpiryTimes(tree(map.expiryTreeName()), this.timeNanos);
 	}
 
 	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
-		byte[] value = tree(map).get(key);
-		return (value != null) ? decode(map, key, value) : null;
+		byte[] value = tree(map.name()).get(key);
+return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) : null;
 	}
 
 	/**
@@ -65,24 +77,25 @@ public class StateView {
 	}
 
 	boolean contains(TypedMap<?, ?> map, byte[] key) {
-		return tree(map).contains(key);
+		return tree(map.name()).contains(key) && !expiry(map).isExpired(key);
 	}
 
 	long size(TypedMap<?, ?> map) {
-		return tree(map).size();
+		return tree(map.name()).size();
 	}
 
 	/**
-	 * Return a snapshot of the entries in a range, in key order.
-	 * @param from the inclusive lower bound, or {@code null} for none
-	 * @param to the exclusive upper bound, or {@code null} for none
+	 * Start a scan over a snapshot of a range of keys.
 	 */
-	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
-		return stream(new EntrySpliterator<>(this, map, tree(map).cursor(from, to)));
+	<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
+	return new EntryScan<>(this, map, new MergedCursor<>(range, tree(map.name()), Collections.emptyNavigableMap()), false);
 	}
 
-	static <K, V> Stream<Map.Entry<K, V>> stream(EntrySpliterator<K, V> entries) {
-		return StreamSupport.stream(entries, false);
+	/**
+	 * Start a scan over a snapshot of a range of positions in a complete index.
+	 */
+	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+	return new EntryScan<>(this, index.map(), new MergedCursor<>(range, tree(index.treeName()), Collections.emptyNavigableMap()), true);
 	}
 
 	/**
@@ -93,7 +106,7 @@ public class StateView {
 	}
 
 	public static <V> V decode(TypedMap<?, V> map, byte[] key, byte[] value) {
-		return read(map, key, () -> map.values().decode(value));
+		return read(map, key, () -> map.valueCodec().decode(value));
 	}
 
 	static <T> T read(TypedMap<?, ?> map, byte[] key, Supplier<T> reading) {
@@ -103,7 +116,7 @@ public class StateView {
 		catch (IllegalArgumentException ex) {
 			throw new IllegalStateException(("The value of key '%s' in '%s' cannot be read: %s. "
 					+ "The value is still stored, and a release with compatible classes can read it")
-				.formatted(map.keys().decode(key), map.name(), ex.getMessage()), ex);
+				.formatted(map.keyCodec().decode(key), map.name(), ex.getMessage()), ex);
 		}
 	}
 

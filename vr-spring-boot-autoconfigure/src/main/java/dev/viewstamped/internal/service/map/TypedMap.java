@@ -1,74 +1,268 @@
 package dev.viewstamped.internal.service.map;
 
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import dev.viewstamped.EntryRange;
+import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import dev.viewstamped.internal.service.key.KeyCodec;
+import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 /**
  * {@link ReplicatedMap} implementation: a typed facade that holds no entries and
  * delegates to the state of the command or query that is running on the calling thread.
  *
- * @param name the name of the map
- * @param keys the key codec
- * @param values the value codec
- * @param handlers tracks the handler on each thread
  * @param <K> the key type
  * @param <V> the value type
  */
-public record TypedMap<K, V>(String name, KeyCodec<K> keys, ValueCodec<V> values,
-		CurrentHandler handlers) implements ReplicatedMap<K, V> {
+public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
+
+	private final String name;
+
+	private final KeyCodec<K> keyCodec;
+
+	private final ValueCodec<V> valueCodec;
+
+	private final CurrentHandler handlers;
+
+	private final Declarations declarations;
+
+	private final String expiryTreeName;
+
+	private final byte[] statusKey;
+
+	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
+
+	private volatile @Nullable Duration defaultTimeToLive;
+
+	private volatile DecodedStatus lastStatus = new DecodedStatus(null, MapStatus.NONE);
+
+	TypedMap(String name, KeyCodec<K> keyCodec, ValueCodec<V> valueCodec, CurrentHandler handlers, Declarations declarations) {
+		this.name = name;
+		this.keyCodec = keyCodec;
+		this.valueCodec = valueCodec;
+		this.handlers = handlers;
+		this.declarations = declarations;
+		this.expiryTreeName = ExpiryTimes.treeName(name);
+		this.statusKey = MapStatus.keyOf(name);
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	public KeyCodec<K> keyCodec() {
+		return this.keyCodec;
+	}
+
+	public ValueCodec<V> valueCodec() {
+		return this.valueCodec;
+	}
+
+	public CurrentHandler handlers() {
+		return this.handlers;
+	}
+
+	public List<MapIndex<?, K, V>> indexes() {
+		return this.indexes;
+	}
+
+	/**
+	 * Return the declared index that a tree belongs to, if any.
+	 */
+	public @Nullable MapIndex<?, K, V> indexStoredIn(String treeName) {
+		for (MapIndex<?, K, V> index : this.indexes) {
+			if (index.treeName().equals(treeName)) {
+				return index;
+			}
+		}
+		return null;
+	}
+
+	List<Migration<?, ?>> migrations() {
+		return this.declarations.migrations().stream().filter((migration) -> migration.map() == this).toList();
+	}
+
+	String expiryTreeName() {
+		return this.expiryTreeName;
+	}
+
+	/**
+	 * Return the stored status of this map. It rarely changes, so the last one is cached.
+	 */
+	public MapStatus status(StateView view) {
+		byte[] bytes = view.tree(MapStatus.MAP).get(this.statusKey);
+		DecodedStatus last = this.lastStatus;
+		if (!Arrays.equals(bytes, last.bytes())) {
+			last = new DecodedStatus(bytes, MapStatus.decode(bytes));
+			this.lastStatus = last;
+		}
+		return last.status();
+	}
+
+	StateView forReading() {
+		return this.handlers.forReading(this.name);
+	}
+
+	private UnitOfWork forWriting() {
+		return this.handlers.forWriting(this.name);
+	}
 
 	@Override
 	public @Nullable V get(K key) {
-		return this.handlers.forReading(this.name).get(this, encode("key", key));
+		return forReading().get(this, encode("key", key));
 	}
 
 	@Override
 	public boolean containsKey(K key) {
-		return this.handlers.forReading(this.name).contains(this, encode("key", key));
+		return forReading().contains(this, encode("key", key));
 	}
 
 	@Override
 	public void put(K key, V value) {
-		Objects.requireNonNull(value, () -> "'value' must not be null in map '%s'".formatted(this.name));
-		this.handlers.forWriting(this.name).put(this, encode("key", key), value);
+		forWriting().put(this, encode("key", key), requireValue(value), this.defaultTimeToLive);
+	}
+
+	@Override
+	public void put(K key, V value, Duration timeToLive) {
+		forWriting().put(this, encode("key", key), requireValue(value), requirePositive(timeToLive));
+	}
+
+	@Override
+	public @Nullable V putIfAbsent(K key, V value) {
+		requireValue(value);
+		V current = forWriting().get(this, encode("key", key));
+		if (current == null) {
+			put(key, value);
+		}
+		return current;
+	}
+
+	@Override
+	public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
+		UnitOfWork work = forWriting();
+		byte[] encoded = encode("key", key);
+		V value = function.apply(key, work.get(this, encoded));
+		if (value == null) {
+			work.remove(this, encoded);
+		}
+		else if (work.contains(this, encoded)) {
+			work.replace(this, encoded, value);
+		}
+		else {
+			work.put(this, encoded, value, this.defaultTimeToLive);
+		}
+		return value;
 	}
 
 	@Override
 	public void remove(K key) {
-		this.handlers.forWriting(this.name).remove(this, encode("key", key));
+		forWriting().remove(this, encode("key", key));
+	}
+
+	@Override
+	public void clear() {
+		forWriting().removeAll(this);
 	}
 
 	@Override
 	public long size() {
-		return this.handlers.forReading(this.name).size(this);
-	}
-
-	@Override
-	public Stream<Map.Entry<K, V>> entries() {
-		return this.handlers.forReading(this.name).entries(this, null, null);
+		return forReading().size(this);
 	}
 
 	@Override
 	public Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive) {
-		return this.handlers.forReading(this.name).entries(this, encode("fromInclusive", fromInclusive), null);
+		return select(new KeyRange(encode("fromInclusive", fromInclusive), null, false)).entries();
 	}
 
 	@Override
 	public Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive) {
-		return this.handlers.forReading(this.name)
-			.entries(this, encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive));
+		return select(new KeyRange(encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive), false)).entries();
+	}
+
+	@Override
+	public EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive) {
+		return select(new KeyRange((fromInclusive != null) ? encode("fromInclusive", fromInclusive) : KeyRange.MIN_KEY, (toExclusive != null) ? encode("toExclusive", toExclusive) : null, false));
+	}
+
+	@Override
+	public EntryRange<K, V> startingWith(@Nullable Object... components) {
+		return select(KeyRange.startingWith(this.keyCodec.encodePrefix(components, false)));
+	}
+
+	private EntryRange<K, V> select(KeyRange keys) {
+		return new SelectedRange<>(this, keys, (view, range) -> view.scan(this, range));
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> index(String indexName, Class<I> type, Function<? super V, ? extends @Nullable I> function) {
+		return addIndex(indexName, type, false, function.andThen(Collections::singletonList));
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> uniqueIndex(String indexName, Class<I> type, Function<? super V, ? extends @Nullable I> function) {
+		return addIndex(indexName, type, true, function.andThen(Collections::singletonList));
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> multiIndex(String indexName, Class<I> type, Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
+		return addIndex(indexName, type, false, function);
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> uniqueMultiIndex(String indexName, Class<I> type, Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
+		return addIndex(indexName, type, true, function);
+	}
+
+	private <I> ReplicatedIndex<I, K, V> addIndex(String indexName, Class<I> type, boolean unique, Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
+		Objects.requireNonNull(function, "'function' must not be null");
+		MapIndex<I, K, V> index = new MapIndex<>(this, indexName, this.declarations.addIndex(this.name, indexName, type), unique, function);
+		this.indexes.add(index);
+		return index;
+	}
+
+	@Override
+	public ReplicatedMap<K, V> expireAfter(Duration timeToLive) {
+		this.declarations.checkOpen("The time to live of '%s'".formatted(this.name));
+		this.defaultTimeToLive = requirePositive(timeToLive);
+		return this;
+	}
+
+	@Override
+	public ReplicatedMap<K, V> migrate(String migrationName, int level, BiFunction<? super K, ? super V, ? extends V> function) {
+		Objects.requireNonNull(function, "'function' must not be null");
+		this.declarations.addMigration(new Migration<>(this, migrationName, level, function));
+		return this;
+	}
+
+	private V requireValue(V value) {
+		return Objects.requireNonNull(value, () -> "'value' must not be null in map '%s'".formatted(this.name));
+	}
+
+	private Duration requirePositive(Duration timeToLive) {
+		Assert.isTrue(timeToLive.compareTo(Duration.ZERO) > 0, () -> "'timeToLive' must be positive in map '%s', but is %s".formatted(this.name, timeToLive));
+		return timeToLive;
 	}
 
 	private byte[] encode(String parameter, K key) {
 		Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(parameter, this.name));
 		try {
-			return this.keys.encode(key);
+			return this.keyCodec.encode(key);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException(
@@ -80,5 +274,8 @@ public record TypedMap<K, V>(String name, KeyCodec<K> keys, ValueCodec<V> values
 	public String toString() {
 		return "replicated map '" + this.name + "'";
 	}
+
+private record DecodedStatus(byte @Nullable [] bytes, MapStatus status) {
+}
 
 }

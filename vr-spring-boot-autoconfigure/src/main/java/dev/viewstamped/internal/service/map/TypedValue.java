@@ -28,7 +28,7 @@ record TypedValue<V>(TypedMap<String, V> map, byte[] initial) implements Replica
 	@Override
 	public void set(V value) {
 		Objects.requireNonNull(value, () -> "'%s' must not be set to null".formatted(name()));
-		this.map.handlers().forWriting(name()).put(this.map, KEY, value);
+		this.map.handlers().forWriting(name()).put(this.map, KEY, value, null);
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.map;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -11,8 +12,10 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.json.LossyValueException;
 import dev.viewstamped.internal.service.json.ValueCodec;
+import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,9 @@ public final class UnitOfWork extends StateView {
 	 */
 	private final Map<Object, Origin> origins = new IdentityHashMap<>(0);
 
-	private volatile boolean aborted;
+	private @Nullable PendingTrees trees;
+
+private volatile boolean aborted;
 
 	/**
 	 * Create the unit of work for a command.
@@ -58,14 +63,39 @@ public final class UnitOfWork extends StateView {
 	public void clear() {
 		this.maps.clear();
 		this.origins.clear();
+this.trees = null;
+}
+
+	/**
+	 * Return the command's direct changes to the maps that the library maintains.
+	 */
+	public PendingTrees trees() {
+	PendingTrees current = this.trees;
+	if (current == null) {
+	current = new PendingTrees(this);
+	this.trees = current;
+	}
+	return current;
 	}
 
 	/**
 	 * Add the command's changes to the write set.
+	 * May be called more than once.
 	 * @throws LossyValueException if a value would not survive a JSON round trip
+	 * @throws UniqueIndexViolationException if the changes violate a unique index
 	 */
 	public void addTo(WriteSetWriter record) {
-		this.maps.forEach((map) -> map.addTo(record));
+	PendingTrees direct = this.trees;
+	this.trees = (direct != null) ? direct.copy() : null;
+	try {
+	this.maps.forEach((map) -> map.addTo(record, this::trees));
+	if (this.trees != null) {
+	this.trees.addTo(record);
+	}
+	}
+	finally {
+	this.trees = direct;
+	}
 	}
 
 	@Override
@@ -74,7 +104,7 @@ public final class UnitOfWork extends StateView {
 		if (known != null) {
 			return known.value();
 		}
-		byte[] stored = managed(map).stored().get(key);
+		byte[] stored = managed(map).stored(key);
 		return (stored != null) ? manage(map, key, stored, stored) : null;
 	}
 
@@ -96,12 +126,14 @@ public final class UnitOfWork extends StateView {
 	}
 
 	@Override
-	<K, V> Stream<Map.Entry<K, V>> entries(TypedMap<K, V> map, byte @Nullable [] from, byte @Nullable [] to) {
-		ManagedMap<V> managed = managed(map);
-		byte[] start = managed.skipRemoved((from != null) ? from : ManagedMap.MIN_KEY, to);
-		return stream(
-				new EntrySpliterator<>(this, map, managed.stored().cursor(start, to), managed.touched(start, to)));
-	}
+<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
+return managed(map).scan(range);
+}
+
+@Override
+<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+return managed(index.map()).scan(index, range);
+}
 
 	/**
 	 * Return the value of an entry that the command had not accessed when it created the
@@ -113,30 +145,48 @@ public final class UnitOfWork extends StateView {
 		if (known == null) {
 			// A command may scan a whole map, so track only values that are mutable or
 			// have unknown properties
-			V plain = map.values().decodePlain(stored);
-			return (plain != null && map.values().isImmutable(plain)) ? plain : manage(map, key, stored, stored);
+			V plain = map.valueCodec().decodePlain(stored);
+			return (plain != null && map.valueCodec().isImmutable(plain)) ? plain : manage(map, key, stored, stored);
 		}
 		V current = known.value();
 		return (current != null && !known.isSet()) ? current : decode(map, key, stored);
 	}
 
-	<V> void put(TypedMap<?, V> map, byte[] key, V value) {
-		// Avoid computing an identity hash code, which would dominate the cost
-		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
-		managed(map).put(key, value, (origin != null && origin.codec.hasTypeOf(map.values())) ? origin.bytes : null);
+	/**
+	 * Set a value and its expiry time.
+	 * @param timeToLive the time to live, or {@code null} if the entry does not expire
+	 */
+	<V> void put(TypedMap<?, V> map, byte[] key, V value, @Nullable Duration timeToLive) {
+	if (timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
+	throw HandlerRefusal.upgradePending("A time to live in '%s'".formatted(map.name()));
+	}
+	replace(map, key, value).expireAt((timeToLive != null) ? ExpiryTimes.after(timeNanos(), timeToLive) : ExpiryTimes.NEVER);
 	}
 
-	void remove(TypedMap<?, ?> map, byte[] key) {
+	/**
+	 * Set a value without changing the expiry time.
+	 */
+	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
+		// Avoid computing an identity hash code, which would dominate the cost
+		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
+		return managed(map).put(key, value, (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
+	}
+
+	public void remove(TypedMap<?, ?> map, byte[] key) {
 		managed(map).remove(key);
 	}
 
+void removeAll(TypedMap<?, ?> map) {
+managed(map).removeAll();
+}
+
 	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
-		ManagedValue<V> managed = read(map, key, () -> ManagedValue.read(stored, readFrom, map.values()));
+		ManagedValue<V> managed = read(map, key, () -> ManagedValue.read(stored, readFrom, map.valueCodec()));
 		managed(map).read(key, managed);
 		V value = Objects.requireNonNull(managed.value());
 		byte[] origin = managed.unknownOrigin();
 		if (origin != null) {
-			this.origins.put(value, new Origin(origin, map.values()));
+			this.origins.put(value, new Origin(origin, map.valueCodec()));
 		}
 		return value;
 	}
@@ -153,7 +203,7 @@ public final class UnitOfWork extends StateView {
 				return (ManagedMap<V>) known;
 			}
 		}
-		ManagedMap<V> created = new ManagedMap<>(map, tree(map));
+		ManagedMap<V> created = new ManagedMap<>(map, this);
 		this.maps.add(created);
 		return created;
 	}

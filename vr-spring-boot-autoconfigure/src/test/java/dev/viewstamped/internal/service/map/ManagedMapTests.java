@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateMap;
 import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.service.key.KeyRange;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,16 +70,16 @@ class ManagedMapTests {
 
 	@Test
 	void rangeSkipsEntriesRemovedFromItsHead() {
-		ManagedMap<Integer> queue = new ManagedMap<>(this.map, stored(KEYS.stream()).entries());
+		ManagedMap<Integer> queue = new ManagedMap<>(this.map, new StateView((name) -> name.equals("m") ? stored(KEYS.stream()).entries() : PageTree.EMPTY, 0, Versions.FIRST));
 		for (String key : KEYS) {
-			queue.remove(this.map.keys().encode(key));
-			assertThat(queue.touched(queue.skipRemoved(ManagedMap.MIN_KEY, null), null)).isEmpty();
+			queue.remove(this.map.keyCodec().encode(key));
+			assertThat(queue.skipRemoved(KeyRange.MIN_KEY, null)).isEqualTo(KeyRange.successor(this.map.keyCodec().encode(key)));
 		}
 	}
 
 	private StateMap stored(Stream<String> keys) {
 		StateMap stored = new StateMaps().map("m");
-		keys.forEach((key) -> stored.put(this.map.keys().encode(key), this.map.values().encode(0)));
+		keys.forEach((key) -> stored.put(this.map.keyCodec().encode(key), this.map.valueCodec().encode(0)));
 		return stored;
 	}
 

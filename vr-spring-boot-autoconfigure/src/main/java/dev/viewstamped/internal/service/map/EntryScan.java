@@ -1,0 +1,79 @@
+package dev.viewstamped.internal.service.map;
+
+import java.util.Objects;
+
+import dev.viewstamped.internal.service.key.KeyRange;
+
+/**
+ * Iterates over the unexpired entries in a range of a map or an index, including the current
+ * command's changes. Values are decoded on request.
+ */
+final class EntryScan<V> {
+
+	private final StateView view;
+
+	private final TypedMap<?, V> map;
+
+	private final MergedCursor<PendingEntry<V>> cursor;
+
+	private final boolean throughIndex;
+
+	private final ExpiryTimes expiry;
+
+	private byte[] key = KeyRange.MIN_KEY;
+
+	/**
+	 * Create a scan.
+	 * @param throughIndex whether the cursor iterates over the positions of an {@link IndexTree}
+	 */
+	EntryScan(StateView view, TypedMap<?, V> map, MergedCursor<PendingEntry<V>> cursor, boolean throughIndex) {
+		this.view = view;
+		this.map = map;
+		this.cursor = cursor;
+		this.throughIndex = throughIndex;
+		this.expiry = view.expiry(map);
+	}
+
+	boolean next() {
+		this.map.handlers().requireSame(this.view, this.map.name());
+		while (this.cursor.next()) {
+			PendingEntry<V> pending = this.cursor.pending();
+			if (pending != null) {
+				this.key = pending.key();
+				return true;
+			}
+			this.key = this.throughIndex ? IndexTree.keyAt(position(), this.cursor.stored()) : position();
+			if (!this.expiry.isExpired(this.key)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Return the position of the current entry within the scanned tree.
+	 */
+	byte[] position() {
+		return this.cursor.key();
+	}
+
+	byte[] key() {
+		return this.key;
+	}
+
+	V value() {
+		PendingEntry<V> pending = this.cursor.pending();
+		if (pending != null) {
+			return pending.value();
+		}
+		byte[] stored = this.throughIndex ? this.view.tree(this.map.name()).get(this.key) : this.cursor.stored();
+		return this.view.valueOf(this.map, this.key, Objects.requireNonNull(stored, "An index refers to a missing entry"));
+	}
+
+	/**
+	 * An entry that the current command has read or written.
+	 */
+	record PendingEntry<V>(byte[] key, V value) {
+	}
+
+}

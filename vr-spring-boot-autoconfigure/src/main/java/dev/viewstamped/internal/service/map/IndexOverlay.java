@@ -1,0 +1,67 @@
+package dev.viewstamped.internal.service.map;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.map.EntryScan.PendingEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The positions that the entries which a command has accessed have in one index. It lets the
+ * command see its own changes through the index, and exists only if the command reads the index.
+ */
+final class IndexOverlay<V> {
+
+	private final MapIndex<?, ?, V> index;
+
+	private final PageTree stored;
+
+	/** The entry at each position, with {@code null} for stored positions that are gone. */
+	private final TreeMap<byte[], @Nullable PendingEntry<V>> positions = new TreeMap<>(Arrays::compareUnsigned);
+
+	/** The index keys with which each entry appears in {@link #positions}. */
+	private final Map<byte[], List<byte[]>> indexKeys = new TreeMap<>(Arrays::compareUnsigned);
+
+	/** The entries that were accessed since the last scan, or that can be modified in place. */
+	private final Map<byte[], ManagedValue<V>> unsettled = new TreeMap<>(Arrays::compareUnsigned);
+
+	IndexOverlay(MapIndex<?, ?, V> index, PageTree stored) {
+		this.index = index;
+		this.stored = stored;
+	}
+
+	void accessed(byte[] key, ManagedValue<V> value) {
+		this.unsettled.put(key, value);
+	}
+
+	/**
+	 * Return a snapshot of the pending positions in a range.
+	 */
+	NavigableMap<byte[], @Nullable PendingEntry<V>> snapshot(KeyRange range) {
+		this.unsettled.entrySet().removeIf((entry) -> {
+			V value = entry.getValue().value();
+			update(entry.getKey(), value);
+			return value == null || this.index.map().valueCodec().isImmutable(value);
+		});
+		TreeMap<byte[], @Nullable PendingEntry<V>> snapshot = new TreeMap<>(Arrays::compareUnsigned);
+		snapshot.putAll(range.select(this.positions));
+		return snapshot;
+	}
+
+	private void update(byte[] key, @Nullable V value) {
+		List<byte[]> after = this.index.indexKeys(value);
+		List<byte[]> before = this.indexKeys.put(key, after);
+		for (byte[] indexKey : (before != null) ? before : IndexTree.indexKeys(this.stored, key)) {
+			this.positions.put(IndexTree.position(indexKey, key), null);
+		}
+		if (value != null) {
+			after.forEach((indexKey) -> this.positions.put(IndexTree.position(indexKey, key), new PendingEntry<>(key, value)));
+		}
+	}
+
+}

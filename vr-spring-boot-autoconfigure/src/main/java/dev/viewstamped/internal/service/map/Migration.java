@@ -1,0 +1,43 @@
+package dev.viewstamped.internal.service.map;
+
+import java.util.Objects;
+import java.util.function.BiFunction;
+
+import dev.viewstamped.internal.protocol.model.Versions;
+
+/**
+ * A migration that the application has declared.
+ *
+ * @param map the map whose entries are migrated
+ * @param name the name, which is unique within the map
+ * @param level the application level from which the migration may run
+ * @param function returns the new form of a value
+ * @param <K> the key type
+ * @param <V> the value type
+ */
+public record Migration<K, V>(TypedMap<K, V> map, String name, int level, BiFunction<? super K, ? super V, ? extends V> function) {
+
+	/**
+	 * Migrate one entry as part of a command, unless the entry has expired.
+	 */
+	public void apply(UnitOfWork work, byte[] key) {
+		V value = work.get(this.map, key);
+		if (value != null) {
+			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
+			work.replace(this.map, key, Objects.requireNonNull(migrated, "The migration returned null instead of a value"));
+		}
+	}
+
+	/**
+	 * Return whether the group has agreed on the versions that this migration needs.
+	 */
+	public boolean mayRun(Versions agreed) {
+		return agreed.cover(new Versions(Versions.PROGRAMMING_MODEL_PROTOCOL, this.level));
+	}
+
+	@Override
+	public String toString() {
+		return "migration '%s' of '%s'".formatted(this.name, this.map.name());
+	}
+
+}

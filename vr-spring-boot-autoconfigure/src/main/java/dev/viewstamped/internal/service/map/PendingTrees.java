@@ -1,0 +1,52 @@
+package dev.viewstamped.internal.service.map;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+
+/**
+ * A command's changes to the maps that the library maintains for the application's maps:
+ * indexes, expiry times and the {@link MapStatus}.
+ */
+public final class PendingTrees {
+
+	private final StateView view;
+
+	private final Map<String, PendingTree> trees = new TreeMap<>();
+
+	PendingTrees(StateView view) {
+		this.view = view;
+	}
+
+	PendingTrees copy() {
+		PendingTrees copy = new PendingTrees(this.view);
+		this.trees.forEach((name, tree) -> copy.trees.put(name, tree.copy()));
+		return copy;
+	}
+
+	public PendingTree tree(String name) {
+		return this.trees.computeIfAbsent(name, (key) -> new PendingTree(name, this.view.tree(name)));
+	}
+
+	/**
+	 * Change the status of a map.
+	 */
+	public void updateStatus(String map, UnaryOperator<MapStatus> update) {
+		PendingTree statuses = tree(MapStatus.MAP);
+		byte[] key = MapStatus.keyOf(map);
+		MapStatus updated = update.apply(MapStatus.decode(statuses.get(key)));
+		if (updated.equals(MapStatus.NONE)) {
+			statuses.remove(key);
+		}
+		else {
+			statuses.put(key, updated.encode());
+		}
+	}
+
+	void addTo(WriteSetWriter record) {
+		this.trees.values().forEach((tree) -> tree.addTo(record));
+	}
+
+}
