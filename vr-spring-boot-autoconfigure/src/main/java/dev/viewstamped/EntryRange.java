@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ordered selection of the entries of a {@link ReplicatedMap}, by key or through a
- * {@link ReplicatedIndex}. A range only describes the selection. Its methods read the map,
- * and follow the same rules as the map's own methods.
+ * {@link ReplicatedIndex}. A range only describes the selection. Its methods read the
+ * map, and follow the same rules as the map's own methods.
  * <p>
  * Streams are lazy. They show the entries as they were when the stream was requested, and
  * must be consumed before the handler returns. Expired entries are left out.

@@ -69,8 +69,8 @@ public interface ReplicatedMap<K, V> {
 	 * later release wrote and that the value class does not know. These properties are
 	 * preserved if the command has read the old value.
 	 * <p>
-	 * The entry expires after the map's {@linkplain #expireAfter time to live}, or never if
-	 * the map has none. Any earlier expiry time is replaced.
+	 * The entry expires after the map's {@linkplain #expireAfter time to live}, or never
+	 * if the map has none. Any earlier expiry time is replaced.
 	 * @param key the key
 	 * @param value the value. If it would not survive a JSON round trip unchanged, the
 	 * command fails when the handler returns, with a message that gives the offending
@@ -80,13 +80,14 @@ public interface ReplicatedMap<K, V> {
 
 	/**
 	 * Set the value for the given key, and let the entry expire. From its expiry time on,
-	 * the entry is invisible, and the primary removes it shortly afterwards. Listeners see
-	 * that as an ordinary removal. A command judges expiry by
+	 * the entry is invisible, and the primary removes it shortly afterwards. Listeners
+	 * see that as an ordinary removal. A command judges expiry by
 	 * {@link CommandContext#time()}, and a query by the time of the last log entry in the
 	 * state that it reads.
 	 * @param key the key
 	 * @param value the value
-	 * @param timeToLive the positive time from {@link CommandContext#time()} to the expiry
+	 * @param timeToLive the positive time from {@link CommandContext#time()} to the
+	 * expiry
 	 */
 	void put(K key, V value, Duration timeToLive);
 
@@ -99,7 +100,8 @@ public interface ReplicatedMap<K, V> {
 	@Nullable V putIfAbsent(K key, V value);
 
 	/**
-	 * Compute a new value from the current one. An existing entry retains its expiry time.
+	 * Compute a new value from the current one. An existing entry retains its expiry
+	 * time.
 	 * @param key the key
 	 * @param function receives the key and the current value, or {@code null} if there is
 	 * none. Returns the new value, or {@code null} to remove the entry
@@ -108,12 +110,12 @@ public interface ReplicatedMap<K, V> {
 	@Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function);
 
 	/**
-	 * Set a value, or combine it with the current one. An existing entry retains its expiry
-	 * time.
+	 * Set a value, or combine it with the current one. An existing entry retains its
+	 * expiry time.
 	 * @param key the key
 	 * @param value the value to set if the key has none
-	 * @param function receives the current value and the given one. Returns the new value,
-	 * or {@code null} to remove the entry
+	 * @param function receives the current value and the given one. Returns the new
+	 * value, or {@code null} to remove the entry
 	 * @return the new value, or {@code null} if there is none
 	 */
 	default @Nullable V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
@@ -128,14 +130,15 @@ public interface ReplicatedMap<K, V> {
 	void remove(K key);
 
 	/**
-	 * Remove all entries, one by one. The command fails if the removals together exceed the
-	 * size limit of a log entry (16 MB) or the time limit of a command.
+	 * Remove all entries, one by one. The command fails if the removals together exceed
+	 * the size limit of a log entry (16 MB) or the time limit of a command.
 	 */
 	void clear();
 
 	/**
-	 * Return the number of entries, including expired ones that the primary has not removed yet.
- * @return the number of entries
+	 * Return the number of entries, including expired ones that the primary has not
+	 * removed yet.
+	 * @return the number of entries
 	 */
 	long size();
 
@@ -153,8 +156,8 @@ public interface ReplicatedMap<K, V> {
 	 * @return the entries, which must be consumed before the handler returns
 	 */
 	default Stream<Map.Entry<K, V>> entries() {
-return all().entries();
-}
+		return all().entries();
+	}
 
 	/**
 	 * Return a snapshot of the entries from the given key onwards, in key order.
@@ -204,8 +207,8 @@ return all().entries();
 	EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive);
 
 	/**
-	 * Select the entries whose key is a record that starts with the given components, or a
-	 * string that starts with the given string.
+	 * Select the entries whose key is a record that starts with the given components, or
+	 * a string that starts with the given string.
 	 * @param components the leading components, in the order of their declaration
 	 * @return the range, ordered by key
 	 * @throws IllegalArgumentException if the components do not match the key type
@@ -216,31 +219,33 @@ return all().entries();
 	 * Declare an index.
 	 * @param name a name that is unique within this map, of at most 100 letters, digits,
 	 * dots, hyphens and underscores. If the function or the type changes, use a new name
-	 * @param type the type of the indexed values, which can be any key type. Use a record to
-	 * order by several properties
-	 * @param function returns the value under which an entry is indexed, or {@code null} to
-	 * leave it out. The result must depend only on the argument
+	 * @param type the type of the indexed values, which can be any key type. Use a record
+	 * to order by several properties
+	 * @param function returns the value under which an entry is indexed, or {@code null}
+	 * to leave it out. The result must depend only on the argument
 	 * @param <I> the type of the indexed values
 	 * @return the index
 	 */
 	<I> ReplicatedIndex<I, K, V> index(String name, Class<I> type, Function<? super V, ? extends @Nullable I> function);
 
 	/**
-	 * Declare an index in which no two entries have the same value. A command that violates
-	 * this fails with a {@link UniqueIndexViolationException}. While the index is being
-	 * built, commands that add or change an indexed value are rejected as retryable.
+	 * Declare an index in which no two entries have the same value. A command that
+	 * violates this fails with a {@link UniqueIndexViolationException}. While the index
+	 * is being built, commands that add or change an indexed value are rejected as
+	 * retryable.
 	 * @param name the name, as for {@link #index}
 	 * @param type the type of the indexed values, which can be any key type
-	 * @param function returns the value under which an entry is indexed, or {@code null} to
-	 * leave it out. The result must depend only on the argument
+	 * @param function returns the value under which an entry is indexed, or {@code null}
+	 * to leave it out. The result must depend only on the argument
 	 * @param <I> the type of the indexed values
 	 * @return the index
 	 */
-	<I> ReplicatedIndex<I, K, V> uniqueIndex(String name, Class<I> type, Function<? super V, ? extends @Nullable I> function);
+	<I> ReplicatedIndex<I, K, V> uniqueIndex(String name, Class<I> type,
+			Function<? super V, ? extends @Nullable I> function);
 
 	/**
-	 * Declare an index in which an entry can have several values, such as tags. A range of
-	 * this index contains an entry once for each of its values in the range.
+	 * Declare an index in which an entry can have several values, such as tags. A range
+	 * of this index contains an entry once for each of its values in the range.
 	 * @param name the name, as for {@link #index}
 	 * @param type the type of the indexed values, which can be any key type
 	 * @param function returns the values under which an entry is indexed. The result must
@@ -248,11 +253,12 @@ return all().entries();
 	 * @param <I> the type of the indexed values
 	 * @return the index
 	 */
-	<I> ReplicatedIndex<I, K, V> multiIndex(String name, Class<I> type, Function<? super V, ? extends @Nullable Collection<? extends I>> function);
+	<I> ReplicatedIndex<I, K, V> multiIndex(String name, Class<I> type,
+			Function<? super V, ? extends @Nullable Collection<? extends I>> function);
 
 	/**
-	 * Declare an index in which an entry can have several values, and no two entries share
-	 * one, such as the seats of orders. It combines {@link #multiIndex} and
+	 * Declare an index in which an entry can have several values, and no two entries
+	 * share one, such as the seats of orders. It combines {@link #multiIndex} and
 	 * {@link #uniqueIndex}.
 	 * @param name the name, as for {@link #index}
 	 * @param type the type of the indexed values, which can be any key type
@@ -261,11 +267,12 @@ return all().entries();
 	 * @param <I> the type of the indexed values
 	 * @return the index
 	 */
-	<I> ReplicatedIndex<I, K, V> uniqueMultiIndex(String name, Class<I> type, Function<? super V, ? extends @Nullable Collection<? extends I>> function);
+	<I> ReplicatedIndex<I, K, V> uniqueMultiIndex(String name, Class<I> type,
+			Function<? super V, ? extends @Nullable Collection<? extends I>> function);
 
 	/**
-	 * Declare the time to live of entries that are put without one. Entries that are already
-	 * stored are not affected.
+	 * Declare the time to live of entries that are put without one. Entries that are
+	 * already stored are not affected.
 	 * @param timeToLive the positive time from a put to the expiry
 	 * @return this map
 	 * @see #put(Object, Object, Duration)
@@ -273,19 +280,20 @@ return all().entries();
 	ReplicatedMap<K, V> expireAfter(Duration timeToLive);
 
 	/**
-	 * Declare a migration, which rewrites every entry of this map once, in the background.
-	 * It starts when the group has agreed on its level, so that no earlier release can write
-	 * the old form behind it. Migrations run one at a time, ordered by level and then by
-	 * declaration, and resume after a failover. Entries retain their expiry time.
+	 * Declare a migration, which rewrites every entry of this map once, in the
+	 * background. It starts when the group has agreed on its level, so that no earlier
+	 * release can write the old form behind it. Migrations run one at a time, ordered by
+	 * level and then by declaration, and resume after a failover. Entries retain their
+	 * expiry time.
 	 * <p>
 	 * Other commands run between the batches, so handlers must read both forms. If the
 	 * function throws an exception, its batch changes nothing and the migration stops.
 	 * @param name a name that is unique within this map, as for {@link #index}. The group
 	 * remembers that a migration with this name has run
-	 * @param level the {@code vr.application.level} of the first release that reads the new
-	 * form and never writes the old one, at least 1
-	 * @param function receives a key and a value, and returns the value in its new form. It
-	 * runs in a command, and must return a value of the new form unchanged
+	 * @param level the {@code vr.application.level} of the first release that reads the
+	 * new form and never writes the old one, at least 1
+	 * @param function receives a key and a value, and returns the value in its new form.
+	 * It runs in a command, and must return a value of the new form unchanged
 	 * @return this map
 	 */
 	ReplicatedMap<K, V> migrate(String name, int level, BiFunction<? super K, ? super V, ? extends V> function);

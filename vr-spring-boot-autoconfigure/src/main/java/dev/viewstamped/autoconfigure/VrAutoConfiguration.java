@@ -11,6 +11,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.leader.LeaderElection;
 import dev.viewstamped.internal.feature.lock.LockExtension;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
 import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
@@ -139,6 +140,7 @@ public final class VrAutoConfiguration {
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
 			.onFatalError(liveness::report)
 			.extension(TimerExtension::new)
+			.extension(MaintenanceExtension::new)
 			.extension(this::locks)
 			.extension(this::events)
 			.extension(this::leaderElection)

@@ -9,10 +9,10 @@ public final class Cursor {
 
 	private final byte @Nullable [] fromInclusive;
 
-private final byte @Nullable [] toExclusive;
+	private final byte @Nullable [] toExclusive;
 
-/** 1 in ascending order, and -1 in descending order. */
-private final int step;
+	/** 1 in ascending order, and -1 in descending order. */
+	private final int step;
 
 	/**
 	 * The branches above the current leaf, indexed by height, and the index of the
@@ -28,14 +28,14 @@ private final int step;
 	private int index;
 
 	/** The index of the leaf's first entry in the range. */
-private int start;
+	private int start;
 
-/** The index after the leaf's last entry in the range. */
+	/** The index after the leaf's last entry in the range. */
 	private int end;
 
 	Cursor(Page root, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
-this.fromInclusive = fromInclusive;
-this.step = descending ? -1 : 1;
+		this.fromInclusive = fromInclusive;
+		this.step = descending ? -1 : 1;
 		this.toExclusive = toExclusive;
 		int height = PageBytes.height(root.bytes());
 		this.path = new Branch[height + 1];
@@ -49,14 +49,14 @@ this.step = descending ? -1 : 1;
 	 */
 	public boolean next() {
 		while (this.index + this.step < this.start || this.index + this.step >= this.end) {
-boolean endsInLeaf = (this.step > 0) ? this.end < PageBytes.width(this.page) : this.start > 0;
-if (endsInLeaf || !nextLeaf()) {
-return false;
-}
-}
-this.index += this.step;
-return true;
-}
+			boolean endsInLeaf = (this.step > 0) ? this.end < PageBytes.width(this.page) : this.start > 0;
+			if (endsInLeaf || !nextLeaf()) {
+				return false;
+			}
+		}
+		this.index += this.step;
+		return true;
+	}
 
 	/**
 	 * Return the key of the current entry.
@@ -77,7 +77,7 @@ return true;
 	private boolean nextLeaf() {
 		for (int height = 1; height < this.path.length; height++) {
 			int next = this.childIndexes[height] + this.step;
-if (next >= 0 && next < this.path[height].width()) {
+			if (next >= 0 && next < this.path[height].width()) {
 				this.childIndexes[height] = next;
 				descend(this.path[height].child(next), null);
 				return true;
@@ -92,19 +92,19 @@ if (next >= 0 && next < this.path[height].width()) {
 	 * direction of this cursor
 	 */
 	private void descend(Page top, byte @Nullable [] key) {
-	Page page = top;
-	while (page instanceof Branch branch) {
-	int height = PageBytes.height(branch.bytes());
-	int first = (this.step > 0) ? 0 : branch.width() - 1;
-	int child = (key != null) ? branch.childFor(key) : first;
-	this.path[height] = branch;
-	this.childIndexes[height] = child;
-	page = branch.child(child);
-	}
-	this.page = ((Leaf) page).pack();
-	this.start = (this.fromInclusive != null) ? ceiling(this.fromInclusive) : 0;
-	this.end = (this.toExclusive != null) ? ceiling(this.toExclusive) : PageBytes.width(this.page);
-	this.index = (this.step > 0) ? this.start - 1 : this.end;
+		Page page = top;
+		while (page instanceof Branch branch) {
+			int height = PageBytes.height(branch.bytes());
+			int first = (this.step > 0) ? 0 : branch.width() - 1;
+			int child = (key != null) ? branch.childFor(key) : first;
+			this.path[height] = branch;
+			this.childIndexes[height] = child;
+			page = branch.child(child);
+		}
+		this.page = ((Leaf) page).pack();
+		this.start = (this.fromInclusive != null) ? ceiling(this.fromInclusive) : 0;
+		this.end = (this.toExclusive != null) ? ceiling(this.toExclusive) : PageBytes.width(this.page);
+		this.index = (this.step > 0) ? this.start - 1 : this.end;
 	}
 
 	private int ceiling(byte[] key) {

@@ -70,7 +70,7 @@ public final class PageTree {
 	 */
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
 		return cursor(fromInclusive, toExclusive, false);
-}
+	}
 
 	/**
 	 * Iterate over a range of keys in either direction.
@@ -80,7 +80,7 @@ public final class PageTree {
 	 * @return a cursor positioned before the first entry in that direction
 	 */
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
-	return new Cursor(this.root, fromInclusive, toExclusive, descending);
+		return new Cursor(this.root, fromInclusive, toExclusive, descending);
 	}
 
 	/**
@@ -88,11 +88,11 @@ public final class PageTree {
 	 * @return the size in bytes
 	 */
 	public long sizeBytes() {
-	return sizeBytes(this.size, this.entryBytes);
+		return sizeBytes(this.size, this.entryBytes);
 	}
 
 	static long sizeBytes(long entries, long entryBytes) {
-	return entryBytes + entries * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
+		return entryBytes + entries * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
 	}
 
 	private Leaf leafFor(byte[] key) {

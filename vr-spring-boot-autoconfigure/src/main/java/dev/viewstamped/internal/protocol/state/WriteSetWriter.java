@@ -90,7 +90,7 @@ public final class WriteSetWriter {
 		writeKey(mapName, key);
 		count(-StateSize.ofEntry(key, before));
 		// An update also removes entries from indexes, but frees no space
-this.removesEntries |= this.area == StateArea.APPLICATION && !mapName.startsWith("vr.");
+		this.removesEntries |= this.area == StateArea.APPLICATION && !mapName.startsWith("vr.");
 		this.out.writeNumber(REMOVED);
 	}
 
@@ -103,16 +103,16 @@ this.removesEntries |= this.area == StateArea.APPLICATION && !mapName.startsWith
 	 * @return whether a change was recorded
 	 */
 	public boolean change(String mapName, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
-	if (Arrays.equals(before, after)) {
-	return false;
-	}
-	if (after != null) {
-	put(mapName, key, after, before);
-	}
-	else if (before != null) {
-	remove(mapName, key, before);
-	}
-	return true;
+		if (Arrays.equals(before, after)) {
+			return false;
+		}
+		if (after != null) {
+			put(mapName, key, after, before);
+		}
+		else if (before != null) {
+			remove(mapName, key, before);
+		}
+		return true;
 	}
 
 	private void count(long bytes) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import dev.viewstamped.ReplicatedMap;
@@ -25,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeFeed implements ChangeObserver {
 
 	private final Map<String, List<Subscription<?, ?>>> subscriptions = new ConcurrentHashMap<>();
+
+	private final Map<String, Consumer<byte[]>> watchers = new ConcurrentHashMap<>();
+
+	private final List<Runnable> replacementListeners = new CopyOnWriteArrayList<>();
 
 	private final StateMaps applied;
 
@@ -68,6 +73,24 @@ public final class ChangeFeed implements ChangeObserver {
 		this.subscriptions.computeIfAbsent(map.name(), (name) -> new CopyOnWriteArrayList<>())
 			.add(new Subscription<>(typed, listener));
 		return this.opNumber;
+	}
+
+	/**
+	 * Watch the keys of a map that the library maintains without a {@link ReplicatedMap}.
+	 * @param map the name of the map
+	 * @param watcher receives each changed key on the replica's loop, after the change is
+	 * visible
+	 */
+	public void watch(String map, Consumer<byte[]> watcher) {
+		this.watchers.merge(map, watcher, Consumer::andThen);
+	}
+
+	/**
+	 * Register a listener for when the state or the agreed versions are replaced.
+	 * @param listener the listener, which is called on the replica's loop
+	 */
+	public void onReplaced(Runnable listener) {
+		this.replacementListeners.add(listener);
 	}
 
 	/**
@@ -127,6 +150,7 @@ public final class ChangeFeed implements ChangeObserver {
 			.forEach((mapSubscriptions) -> mapSubscriptions
 				.forEach((subscription) -> subscription.listener().onRestore()));
 		this.awaited.restored();
+		this.replacementListeners.forEach(Runnable::run);
 	}
 
 	/**
@@ -134,7 +158,10 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	void reached(long newTimeNanos, Versions newVersions) {
 		this.timeNanos = newTimeNanos;
-		this.versions = newVersions;
+		if (!newVersions.equals(this.versions)) {
+			this.versions = newVersions;
+			this.replacementListeners.forEach(Runnable::run);
+		}
 	}
 
 	/**
@@ -146,13 +173,17 @@ public final class ChangeFeed implements ChangeObserver {
 
 	@Override
 	public boolean observes(String map) {
-		return this.subscriptions.containsKey(map) || this.awaited.observes(map);
+		return this.subscriptions.containsKey(map) || this.watchers.containsKey(map) || this.awaited.observes(map);
 	}
 
 	@Override
 	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		for (Subscription<?, ?> subscription : this.subscriptions.getOrDefault(map, List.of())) {
 			this.pendingNotifications.add(subscription.changed(this.opNumber, key, before, after));
+		}
+		Consumer<byte[]> watcher = this.watchers.get(map);
+		if (watcher != null) {
+			this.pendingNotifications.add(() -> watcher.accept(key));
 		}
 		this.awaited.changed(map, key);
 	}

@@ -304,6 +304,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public void reached(long timestampNanos, Versions versions) {
+		this.snapshots.invalidate();
 		this.changes.reached(timestampNanos, versions);
 	}
 

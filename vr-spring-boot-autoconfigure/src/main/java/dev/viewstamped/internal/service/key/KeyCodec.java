@@ -42,20 +42,22 @@ public final class KeyCodec<K> {
 	 * or if the key has the wrong type because of an unchecked cast
 	 */
 	public byte[] encode(K key) {
-		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string) : encodeDelimited(key);
-}
+		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string)
+				: encodeDelimited(key);
+	}
 
 	/**
 	 * Encode a key so that no encoding is a prefix of another, and more bytes can follow.
 	 * @throws IllegalArgumentException in the same cases as {@link #encode}
 	 */
 	public byte[] encodeDelimited(K key) {
-	if (!this.type.isInstance(key)) {
-	throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with".formatted(key, key.getClass().getName(), this.type.getName()));
-	}
-	KeyOutput out = new KeyOutput();
-	this.format.write(key, out);
-	return out.toByteArray();
+		if (!this.type.isInstance(key)) {
+			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
+				.formatted(key, key.getClass().getName(), this.type.getName()));
+		}
+		KeyOutput out = new KeyOutput();
+		this.format.write(key, out);
+		return out.toByteArray();
 	}
 
 	/**
@@ -65,21 +67,22 @@ public final class KeyCodec<K> {
 	 * @throws IllegalArgumentException if the components do not match the key type
 	 */
 	public byte[] encodePrefix(@Nullable Object[] components, boolean delimited) {
-	KeyOutput out = new KeyOutput();
-	if (this.format instanceof KeyRecord record) {
-	record.writePrefix(this.type.getRecordComponents(), components, out);
-	return out.toByteArray();
-	}
-	if (this.type != String.class || components.length != 1 || !(components[0] instanceof String string)) {
-	throw new IllegalArgumentException(("%s is not a prefix of a %s. Pass the leading components of a record, "
-	+ "or the start of a string").formatted(Arrays.toString(components), this.type.getName()));
-	}
-	if (!delimited) {
-	return KeyOutput.utf8(string);
-	}
-	out.writeString(string);
-	byte[] terminated = out.toByteArray();
-	return Arrays.copyOf(terminated, terminated.length - 1);
+		KeyOutput out = new KeyOutput();
+		if (this.format instanceof KeyRecord record) {
+			record.writePrefix(this.type.getRecordComponents(), components, out);
+			return out.toByteArray();
+		}
+		if (this.type != String.class || components.length != 1 || !(components[0] instanceof String string)) {
+			throw new IllegalArgumentException(("%s is not a prefix of a %s. Pass the leading components of a record, "
+					+ "or the start of a string")
+				.formatted(Arrays.toString(components), this.type.getName()));
+		}
+		if (!delimited) {
+			return KeyOutput.utf8(string);
+		}
+		out.writeString(string);
+		byte[] terminated = out.toByteArray();
+		return Arrays.copyOf(terminated, terminated.length - 1);
 	}
 
 	/**

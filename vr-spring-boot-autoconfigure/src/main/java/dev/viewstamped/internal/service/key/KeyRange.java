@@ -51,20 +51,21 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 	}
 
 	/**
-	 * Return the part of this range that follows a key in its direction. The key need not be
-	 * in the range.
+	 * Return the part of this range that follows a key in its direction. The key need not
+	 * be in the range.
 	 */
 	public KeyRange after(byte[] key) {
 		if (this.descending) {
-			return (this.to == null || Arrays.compareUnsigned(key, this.to) < 0) ? new KeyRange(this.from, key, true) : this;
+			return (this.to == null || Arrays.compareUnsigned(key, this.to) < 0) ? new KeyRange(this.from, key, true)
+					: this;
 		}
 		return (Arrays.compareUnsigned(key, this.from) >= 0) ? new KeyRange(successor(key), this.to, false) : this;
 	}
 
 	/**
 	 * Return the part of this range that follows a position.
-	 * @param position a result of {@link #position}, or {@code null} or an empty string for
-	 * the whole range
+	 * @param position a result of {@link #position}, or {@code null} or an empty string
+	 * for the whole range
 	 * @throws InvalidCursorException if the string is not a position
 	 */
 	public KeyRange afterPosition(@Nullable String position) {
@@ -72,7 +73,9 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 			return this;
 		}
 		if (!position.matches("c[\\w-]*") || position.length() % 4 == 2) {
-			throw new InvalidCursorException("'%.100s' is not a cursor. Pass the nextCursor of a page, or null for the first page".formatted(position));
+			throw new InvalidCursorException(
+					"'%.100s' is not a cursor. Pass the nextCursor of a page, or null for the first page"
+						.formatted(position));
 		}
 		return after(Base64.getUrlDecoder().decode(position.substring(1)));
 	}
@@ -89,11 +92,13 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 	}
 
 	/**
-	 * Return a view of the entries of a sorted map that are in this range, in its direction.
+	 * Return a view of the entries of a sorted map that are in this range, in its
+	 * direction.
 	 */
 	public <T extends @Nullable Object> NavigableMap<byte[], T> select(NavigableMap<byte[], T> map) {
 		byte[] end = (this.to != null && Arrays.compareUnsigned(this.to, this.from) < 0) ? this.from : this.to;
-		NavigableMap<byte[], T> part = (end != null) ? map.subMap(this.from, true, end, false) : map.tailMap(this.from, true);
+		NavigableMap<byte[], T> part = (end != null) ? map.subMap(this.from, true, end, false)
+				: map.tailMap(this.from, true);
 		return this.descending ? part.descendingMap() : part;
 	}
 

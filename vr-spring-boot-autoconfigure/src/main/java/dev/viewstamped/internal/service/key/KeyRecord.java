@@ -45,8 +45,8 @@ record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implem
 	public void write(Object value, KeyOutput out) {
 		for (int i = 0; i < this.components.size(); i++) {
 			writeComponent(i, this.access.get(value, i), out);
-}
-}
+		}
+	}
 
 	/**
 	 * Write the leading components of a record.
@@ -54,22 +54,26 @@ record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implem
 	 * @throws IllegalArgumentException if the parts do not match the components
 	 */
 	void writePrefix(RecordComponent[] declared, @Nullable Object[] parts, KeyOutput out) {
-	Assert.isTrue(parts.length <= declared.length, () -> "%s has more components than %s".formatted(Arrays.toString(parts), Arrays.toString(declared)));
-	for (int i = 0; i < parts.length; i++) {
-	Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared[i].getType());
-	Object part = (type == Long.class && parts[i] instanceof Integer number) ? (Object) number.longValue() : parts[i];
-	if (part != null && !type.isInstance(part)) {
-	throw new IllegalArgumentException("'%s' is a %s, but the component '%s' of %s is a %s".formatted(part, part.getClass().getName(), declared[i].getName(), declared[i].getDeclaringRecord().getName(), type.getName()));
-	}
-	writeComponent(i, part, out);
-	}
+		Assert.isTrue(parts.length <= declared.length,
+				() -> "%s has more components than %s".formatted(Arrays.toString(parts), Arrays.toString(declared)));
+		for (int i = 0; i < parts.length; i++) {
+			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared[i].getType());
+			Object part = (type == Long.class && parts[i] instanceof Integer number) ? (Object) number.longValue()
+					: parts[i];
+			if (part != null && !type.isInstance(part)) {
+				throw new IllegalArgumentException(
+						"'%s' is a %s, but the component '%s' of %s is a %s".formatted(part, part.getClass().getName(),
+								declared[i].getName(), declared[i].getDeclaringRecord().getName(), type.getName()));
+			}
+			writeComponent(i, part, out);
+		}
 	}
 
 	private void writeComponent(int index, @Nullable Object part, KeyOutput out) {
-	out.writeByte((part != null) ? 1 : 0);
-	if (part != null) {
-	this.components.get(index).write(part, out);
-	}
+		out.writeByte((part != null) ? 1 : 0);
+		if (part != null) {
+			this.components.get(index).write(part, out);
+		}
 	}
 
 	@Override

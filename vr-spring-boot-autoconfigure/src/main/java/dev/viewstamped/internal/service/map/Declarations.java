@@ -11,8 +11,8 @@ import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.key.KeyCodec;
 
 /**
- * Validates the indexes and migrations that beans declare, and rejects any declaration once
- * the replica has started.
+ * Validates the indexes and migrations that beans declare, and rejects any declaration
+ * once the replica has started.
  */
 final class Declarations {
 
@@ -37,8 +37,9 @@ final class Declarations {
 	void checkOpen(String subject) {
 		if (this.sealed) {
 			throw new IllegalStateException(("%s cannot be created because the replica has already started. "
-				+ "Create maps and values during bean creation, for example in a constructor, so that they "
-				+ "exist before the first command").formatted(subject));
+					+ "Create maps and values during bean creation, for example in a constructor, so that they "
+					+ "exist before the first command")
+				.formatted(subject));
 		}
 	}
 
@@ -52,7 +53,8 @@ final class Declarations {
 			return new KeyCodec<>(type);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new StartupException("%s cannot use %s as its 'type' argument".formatted(subject, type.getTypeName()), ex.getMessage() + ".", ex);
+			throw new StartupException("%s cannot use %s as its 'type' argument".formatted(subject, type.getTypeName()),
+					ex.getMessage() + ".", ex);
 		}
 	}
 
@@ -60,9 +62,11 @@ final class Declarations {
 		String subject = add("migration", migration.map().name(), migration.name());
 		if (migration.level() < 1) {
 			throw new StartupException("%s has the level %s".formatted(subject, migration.level()),
-				"Raise vr.application.level in the release that adds the migration, and pass that level, which is at least 1.");
+					"Raise vr.application.level in the release that adds the migration, and pass that level, which is at least 1.");
 		}
-		this.migrations = Stream.concat(this.migrations.stream(), Stream.<Migration<?, ?>>of(migration)).sorted(Comparator.comparingInt(Migration::level)).toList();
+		this.migrations = Stream.concat(this.migrations.stream(), Stream.<Migration<?, ?>>of(migration))
+			.sorted(Comparator.comparingInt(Migration::level))
+			.toList();
 	}
 
 	/**
@@ -76,7 +80,8 @@ final class Declarations {
 		String subject = "The %s '%s' of '%s'".formatted(kind, name, map);
 		checkOpen(subject);
 		if (!NAME.matcher(name).matches()) {
-			throw new StartupException(subject + " has an invalid name", "Use 1 to 100 letters, digits, dots, hyphens and underscores.");
+			throw new StartupException(subject + " has an invalid name",
+					"Use 1 to 100 letters, digits, dots, hyphens and underscores.");
 		}
 		if (!this.declared.add(subject)) {
 			throw new StartupException(subject + " already exists", "Choose another name.");

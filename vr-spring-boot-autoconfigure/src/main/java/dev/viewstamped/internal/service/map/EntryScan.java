@@ -5,8 +5,8 @@ import java.util.Objects;
 import dev.viewstamped.internal.service.key.KeyRange;
 
 /**
- * Iterates over the unexpired entries in a range of a map or an index, including the current
- * command's changes. Values are decoded on request.
+ * Iterates over the unexpired entries in a range of a map or an index, including the
+ * current command's changes. Values are decoded on request.
  */
 final class EntryScan<V> {
 
@@ -24,7 +24,8 @@ final class EntryScan<V> {
 
 	/**
 	 * Create a scan.
-	 * @param throughIndex whether the cursor iterates over the positions of an {@link IndexTree}
+	 * @param throughIndex whether the cursor iterates over the positions of an
+	 * {@link IndexTree}
 	 */
 	EntryScan(StateView view, TypedMap<?, V> map, MergedCursor<PendingEntry<V>> cursor, boolean throughIndex) {
 		this.view = view;
@@ -67,7 +68,8 @@ final class EntryScan<V> {
 			return pending.value();
 		}
 		byte[] stored = this.throughIndex ? this.view.tree(this.map.name()).get(this.key) : this.cursor.stored();
-		return this.view.valueOf(this.map, this.key, Objects.requireNonNull(stored, "An index refers to a missing entry"));
+		return this.view.valueOf(this.map, this.key,
+				Objects.requireNonNull(stored, "An index refers to a missing entry"));
 	}
 
 	/**

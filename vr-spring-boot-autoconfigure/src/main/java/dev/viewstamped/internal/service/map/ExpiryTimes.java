@@ -32,14 +32,16 @@ public record ExpiryTimes(PageTree tree, long nowNanos) {
 	}
 
 	/**
-	 * Return the expiry time for a time to live, which is {@link #NEVER} beyond the year 2262.
+	 * Return the expiry time for a time to live, which is {@link #NEVER} beyond the year
+	 * 2262.
 	 */
 	static long after(long nowNanos, Duration timeToLive) {
 		return (timeToLive.compareTo(Duration.ofNanos(NEVER - nowNanos)) < 0) ? nowNanos + timeToLive.toNanos() : NEVER;
 	}
 
 	static List<byte[]> indexKeys(long expiryNanos) {
-		return (expiryNanos != NEVER) ? List.of(ByteBuffer.allocate(Long.BYTES).putLong(expiryNanos).array()) : List.of();
+		return (expiryNanos != NEVER) ? List.of(ByteBuffer.allocate(Long.BYTES).putLong(expiryNanos).array())
+				: List.of();
 	}
 
 	/**

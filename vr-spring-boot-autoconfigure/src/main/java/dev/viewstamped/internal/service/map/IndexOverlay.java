@@ -12,8 +12,9 @@ import dev.viewstamped.internal.service.map.EntryScan.PendingEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The positions that the entries which a command has accessed have in one index. It lets the
- * command see its own changes through the index, and exists only if the command reads the index.
+ * The positions that the entries which a command has accessed have in one index. It lets
+ * the command see its own changes through the index, and exists only if the command reads
+ * the index.
  */
 final class IndexOverlay<V> {
 
@@ -21,13 +22,18 @@ final class IndexOverlay<V> {
 
 	private final PageTree stored;
 
-	/** The entry at each position, with {@code null} for stored positions that are gone. */
+	/**
+	 * The entry at each position, with {@code null} for stored positions that are gone.
+	 */
 	private final TreeMap<byte[], @Nullable PendingEntry<V>> positions = new TreeMap<>(Arrays::compareUnsigned);
 
 	/** The index keys with which each entry appears in {@link #positions}. */
 	private final Map<byte[], List<byte[]>> indexKeys = new TreeMap<>(Arrays::compareUnsigned);
 
-	/** The entries that were accessed since the last scan, or that can be modified in place. */
+	/**
+	 * The entries that were accessed since the last scan, or that can be modified in
+	 * place.
+	 */
 	private final Map<byte[], ManagedValue<V>> unsettled = new TreeMap<>(Arrays::compareUnsigned);
 
 	IndexOverlay(MapIndex<?, ?, V> index, PageTree stored) {
@@ -60,7 +66,8 @@ final class IndexOverlay<V> {
 			this.positions.put(IndexTree.position(indexKey, key), null);
 		}
 		if (value != null) {
-			after.forEach((indexKey) -> this.positions.put(IndexTree.position(indexKey, key), new PendingEntry<>(key, value)));
+			after.forEach((indexKey) -> this.positions.put(IndexTree.position(indexKey, key),
+					new PendingEntry<>(key, value)));
 		}
 	}
 

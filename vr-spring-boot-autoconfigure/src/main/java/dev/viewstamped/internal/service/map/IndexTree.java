@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * The stored form of an index. The tree has two parts, which the first byte of a key
  * distinguishes:
  * <ul>
- * <li>A <em>position</em> for each index key of each entry, which consists of the index key
- * followed by the entry's key. Its value is the length of the entry's key.</li>
- * <li>The index keys of each entry, stored under the entry's key, so that the positions can
- * be removed without computing them again.</li>
+ * <li>A <em>position</em> for each index key of each entry, which consists of the index
+ * key followed by the entry's key. Its value is the length of the entry's key.</li>
+ * <li>The index keys of each entry, stored under the entry's key, so that the positions
+ * can be removed without computing them again.</li>
  * </ul>
  * No index key is a prefix of another.
  */
@@ -37,7 +37,8 @@ final class IndexTree {
 
 	/**
 	 * Set the index keys of an entry.
-	 * @param indexKeys the distinct index keys in ascending order, or none to remove the entry
+	 * @param indexKeys the distinct index keys in ascending order, or none to remove the
+	 * entry
 	 * @return whether they differ from the previous ones
 	 */
 	boolean set(byte[] key, List<byte[]> indexKeys) {
@@ -103,7 +104,8 @@ final class IndexTree {
 	 * Return the positions whose index key is within the given bounds.
 	 */
 	static KeyRange between(byte[] fromInclusive, byte @Nullable [] toExclusive) {
-		return new KeyRange(position(fromInclusive, KeyRange.MIN_KEY), (toExclusive != null) ? position(toExclusive, KeyRange.MIN_KEY) : END_OF_POSITIONS, false);
+		return new KeyRange(position(fromInclusive, KeyRange.MIN_KEY),
+				(toExclusive != null) ? position(toExclusive, KeyRange.MIN_KEY) : END_OF_POSITIONS, false);
 	}
 
 	private static byte[] concat(byte part, byte[] first, byte[] second) {

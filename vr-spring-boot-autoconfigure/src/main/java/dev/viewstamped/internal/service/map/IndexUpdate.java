@@ -12,8 +12,8 @@ import dev.viewstamped.internal.service.map.MapStatus.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the indexes of a map for the entries that a command has changed, when the command
- * ends.
+ * Updates the indexes of a map for the entries that a command has changed, when the
+ * command ends.
  */
 final class IndexUpdate<V> {
 
@@ -31,9 +31,11 @@ final class IndexUpdate<V> {
 	 * Create an update.
 	 * @param view the state before the command
 	 * @param trees receives the changes to the indexes
-	 * @param isLive tests whether the entry with a given key is unexpired after the command
+	 * @param isLive tests whether the entry with a given key is unexpired after the
+	 * command
 	 */
-	IndexUpdate(StateView view, TypedMap<?, V> map, PendingTrees trees, List<Change<V>> changes, Predicate<byte[]> isLive) {
+	IndexUpdate(StateView view, TypedMap<?, V> map, PendingTrees trees, List<Change<V>> changes,
+			Predicate<byte[]> isLive) {
 		this.view = view;
 		this.map = map;
 		this.trees = trees;
@@ -55,7 +57,8 @@ final class IndexUpdate<V> {
 		});
 		for (MapIndex<?, ?, V> index : this.map.indexes()) {
 			Phase phase = index.phase(this.view);
-			if (index.isUnique() && phase != Phase.COMPLETE && this.changes.stream().anyMatch((change) -> addsIndexKey(index, change))) {
+			if (index.isUnique() && phase != Phase.COMPLETE
+					&& this.changes.stream().anyMatch((change) -> addsIndexKey(index, change))) {
 				throw index.refusal(this.view);
 			}
 			if (phase != Phase.STALE) {
@@ -73,12 +76,14 @@ final class IndexUpdate<V> {
 		for (Change<V> change : this.changes) {
 			List<byte[]> indexKeys = index.indexKeys(change.after());
 			if (index.isUnique() && phase == Phase.BUILDING) {
-				// The entry has no new index keys, and only the build may add its old ones,
+				// The entry has no new index keys, and only the build may add its old
+				// ones,
 				// because they may be duplicates
 				indexKeys = retained(indexKeys, IndexTree.indexKeys(this.view.tree(index.treeName()), change.key()));
 			}
 			List<byte[]> updated = indexKeys;
-			// An expired entry has lost its claim to its index keys, even if they are the same
+			// An expired entry has lost its claim to its index keys, even if they are the
+			// same
 			if ((tree.set(change.key(), updated) || change.before() == null) && index.isUnique()) {
 				checks.add(() -> index.checkUnique(tree, change.key(), updated, this.isLive));
 			}
@@ -91,14 +96,17 @@ final class IndexUpdate<V> {
 		if (after.isEmpty() || change.before() == null) {
 			return !after.isEmpty();
 		}
-		return retained(after, index.indexKeys(StateView.decode(this.map, change.key(), change.before()))).size() < after.size();
+		return retained(after, index.indexKeys(StateView.decode(this.map, change.key(), change.before())))
+			.size() < after.size();
 	}
 
 	/**
 	 * Return the index keys that are also in another sorted list.
 	 */
 	private static List<byte[]> retained(List<byte[]> indexKeys, List<byte[]> others) {
-		return indexKeys.stream().filter((indexKey) -> Collections.binarySearch(others, indexKey, Arrays::compareUnsigned) >= 0).toList();
+		return indexKeys.stream()
+			.filter((indexKey) -> Collections.binarySearch(others, indexKey, Arrays::compareUnsigned) >= 0)
+			.toList();
 	}
 
 	private void setPhase(String tree, Phase phase) {

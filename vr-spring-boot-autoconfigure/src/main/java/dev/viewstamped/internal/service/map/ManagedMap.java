@@ -23,18 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManagedMap<V> {
 
-	
-
 	private final TypedMap<?, V> map;
 
 	private final StateView view;
 
-private final PageTree stored;
+	private final PageTree stored;
 
-private final ExpiryTimes expiry;
+	private final ExpiryTimes expiry;
 
-/** The indexes that the command has read. */
-private final Map<MapIndex<?, ?, V>, IndexOverlay<V>> overlays = new HashMap<>(0);
+	/** The indexes that the command has read. */
+	private final Map<MapIndex<?, ?, V>, IndexOverlay<V>> overlays = new HashMap<>(0);
 
 	private final TreeMap<byte[], ManagedValue<V>> values = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -49,12 +47,12 @@ private final Map<MapIndex<?, ?, V>, IndexOverlay<V>> overlays = new HashMap<>(0
 	private byte[] emptyTo = KeyRange.MIN_KEY;
 
 	ManagedMap(TypedMap<?, V> map, StateView view) {
-this.map = map;
-this.view = view;
-this.stored = view.tree(map.name());
-this.expiry = view.expiry(map);
-this.size = this.stored.size();
-}
+		this.map = map;
+		this.view = view;
+		this.stored = view.tree(map.name());
+		this.expiry = view.expiry(map);
+		this.size = this.stored.size();
+	}
 
 	boolean isOf(TypedMap<?, ?> other) {
 		return this.map == other;
@@ -64,7 +62,7 @@ this.size = this.stored.size();
 	 * Return the stored value of a key, unless it has expired.
 	 */
 	byte @Nullable [] stored(byte[] key) {
-	return this.expiry.isExpired(key) ? null : this.stored.get(key);
+		return this.expiry.isExpired(key) ? null : this.stored.get(key);
 	}
 
 	long size() {
@@ -80,14 +78,14 @@ this.size = this.stored.size();
 	 */
 	void read(byte[] key, ManagedValue<V> value) {
 		this.values.put(key, value);
-accessed(key, value);
-}
+		accessed(key, value);
+	}
 
-private void accessed(byte[] key, ManagedValue<V> value) {
-if (!this.overlays.isEmpty()) {
-this.overlays.values().forEach((overlay) -> overlay.accessed(key, value));
-}
-}
+	private void accessed(byte[] key, ManagedValue<V> value) {
+		if (!this.overlays.isEmpty()) {
+			this.overlays.values().forEach((overlay) -> overlay.accessed(key, value));
+		}
+	}
 
 	/**
 	 * Set a value.
@@ -96,13 +94,13 @@ this.overlays.values().forEach((overlay) -> overlay.accessed(key, value));
 	 * @return the entry
 	 */
 	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
-	ManagedValue<V> entry = detach(key);
-	entry.set(value, origin);
+		ManagedValue<V> entry = detach(key);
+		entry.set(value, origin);
 		this.size++;
 		if (isInEmptyRange(key)) {
 			this.emptyTo = key;
 		}
-return entry;
+		return entry;
 	}
 
 	void remove(byte[] key) {
@@ -113,10 +111,10 @@ return entry;
 	 * Remove all entries, including the expired ones.
 	 */
 	void removeAll() {
-	List.copyOf(this.values.keySet()).forEach(this::remove);
-	for (Cursor cursor = KeyRange.ALL.cursor(this.stored); cursor.next();) {
-	remove(cursor.key());
-	}
+		List.copyOf(this.values.keySet()).forEach(this::remove);
+		for (Cursor cursor = KeyRange.ALL.cursor(this.stored); cursor.next();) {
+			remove(cursor.key());
+		}
 	}
 
 	/**
@@ -129,7 +127,7 @@ return entry;
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
 			this.size--;
 		}
-accessed(key, value);
+		accessed(key, value);
 		return value;
 	}
 
@@ -137,26 +135,27 @@ accessed(key, value);
 	 * Start a scan over a snapshot of a range of keys.
 	 */
 	EntryScan<V> scan(KeyRange keys) {
-	KeyRange range = keys.descending() ? keys : new KeyRange(skipRemoved(keys.from(), keys.to()), keys.to(), false);
-	TreeMap<byte[], @Nullable PendingEntry<V>> touched = new TreeMap<>(Arrays::compareUnsigned);
-	range.select(this.values).forEach((key, entry) -> {
-	V value = entry.value();
-	touched.put(key, (value != null) ? new PendingEntry<>(key, value) : null);
-	});
-	return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, this.stored, touched), false);
+		KeyRange range = keys.descending() ? keys : new KeyRange(skipRemoved(keys.from(), keys.to()), keys.to(), false);
+		TreeMap<byte[], @Nullable PendingEntry<V>> touched = new TreeMap<>(Arrays::compareUnsigned);
+		range.select(this.values).forEach((key, entry) -> {
+			V value = entry.value();
+			touched.put(key, (value != null) ? new PendingEntry<>(key, value) : null);
+		});
+		return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, this.stored, touched), false);
 	}
 
 	/**
 	 * Start a scan over a snapshot of a range of positions in a complete index.
 	 */
 	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-	PageTree positions = this.view.tree(index.treeName());
-	IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index, (key) -> {
-	IndexOverlay<V> created = new IndexOverlay<>(index, positions);
-	this.values.forEach(created::accessed);
-	return created;
-	});
-	return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, positions, overlay.snapshot(range)), true);
+		PageTree positions = this.view.tree(index.treeName());
+		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index, (key) -> {
+			IndexOverlay<V> created = new IndexOverlay<>(index, positions);
+			this.values.forEach(created::accessed);
+			return created;
+		});
+		return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, positions, overlay.snapshot(range)),
+				true);
 	}
 
 	/**
@@ -182,46 +181,51 @@ accessed(key, value);
 	}
 
 	/**
-	 * Add this map's changes to the write set, and derive the changes to its indexes, expiry
-	 * times and status.
-	 * @param trees supplies the place for the derived changes, which most commands do not have
+	 * Add this map's changes to the write set, and derive the changes to its indexes,
+	 * expiry times and status.
+	 * @param trees supplies the place for the derived changes, which most commands do not
+	 * have
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 */
 	void addTo(WriteSetWriter record, Supplier<PendingTrees> trees) {
-	boolean indexed = !this.map.indexes().isEmpty() || !this.map.status(this.view).indexes().isEmpty();
-	List<IndexUpdate.Change<V>> changes = new ArrayList<>(0);
-	int changesBefore = record.changes();
-	this.values.forEach((key, value) -> {
-	boolean changed = record.change(this.map.name(), key, value.stored(), encode(key, value));
-	long expiryNanos = value.expiryNanos();
-	if (expiryNanos != ManagedValue.SAME_EXPIRY && expiryNanos != this.expiry.timeOf(key)) {
-	new IndexTree(trees.get().tree(this.map.expiryTreeName())).set(key, ExpiryTimes.indexKeys(expiryNanos));
-	}
-	if (indexed) {
-	boolean expired = this.expiry.isExpired(key);
-	if (changed || expired) {
-	changes.add(new IndexUpdate.Change<>(key, expired ? null : value.stored(), value.value()));
-	}
-	}
-	});
-	if (!changes.isEmpty()) {
-	new IndexUpdate<>(this.view, this.map, trees.get(), changes, (key) -> this.values.containsKey(key) || !this.expiry.isExpired(key)).run();
-	}
-	if (this.stored.size() == 0 && record.changes() > changesBefore) {
-	skipMigrations(trees);
-	}
+		boolean indexed = !this.map.indexes().isEmpty() || !this.map.status(this.view).indexes().isEmpty();
+		List<IndexUpdate.Change<V>> changes = new ArrayList<>(0);
+		int changesBefore = record.changes();
+		this.values.forEach((key, value) -> {
+			boolean changed = record.change(this.map.name(), key, value.stored(), encode(key, value));
+			long expiryNanos = value.expiryNanos();
+			if (expiryNanos != ManagedValue.SAME_EXPIRY && expiryNanos != this.expiry.timeOf(key)) {
+				new IndexTree(trees.get().tree(this.map.expiryTreeName())).set(key, ExpiryTimes.indexKeys(expiryNanos));
+			}
+			if (indexed) {
+				boolean expired = this.expiry.isExpired(key);
+				if (changed || expired) {
+					changes.add(new IndexUpdate.Change<>(key, expired ? null : value.stored(), value.value()));
+				}
+			}
+		});
+		if (!changes.isEmpty()) {
+			new IndexUpdate<>(this.view, this.map, trees.get(), changes,
+					(key) -> this.values.containsKey(key) || !this.expiry.isExpired(key))
+				.run();
+		}
+		if (this.stored.size() == 0 && record.changes() > changesBefore) {
+			skipMigrations(trees);
+		}
 	}
 
 	/**
 	 * Record that the migrations of this map are complete, because it was empty.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
-	Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
-	for (Migration<?, ?> migration : this.map.migrations()) {
-	if (migration.mayRun(this.view.versions()) && !this.map.status(this.view).migrations().containsKey(migration.name())) {
-	trees.get().updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(), new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));
-	}
-	}
+		Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
+		for (Migration<?, ?> migration : this.map.migrations()) {
+			if (migration.mayRun(this.view.versions()) && migration.status(this.view) == null) {
+				trees.get()
+					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
+							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));
+			}
+		}
 	}
 
 	private byte @Nullable [] encode(byte[] key, ManagedValue<V> value) {

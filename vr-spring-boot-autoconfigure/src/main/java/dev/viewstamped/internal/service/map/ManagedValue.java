@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManagedValue<V> {
 
-static final long SAME_EXPIRY = Long.MIN_VALUE;
+	static final long SAME_EXPIRY = Long.MIN_VALUE;
 
 	/** The stored bytes, or {@code null} if the state has no value. */
 	private final byte @Nullable [] stored;
@@ -96,15 +96,15 @@ static final long SAME_EXPIRY = Long.MIN_VALUE;
 	}
 
 	long expiryNanos() {
-return this.expiryNanos;
-}
+		return this.expiryNanos;
+	}
 
-void expireAt(long nanos) {
-this.expiryNanos = nanos;
-}
+	void expireAt(long nanos) {
+		this.expiryNanos = nanos;
+	}
 
-void remove() {
-this.expiryNanos = ExpiryTimes.NEVER;
+	void remove() {
+		this.expiryNanos = ExpiryTimes.NEVER;
 		this.value = null;
 		this.readFrom = null;
 		this.set = true;

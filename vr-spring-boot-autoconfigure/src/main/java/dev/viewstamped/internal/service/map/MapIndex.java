@@ -44,7 +44,8 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
 	private final Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function;
 
-	MapIndex(TypedMap<K, V> map, String name, KeyCodec<I> codec, boolean unique, Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
+	MapIndex(TypedMap<K, V> map, String name, KeyCodec<I> codec, boolean unique,
+			Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
 		this.map = map;
 		this.name = name;
 		// An index that becomes unique is a different index, because it must be verified
@@ -88,8 +89,8 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	/**
-	 * Return the phase of this index in the stored state. An index that the state does not know
-	 * yet is complete if its map is empty.
+	 * Return the phase of this index in the stored state. An index that the state does
+	 * not know yet is complete if its map is empty.
 	 */
 	public Phase phase(StateView view) {
 		if (view.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
@@ -109,8 +110,11 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		if (view.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
 			return HandlerRefusal.upgradePending("The " + this);
 		}
-		return new HandlerRefusal(("The %s is not complete yet. It is built when the primary runs a release that "
-				+ "declares it. Retry later, and see /actuator/vr/indexes for the progress").formatted(this), CommandRejectedException.Reason.INDEX_INCOMPLETE);
+		return new HandlerRefusal(
+				("The %s is not complete yet. It is built when the primary runs a release that "
+						+ "declares it. Retry later, and see /actuator/vr/indexes for the progress")
+					.formatted(this),
+				CommandRejectedException.Reason.INDEX_INCOMPLETE);
 	}
 
 	@Override
@@ -121,7 +125,8 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
 	@Override
 	public EntryRange<K, V> range(@Nullable I fromInclusive, @Nullable I toExclusive) {
-		return select(IndexTree.between((fromInclusive != null) ? encode(fromInclusive) : KeyRange.MIN_KEY, (toExclusive != null) ? encode(toExclusive) : null));
+		return select(IndexTree.between((fromInclusive != null) ? encode(fromInclusive) : KeyRange.MIN_KEY,
+				(toExclusive != null) ? encode(toExclusive) : null));
 	}
 
 	@Override
@@ -157,7 +162,8 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	/**
-	 * Check that no other entry has one of an entry's index keys, if this index is unique.
+	 * Check that no other entry has one of an entry's index keys, if this index is
+	 * unique.
 	 * @param isLive tests whether the entry with a given key has not expired
 	 * @throws UniqueIndexViolationException if there is such an entry
 	 */
@@ -165,15 +171,16 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		for (byte[] indexKey : this.unique ? indexKeys : List.<byte[]>of()) {
 			byte[] other = tree.find(indexKey, (owner) -> !Arrays.equals(owner, key) && isLive.test(owner));
 			if (other != null) {
-				throw new UniqueIndexViolationException(this.map.name(), this.name, "The entries with the keys '%s' and '%s' have the same value in the %s"
-					.formatted(this.map.keyCodec().decode(other), this.map.keyCodec().decode(key), this));
+				throw new UniqueIndexViolationException(this.map.name(), this.name,
+						"The entries with the keys '%s' and '%s' have the same value in the %s"
+							.formatted(this.map.keyCodec().decode(other), this.map.keyCodec().decode(key), this));
 			}
 		}
 	}
 
 	/**
-	 * Add a stored entry to this index while it is being built. Nothing changes if this method
-	 * throws an exception.
+	 * Add a stored entry to this index while it is being built. Nothing changes if this
+	 * method throws an exception.
 	 */
 	public void add(UnitOfWork work, byte[] key, byte[] value) {
 		IndexTree tree = new IndexTree(work.trees().tree(this.treeName));

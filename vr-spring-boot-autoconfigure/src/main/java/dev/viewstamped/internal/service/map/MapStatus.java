@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The replicated status of a map's indexes and migrations. It is part of the state, so every
- * reader finds the status that belongs to its snapshot.
+ * The replicated status of a map's indexes and migrations. It is part of the state, so
+ * every reader finds the status that belongs to its snapshot.
  *
  * @param indexes the status of each index, by the name of its tree
  * @param migrations the status of each migration that has started, by name
@@ -54,7 +54,10 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	 */
 	public enum Phase {
 
-		/** The index has missed changes. Commands ignore it, and its tree is being emptied. */
+		/**
+		 * The index has missed changes. Commands ignore it, and its tree is being
+		 * emptied.
+		 */
 		STALE,
 
 		/** Commands maintain the index while the existing entries are being added. */
@@ -91,7 +94,8 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	 * @param completedAt the time of the last batch, or {@code null} if entries remain
 	 * @param failure why the migration has stopped
 	 */
-	public record MigrationStatus(int level, @Nullable String position, long processed, Instant startedAt, @Nullable Instant completedAt, @Nullable String failure) {
+	public record MigrationStatus(int level, @Nullable String position, long processed, Instant startedAt,
+			@Nullable Instant completedAt, @Nullable String failure) {
 	}
 
 }

@@ -38,8 +38,9 @@ final class MergedCursor<T> {
 
 	/**
 	 * Create a cursor that is positioned before the first entry of a range.
-	 * @param changes the pending values, which override the stored ones, with {@code null}
-	 * for removed entries. The map must not be modified while the cursor is in use
+	 * @param changes the pending values, which override the stored ones, with
+	 * {@code null} for removed entries. The map must not be modified while the cursor is
+	 * in use
 	 */
 	MergedCursor(KeyRange range, PageTree stored, NavigableMap<byte[], @Nullable T> changes) {
 		this.stored = range.cursor(stored);
@@ -55,7 +56,8 @@ final class MergedCursor<T> {
 			}
 			byte[] candidate = this.storedKey;
 			Map.@Nullable Entry<byte[], @Nullable T> change = this.nextChange;
-			int order = (change == null) ? -1 : (candidate == null) ? 1 : this.direction * Arrays.compareUnsigned(candidate, change.getKey());
+			int order = (change == null) ? -1
+					: (candidate == null) ? 1 : this.direction * Arrays.compareUnsigned(candidate, change.getKey());
 			this.consumed = order <= 0;
 			if (change == null || order < 0) {
 				this.key = (candidate != null) ? candidate : this.key;

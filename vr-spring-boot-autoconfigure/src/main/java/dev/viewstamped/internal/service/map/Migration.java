@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 import dev.viewstamped.internal.protocol.model.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A migration that the application has declared.
@@ -15,7 +16,8 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * @param <K> the key type
  * @param <V> the value type
  */
-public record Migration<K, V>(TypedMap<K, V> map, String name, int level, BiFunction<? super K, ? super V, ? extends V> function) {
+public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
+		BiFunction<? super K, ? super V, ? extends V> function) {
 
 	/**
 	 * Migrate one entry as part of a command, unless the entry has expired.
@@ -24,8 +26,16 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level, BiFunc
 		V value = work.get(this.map, key);
 		if (value != null) {
 			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
-			work.replace(this.map, key, Objects.requireNonNull(migrated, "The migration returned null instead of a value"));
+			work.replace(this.map, key,
+					Objects.requireNonNull(migrated, "The migration returned null instead of a value"));
 		}
+	}
+
+	/**
+	 * Return the stored status, or {@code null} if this migration has not started.
+	 */
+	public MapStatus.@Nullable MigrationStatus status(StateView view) {
+		return this.map.status(view).migrations().get(this.name);
 	}
 
 	/**

@@ -136,21 +136,26 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * Prevent the creation of further maps. Idempotent.
 	 */
 	public void seal() {
-this.declarations.seal();
-}
+		this.declarations.seal();
+	}
 
 	/**
-	 * Return the declared maps, including those behind replicated values, ordered by name.
+	 * Return the declared maps, including those behind replicated values, ordered by
+	 * name.
 	 */
 	public synchronized List<TypedMap<?, ?>> all() {
-	return this.declared.values().stream().<TypedMap<?, ?>>map(Declared::map).sorted(Comparator.comparing(TypedMap::name)).toList();
+		return this.declared.values()
+			.stream()
+			.<TypedMap<?, ?>>map(Declared::map)
+			.sorted(Comparator.comparing(TypedMap::name))
+			.toList();
 	}
 
 	/**
 	 * Return the migrations of all maps, in the order in which they run.
 	 */
 	public List<Migration<?, ?>> migrations() {
-	return this.declarations.migrations();
+		return this.declarations.migrations();
 	}
 
 	public <K, V> TypedMap<K, V> createMap(String name, Class<K> keyType, Type valueType) {
@@ -167,7 +172,8 @@ this.declarations.seal();
 		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));
 		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper.json(name)));
 		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
-		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers, this.declarations);
+		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers,
+				this.declarations);
 		return new TypedValue<>(register(map, String.class, type), encoded);
 	}
 

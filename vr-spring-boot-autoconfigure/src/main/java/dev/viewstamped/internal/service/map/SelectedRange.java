@@ -27,7 +27,8 @@ import org.springframework.util.Assert;
  * @param <K> the key type
  * @param <V> the value type
  */
-record SelectedRange<K, V>(TypedMap<K, V> map, KeyRange range, BiFunction<StateView, KeyRange, EntryScan<V>> scanner) implements EntryRange<K, V> {
+record SelectedRange<K, V>(TypedMap<K, V> map, KeyRange range,
+		BiFunction<StateView, KeyRange, EntryScan<V>> scanner) implements EntryRange<K, V> {
 
 	@Override
 	public EntryRange<K, V> descending() {
@@ -50,7 +51,8 @@ record SelectedRange<K, V>(TypedMap<K, V> map, KeyRange range, BiFunction<StateV
 	}
 
 	@Override
-	public <T> CursorPage<T> page(@Nullable String cursor, int size, BiFunction<? super K, ? super V, ? extends T> element) {
+	public <T> CursorPage<T> page(@Nullable String cursor, int size,
+			BiFunction<? super K, ? super V, ? extends T> element) {
 		Assert.isTrue(size > 0, () -> "'size' of a page must be at least 1, but is " + size);
 		EntryScan<V> scan = this.scanner.apply(this.map.forReading(), this.range.afterPosition(cursor));
 		List<T> content = new ArrayList<>();
@@ -67,18 +69,19 @@ record SelectedRange<K, V>(TypedMap<K, V> map, KeyRange range, BiFunction<StateV
 
 	private <T> Stream<T> stream(Function<EntryScan<V>, T> element) {
 		EntryScan<V> scan = this.scanner.apply(this.map.forReading(), this.range);
-		return StreamSupport.stream(new Spliterators.AbstractSpliterator<T>(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL) {
+		return StreamSupport
+			.stream(new Spliterators.AbstractSpliterator<T>(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL) {
 
-			@Override
-			public boolean tryAdvance(Consumer<? super T> action) {
-				boolean found = scan.next();
-				if (found) {
-					action.accept(element.apply(scan));
+				@Override
+				public boolean tryAdvance(Consumer<? super T> action) {
+					boolean found = scan.next();
+					if (found) {
+						action.accept(element.apply(scan));
+					}
+					return found;
 				}
-				return found;
-			}
 
-		}, false);
+			}, false);
 	}
 
 }

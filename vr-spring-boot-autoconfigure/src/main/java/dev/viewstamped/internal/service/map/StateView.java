@@ -1,12 +1,9 @@
 package dev.viewstamped.internal.service.map;
 
 import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -53,19 +50,19 @@ public class StateView {
 	 * Return the stored entries of a map, without any changes of the current command.
 	 */
 	public final PageTree tree(String name) {
-	return this.state.apply(name);
+		return this.state.apply(name);
 	}
 
 	/**
 	 * Return the stored expiry times of a map.
 	 */
 	public final ExpiryTimes expiry(TypedMap<?, ?> map) {
-	return new ExpiryTimes(tree(map.expiryTreeName()), this.timeNanos);
+		return new ExpiryTimes(tree(map.expiryTreeName()), this.timeNanos);
 	}
 
 	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
 		byte[] value = tree(map.name()).get(key);
-return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) : null;
+		return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) : null;
 	}
 
 	/**
@@ -88,14 +85,16 @@ return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) 
 	 * Start a scan over a snapshot of a range of keys.
 	 */
 	<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
-	return new EntryScan<>(this, map, new MergedCursor<>(range, tree(map.name()), Collections.emptyNavigableMap()), false);
+		return new EntryScan<>(this, map, new MergedCursor<>(range, tree(map.name()), Collections.emptyNavigableMap()),
+				false);
 	}
 
 	/**
 	 * Start a scan over a snapshot of a range of positions in a complete index.
 	 */
 	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-	return new EntryScan<>(this, index.map(), new MergedCursor<>(range, tree(index.treeName()), Collections.emptyNavigableMap()), true);
+		return new EntryScan<>(this, index.map(),
+				new MergedCursor<>(range, tree(index.treeName()), Collections.emptyNavigableMap()), true);
 	}
 
 	/**

@@ -51,7 +51,8 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 
 	private volatile DecodedStatus lastStatus = new DecodedStatus(null, MapStatus.NONE);
 
-	TypedMap(String name, KeyCodec<K> keyCodec, ValueCodec<V> valueCodec, CurrentHandler handlers, Declarations declarations) {
+	TypedMap(String name, KeyCodec<K> keyCodec, ValueCodec<V> valueCodec, CurrentHandler handlers,
+			Declarations declarations) {
 		this.name = name;
 		this.keyCodec = keyCodec;
 		this.valueCodec = valueCodec;
@@ -192,12 +193,14 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 
 	@Override
 	public Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive) {
-		return select(new KeyRange(encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive), false)).entries();
+		return select(new KeyRange(encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive), false))
+			.entries();
 	}
 
 	@Override
 	public EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive) {
-		return select(new KeyRange((fromInclusive != null) ? encode("fromInclusive", fromInclusive) : KeyRange.MIN_KEY, (toExclusive != null) ? encode("toExclusive", toExclusive) : null, false));
+		return select(new KeyRange((fromInclusive != null) ? encode("fromInclusive", fromInclusive) : KeyRange.MIN_KEY,
+				(toExclusive != null) ? encode("toExclusive", toExclusive) : null, false));
 	}
 
 	@Override
@@ -210,28 +213,34 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 	}
 
 	@Override
-	public <I> ReplicatedIndex<I, K, V> index(String indexName, Class<I> type, Function<? super V, ? extends @Nullable I> function) {
+	public <I> ReplicatedIndex<I, K, V> index(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable I> function) {
 		return addIndex(indexName, type, false, function.andThen(Collections::singletonList));
 	}
 
 	@Override
-	public <I> ReplicatedIndex<I, K, V> uniqueIndex(String indexName, Class<I> type, Function<? super V, ? extends @Nullable I> function) {
+	public <I> ReplicatedIndex<I, K, V> uniqueIndex(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable I> function) {
 		return addIndex(indexName, type, true, function.andThen(Collections::singletonList));
 	}
 
 	@Override
-	public <I> ReplicatedIndex<I, K, V> multiIndex(String indexName, Class<I> type, Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
+	public <I> ReplicatedIndex<I, K, V> multiIndex(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
 		return addIndex(indexName, type, false, function);
 	}
 
 	@Override
-	public <I> ReplicatedIndex<I, K, V> uniqueMultiIndex(String indexName, Class<I> type, Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
+	public <I> ReplicatedIndex<I, K, V> uniqueMultiIndex(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
 		return addIndex(indexName, type, true, function);
 	}
 
-	private <I> ReplicatedIndex<I, K, V> addIndex(String indexName, Class<I> type, boolean unique, Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
+	private <I> ReplicatedIndex<I, K, V> addIndex(String indexName, Class<I> type, boolean unique,
+			Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		MapIndex<I, K, V> index = new MapIndex<>(this, indexName, this.declarations.addIndex(this.name, indexName, type), unique, function);
+		MapIndex<I, K, V> index = new MapIndex<>(this, indexName,
+				this.declarations.addIndex(this.name, indexName, type), unique, function);
 		this.indexes.add(index);
 		return index;
 	}
@@ -244,7 +253,8 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 	}
 
 	@Override
-	public ReplicatedMap<K, V> migrate(String migrationName, int level, BiFunction<? super K, ? super V, ? extends V> function) {
+	public ReplicatedMap<K, V> migrate(String migrationName, int level,
+			BiFunction<? super K, ? super V, ? extends V> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
 		this.declarations.addMigration(new Migration<>(this, migrationName, level, function));
 		return this;
@@ -255,7 +265,8 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 	}
 
 	private Duration requirePositive(Duration timeToLive) {
-		Assert.isTrue(timeToLive.compareTo(Duration.ZERO) > 0, () -> "'timeToLive' must be positive in map '%s', but is %s".formatted(this.name, timeToLive));
+		Assert.isTrue(timeToLive.compareTo(Duration.ZERO) > 0,
+				() -> "'timeToLive' must be positive in map '%s', but is %s".formatted(this.name, timeToLive));
 		return timeToLive;
 	}
 
@@ -275,7 +286,7 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 		return "replicated map '" + this.name + "'";
 	}
 
-private record DecodedStatus(byte @Nullable [] bytes, MapStatus status) {
-}
+	private record DecodedStatus(byte @Nullable [] bytes, MapStatus status) {
+	}
 
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
@@ -37,7 +36,7 @@ public final class UnitOfWork extends StateView {
 
 	private @Nullable PendingTrees trees;
 
-private volatile boolean aborted;
+	private volatile boolean aborted;
 
 	/**
 	 * Create the unit of work for a command.
@@ -63,39 +62,38 @@ private volatile boolean aborted;
 	public void clear() {
 		this.maps.clear();
 		this.origins.clear();
-this.trees = null;
-}
+		this.trees = null;
+	}
 
 	/**
 	 * Return the command's direct changes to the maps that the library maintains.
 	 */
 	public PendingTrees trees() {
-	PendingTrees current = this.trees;
-	if (current == null) {
-	current = new PendingTrees(this);
-	this.trees = current;
-	}
-	return current;
+		PendingTrees current = this.trees;
+		if (current == null) {
+			current = new PendingTrees(this);
+			this.trees = current;
+		}
+		return current;
 	}
 
 	/**
-	 * Add the command's changes to the write set.
-	 * May be called more than once.
+	 * Add the command's changes to the write set. May be called more than once.
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 * @throws UniqueIndexViolationException if the changes violate a unique index
 	 */
 	public void addTo(WriteSetWriter record) {
-	PendingTrees direct = this.trees;
-	this.trees = (direct != null) ? direct.copy() : null;
-	try {
-	this.maps.forEach((map) -> map.addTo(record, this::trees));
-	if (this.trees != null) {
-	this.trees.addTo(record);
-	}
-	}
-	finally {
-	this.trees = direct;
-	}
+		PendingTrees direct = this.trees;
+		this.trees = (direct != null) ? direct.copy() : null;
+		try {
+			this.maps.forEach((map) -> map.addTo(record, this::trees));
+			if (this.trees != null) {
+				this.trees.addTo(record);
+			}
+		}
+		finally {
+			this.trees = direct;
+		}
 	}
 
 	@Override
@@ -126,14 +124,14 @@ this.trees = null;
 	}
 
 	@Override
-<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
-return managed(map).scan(range);
-}
+	<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
+		return managed(map).scan(range);
+	}
 
-@Override
-<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-return managed(index.map()).scan(index, range);
-}
+	@Override
+	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+		return managed(index.map()).scan(index, range);
+	}
 
 	/**
 	 * Return the value of an entry that the command had not accessed when it created the
@@ -157,10 +155,11 @@ return managed(index.map()).scan(index, range);
 	 * @param timeToLive the time to live, or {@code null} if the entry does not expire
 	 */
 	<V> void put(TypedMap<?, V> map, byte[] key, V value, @Nullable Duration timeToLive) {
-	if (timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-	throw HandlerRefusal.upgradePending("A time to live in '%s'".formatted(map.name()));
-	}
-	replace(map, key, value).expireAt((timeToLive != null) ? ExpiryTimes.after(timeNanos(), timeToLive) : ExpiryTimes.NEVER);
+		if (timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
+			throw HandlerRefusal.upgradePending("A time to live in '%s'".formatted(map.name()));
+		}
+		replace(map, key, value)
+			.expireAt((timeToLive != null) ? ExpiryTimes.after(timeNanos(), timeToLive) : ExpiryTimes.NEVER);
 	}
 
 	/**
@@ -169,16 +168,17 @@ return managed(index.map()).scan(index, range);
 	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
 		// Avoid computing an identity hash code, which would dominate the cost
 		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
-		return managed(map).put(key, value, (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
+		return managed(map).put(key, value,
+				(origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
 	}
 
 	public void remove(TypedMap<?, ?> map, byte[] key) {
 		managed(map).remove(key);
 	}
 
-void removeAll(TypedMap<?, ?> map) {
-managed(map).removeAll();
-}
+	void removeAll(TypedMap<?, ?> map) {
+		managed(map).removeAll();
+	}
 
 	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
 		ManagedValue<V> managed = read(map, key, () -> ManagedValue.read(stored, readFrom, map.valueCodec()));

@@ -70,10 +70,12 @@ class ManagedMapTests {
 
 	@Test
 	void rangeSkipsEntriesRemovedFromItsHead() {
-		ManagedMap<Integer> queue = new ManagedMap<>(this.map, new StateView((name) -> name.equals("m") ? stored(KEYS.stream()).entries() : PageTree.EMPTY, 0, Versions.FIRST));
+		ManagedMap<Integer> queue = new ManagedMap<>(this.map, new StateView(
+				(name) -> name.equals("m") ? stored(KEYS.stream()).entries() : PageTree.EMPTY, 0, Versions.FIRST));
 		for (String key : KEYS) {
 			queue.remove(this.map.keyCodec().encode(key));
-			assertThat(queue.skipRemoved(KeyRange.MIN_KEY, null)).isEqualTo(KeyRange.successor(this.map.keyCodec().encode(key)));
+			assertThat(queue.skipRemoved(KeyRange.MIN_KEY, null))
+				.isEqualTo(KeyRange.successor(this.map.keyCodec().encode(key)));
 		}
 	}
 

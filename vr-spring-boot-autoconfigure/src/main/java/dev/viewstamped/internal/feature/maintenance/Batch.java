@@ -1,0 +1,47 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.function.LongSupplier;
+
+/**
+ * The budget of one batch of a job, in entries, bytes and time. A batch always has room
+ * for its first entry.
+ */
+final class Batch {
+
+	/** Limits the time that a batch occupies the connections to the backups. */
+	private static final int MAX_BYTES = 256 * 1024;
+
+	private final int maxEntries;
+
+	private final LongSupplier nanoTime;
+
+	private final long deadlineNanos;
+
+	private int entries;
+
+	private long bytes;
+
+	Batch(int maxEntries, long maxNanos, LongSupplier nanoTime) {
+		this.maxEntries = maxEntries;
+		this.nanoTime = nanoTime;
+		this.deadlineNanos = nanoTime.getAsLong() + maxNanos;
+	}
+
+	/**
+	 * Count an entry, if the batch has room for it.
+	 */
+	boolean tryAdd(int entryBytes) {
+		if (this.entries > 0 && (this.entries >= this.maxEntries || this.bytes + entryBytes > MAX_BYTES
+				|| this.nanoTime.getAsLong() - this.deadlineNanos >= 0)) {
+			return false;
+		}
+		this.entries++;
+		this.bytes += entryBytes;
+		return true;
+	}
+
+	int entries() {
+		return this.entries;
+	}
+
+}

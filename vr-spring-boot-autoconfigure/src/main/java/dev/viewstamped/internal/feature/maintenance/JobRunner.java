@@ -1,0 +1,160 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RecordFailure;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the batches of the pending jobs while the local replica is the primary. It adapts
+ * the size of each job's batches, and decides when a job that failed is tried again: an
+ * index periodically, because the application may fix the entry, and a migration only by
+ * the next primary, which may run a fixed release. One thread at a time may use it.
+ */
+final class JobRunner {
+
+	private static final Log logger = LogFactory.getLog(JobRunner.class);
+
+	private static final int INITIAL_ENTRIES = 16;
+
+	private static final int MAX_ENTRIES = 1024;
+
+	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
+	 * The pause after a batch without entries, which means that the job was not due yet.
+	 */
+	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	/** The failure codes that a smaller batch may avoid. */
+	private static final Set<String> OVERSIZED = Set.of("timeout", "changes-too-large");
+
+	private final VrOperations operations;
+
+	private final LongSupplier wallClockNanos;
+
+	private final Map<Job, Attempts> attempts = new HashMap<>();
+
+	/**
+	 * Create a runner.
+	 * @param wallClockNanos the group's time, in nanoseconds since the Unix epoch
+	 */
+	JobRunner(VrOperations operations, LongSupplier wallClockNanos) {
+		this.operations = operations;
+		this.wallClockNanos = wallClockNanos;
+	}
+
+	/**
+	 * Forget all attempts, because the local replica is no longer the primary.
+	 */
+	void reset() {
+		this.attempts.clear();
+	}
+
+	/**
+	 * Return when a job may send its next batch, or {@link Long#MAX_VALUE} if it has
+	 * stopped.
+	 */
+	long dueNanos(PendingJob pending) {
+		Attempts known = this.attempts.get(pending.job());
+		if (known == null) {
+			return pending.dueNanos();
+		}
+		if (pending.failed()) {
+			return (pending.job().kind() == Job.Kind.MIGRATION) ? Long.MAX_VALUE : known.lastNanos + RETRY_NANOS;
+		}
+		return Math.max(pending.dueNanos(), known.notBeforeNanos);
+	}
+
+	/**
+	 * Send one batch of each job that is due, and wait for it.
+	 * @return whether any job was due
+	 */
+	boolean runDue(List<PendingJob> jobs) {
+		boolean any = false;
+		for (PendingJob pending : jobs) {
+			if (dueNanos(pending) <= this.wallClockNanos.getAsLong()) {
+				run(pending.job(), this.attempts.computeIfAbsent(pending.job(), (job) -> new Attempts()));
+				any = true;
+			}
+		}
+		return any;
+	}
+
+	private void run(Job job, Attempts known) {
+		long pauseNanos = RETRY_NANOS;
+		try {
+			pauseNanos = runBatch(job, known);
+		}
+		catch (VrException ex) {
+			logger.debug("The %s is retried, because the group did not complete a batch".formatted(job), ex);
+		}
+		known.lastNanos = this.wallClockNanos.getAsLong();
+		known.notBeforeNanos = (pauseNanos > 0) ? known.lastNanos + pauseNanos : 0;
+	}
+
+	/**
+	 * Run a batch.
+	 * @return the time to wait before the next one
+	 */
+	private long runBatch(Job job, Attempts known) {
+		try {
+			int entries = this.operations.execute(new RunBatch(job, known.maxEntries));
+			known.maxEntries = Math.min(MAX_ENTRIES, Math.max(known.maxEntries, 2 * entries));
+			known.problem = null;
+			return (entries == 0 && job.kind() == Job.Kind.EXPIRY) ? IDLE_NANOS : 0;
+		}
+		catch (CommandFailedException ex) {
+			if (OVERSIZED.contains(ex.getCode()) && known.maxEntries > 1) {
+				known.maxEntries = Math.max(1, known.maxEntries / INITIAL_ENTRIES);
+				return 0;
+			}
+			if (known.isNewProblem(ex)) {
+				logger.error(
+						"The %s has stopped, and its last batch changed nothing. %s".formatted(job, ex.getMessage()));
+			}
+			this.operations.execute(new RecordFailure(job, String.valueOf(ex.getMessage())));
+		}
+		catch (CommandRejectedException ex) {
+			if (ex.getReason() != CommandRejectedException.Reason.BUSY && known.isNewProblem(ex)) {
+				logger.warn("The %s is delayed. %s".formatted(job, ex.getMessage()));
+			}
+		}
+		return RETRY_NANOS;
+	}
+
+	/**
+	 * What this primary has learned from its attempts at a job.
+	 */
+	private static final class Attempts {
+
+		private int maxEntries = INITIAL_ENTRIES;
+
+		private long lastNanos;
+
+		private long notBeforeNanos;
+
+		/** The kind of the last failure, which was logged. */
+		private @Nullable Object problem;
+
+		boolean isNewProblem(VrException ex) {
+			Object last = this.problem;
+			this.problem = (ex instanceof CommandRejectedException rejected) ? rejected.getReason() : ex.getClass();
+			return this.problem != last;
+		}
+
+	}
+
+}
