@@ -18,6 +18,7 @@ import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.Departure;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
@@ -146,6 +147,7 @@ public final class VrAutoConfiguration {
 			.extension(this::leaderElection)
 			.extension((group) -> new GroupReadyPublisher(group, this.context));
 		departure.ifAvailable(builder::departure);
+		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		extensions.orderedStream().forEach(builder::extension);
 		return builder.build();
 	}

@@ -27,8 +27,9 @@ import org.springframework.test.context.ContextCustomizerFactories;
  * </pre>
  *
  * Tests that share a cached context also share the state of the group, just as they would
- * share a database. Use {@link EmbeddedVrCluster} to test with several replicas or to
- * test replica failures.
+ * share a database, and the time of its {@link VrTestClock}. Use {@link VrTest} to test
+ * handlers on an empty state, and {@link EmbeddedVrCluster} to test with several replicas
+ * or to test replica failures.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -51,11 +51,14 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 
 	private final TestSettings settings = new TestSettings();
 
+	private final VrTestClock clock;
+
 	private EmbeddedVrCluster(Builder builder) {
 		this.applicationClasses = builder.applicationClasses;
 		this.properties = new LinkedHashMap<>(builder.properties);
 		this.timeout = builder.timeout;
 		this.group = new EmbeddedGroup(HOST, new int[builder.size]);
+		this.clock = new VrTestClock(new GroupUnderTest(this.contexts::running, this.timeout), new TestTime());
 	}
 
 	/**
@@ -143,11 +146,21 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Simulate a crash of a member. The member sends no further messages, its locks
-	 * remain held until their lease expires, and {@code stop()} is not called on the
-	 * application's leader or {@code Lifecycle} beans. Since the JVM keeps running, the
-	 * member's context is then closed to destroy its beans and free their resources. Does
-	 * nothing if the member is not running.
+	 * Return the clock that moves the time of all members, including those that restart
+	 * later. It is also a bean of each member.
+	 * @return the clock
+	 */
+	public VrTestClock clock() {
+		return this.clock;
+	}
+
+	/**
+	 * Simulate a crash of a member. The member sends no further messages, writes no final
+	 * checkpoint, and does not wait for running listeners or tasks. Its locks remain held
+	 * until their lease expires, and {@code stop()} is not called on the application's
+	 * leader or {@code Lifecycle} beans. Since the JVM keeps running, the member's
+	 * context is then closed to destroy its beans and free their resources. Calls to the
+	 * group from a destroy method fail. Does nothing if the member is not running.
 	 * @param memberId the member ID
 	 */
 	public void kill(int memberId) {
@@ -200,7 +213,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		properties.put("spring.main.banner-mode", "off");
 		SpringApplication application = new SpringApplication(this.applicationClasses);
 		application.setMainApplicationClass(this.applicationClasses[0]);
-		application.addInitializers(KillableLifecycleProcessor::register);
+		application.addInitializers(KillableLifecycleProcessor::register, this.clock::registerIn);
 		application.setRegisterShutdownHook(false);
 		application.setBannerMode(Banner.Mode.OFF);
 		return new EmbeddedMember(this.group, memberId, properties, List.of()).run(application);

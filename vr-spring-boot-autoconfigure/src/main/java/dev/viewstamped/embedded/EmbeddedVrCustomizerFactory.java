@@ -1,6 +1,8 @@
 package dev.viewstamped.embedded;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -8,6 +10,7 @@ import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * {@link ContextCustomizerFactory} that configures the context of an {@link EmbeddedVr}
@@ -15,16 +18,23 @@ import org.springframework.test.context.MergedContextConfiguration;
  */
 class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static final Map<String, Object> SLICE_PROPERTIES = Map.of("vr.enabled", true, "vr.bootstrap", "auto",
+			"vr.storage.mode", "memory");
+
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,
 			List<ContextConfigurationAttributes> configAttributes) {
-		return new Customizer();
+		return new Customizer(TestContextAnnotationUtils.hasAnnotation(testClass, VrTest.class));
 	}
 
 	/**
-	 * All instances are equal, so that tests can share a cached context.
+	 * A record, so that tests can share a cached context.
+	 *
+	 * @param slice whether the test is a {@link VrTest}
 	 */
-	private record Customizer() implements ContextCustomizer {
+	private record Customizer(boolean slice) implements ContextCustomizer {
 
 		@Override
 		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration mergedConfig) {
@@ -32,8 +42,16 @@ class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 			if (context.getBeanFactory() instanceof DefaultSingletonBeanRegistry singletons) {
 				singletons.registerDisposableBean("vrTestSettings", settings);
 			}
-			new EmbeddedMember(new EmbeddedGroup("localhost", 0), 0, settings.properties(), List.of())
-				.initialize(context);
+			Map<String, Object> properties = settings.properties();
+			TestTime time = new TestTime();
+			GroupUnderTest group = new GroupUnderTest(() -> List.of(context), TIMEOUT);
+			VrTestClock clock = new VrTestClock(group, time);
+			clock.registerIn(context);
+			if (this.slice) {
+				properties.putAll(SLICE_PROPERTIES);
+				context.getBeanFactory().registerSingleton("vrStateReset", new StateReset(group, time, clock));
+			}
+			new EmbeddedMember(new EmbeddedGroup("localhost", 0), 0, properties, List.of()).initialize(context);
 		}
 
 	}

@@ -35,6 +35,8 @@ final class KillableLifecycleProcessor extends DefaultLifecycleProcessor {
 
 	void kill() {
 		this.killed = true;
+		// Executors and message containers would wait for the application's tasks
+		setTimeoutPerShutdownPhase(0);
 	}
 
 	@Override

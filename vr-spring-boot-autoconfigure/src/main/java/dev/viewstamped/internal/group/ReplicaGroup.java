@@ -70,6 +70,8 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private final Time time = new SystemTime(Clock.systemUTC());
 
+	private final TimeShift timeShift;
+
 	private final ReplicatedMaps maps;
 
 	private final HandlerRegistry handlers;
@@ -91,9 +93,10 @@ public final class ReplicaGroup implements AutoCloseable {
 	private volatile boolean killed;
 
 	ReplicaGroup(GroupSettings settings, PayloadMapper mapper, UnaryOperator<ReplicaOptions> bootstrapPolicy,
-			CommandObserver observer, Departure departure, Runnable onFatalError) {
+			CommandObserver observer, Departure departure, TimeShift timeShift, Runnable onFatalError) {
 		this.settings = settings;
 		this.departure = departure;
+		this.timeShift = timeShift;
 		LocalReplica replica = settings.replica();
 		int maxCommandBytes = settings.transport().maxCommandBytes();
 
@@ -106,8 +109,8 @@ public final class ReplicaGroup implements AutoCloseable {
 				});
 		this.runtime = (replica != null)
 				? new ReplicaRuntime(bootstrapPolicy.apply(replica.options()), settings.client(), settings.transport(),
-						settings.addresses(), this.service, replica.storage(), this.time, new SecureRandom(),
-						replica.join(), this.threads, onFatalError)
+						settings.addresses(), timeShift.applyTo(this.service), replica.storage(), this.time,
+						new SecureRandom(), replica.join(), this.threads, onFatalError)
 				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
 						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
 		this.service.setMemberId(() -> {
@@ -212,11 +215,13 @@ public final class ReplicaGroup implements AutoCloseable {
 	 */
 	public void kill() {
 		this.killed = true;
-		if (hasReplica()) {
-			replica().transport().close();
-		}
 		// From here on, calls fail immediately instead of waiting for the group
-		this.runtime.stop(STOP_TIMEOUT);
+		if (hasReplica()) {
+			replica().kill(this.service::interrupt, STOP_TIMEOUT);
+		}
+		else {
+			this.runtime.stop(STOP_TIMEOUT);
+		}
 		reversed(this.extensions).forEach(GroupExtension::kill);
 		stop();
 	}
@@ -330,6 +335,10 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	public Time time() {
 		return this.time;
+	}
+
+	public TimeShift timeShift() {
+		return this.timeShift;
 	}
 
 }

@@ -37,6 +37,8 @@ public final class ReplicaGroupBuilder {
 	private Runnable onFatalError = () -> {
 	};
 
+	private TimeShift timeShift = TimeShift.NONE;
+
 	private boolean listening;
 
 	private List<Consumer<JsonMapper.Builder>> jsonCustomizers = List.of();
@@ -110,6 +112,16 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
+	 * Set the time that handlers see, for a test.
+	 * @param timeShift the difference from the wall clock
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder timeShift(TimeShift timeShift) {
+		this.timeShift = timeShift;
+		return this;
+	}
+
+	/**
 	 * Set the callback for errors that only a restart of the process can fix.
 	 * @param callback the callback, which may be called repeatedly and on any thread
 	 * @return this builder
@@ -126,7 +138,7 @@ public final class ReplicaGroupBuilder {
 	 */
 	public ReplicaGroup build() {
 		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers), this::guarded,
-				this.observer, this.departure, this.onFatalError);
+				this.observer, this.departure, this.timeShift, this.onFatalError);
 		try {
 			this.extensions.forEach(group::add);
 			return group;

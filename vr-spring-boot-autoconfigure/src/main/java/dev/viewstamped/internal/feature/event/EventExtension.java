@@ -114,6 +114,21 @@ public final class EventExtension implements GroupExtension {
 		}
 	}
 
+	/**
+	 * Retry the deliveries that have failed now, instead of after their back-off.
+	 */
+	public void retryDeliveries() {
+		this.listeners.retryDeliveries();
+	}
+
+	/**
+	 * Pass the applied changes to the listeners without delay. Does not wait for them.
+	 * @return the names of the listeners that still have work, other than a retry
+	 */
+	public List<String> flush() {
+		return this.listeners.flush();
+	}
+
 	@Override
 	public List<Object> handlers() {
 		return this.handlers;
@@ -135,7 +150,14 @@ public final class EventExtension implements GroupExtension {
 
 	@Override
 	public void stop() {
-		this.listeners.stop(this.stopTimeout);
+		if (!this.group.isKilled()) {
+			this.listeners.stop(this.stopTimeout);
+		}
+	}
+
+	@Override
+	public void kill() {
+		this.listeners.kill();
 	}
 
 }

@@ -206,6 +206,31 @@ final class EventListeners {
 		this.deliveries.values().forEach(OutboxDelivery::wake);
 	}
 
+	void retryDeliveries() {
+		this.deliveries.values().forEach(OutboxDelivery::retryNow);
+	}
+
+	/**
+	 * Hurry the listeners, and return those that still have work.
+	 */
+	List<String> flush() {
+		List<String> busy = new ArrayList<>();
+		if (this.listenerThreads != null) {
+			this.listenerThreads.flush();
+		}
+		this.subscribers.forEach((beanName, subscriber) -> {
+			if (!subscriber.isSettled()) {
+				busy.add(beanName);
+			}
+		});
+		this.deliveries.forEach((id, delivery) -> {
+			if (!delivery.isSettled()) {
+				busy.add(id);
+			}
+		});
+		return busy;
+	}
+
 	/**
 	 * Log a warning if the outbox holds events for a listener from an earlier release.
 	 */
@@ -289,12 +314,23 @@ final class EventListeners {
 	 * @param outboxTimeout how long to wait before interrupting outbox listeners
 	 */
 	void stop(Duration outboxTimeout) {
+		stop(STOP_TIMEOUT, outboxTimeout);
+	}
+
+	/**
+	 * Interrupt the listeners without waiting for them.
+	 */
+	void kill() {
+		stop(Duration.ZERO, Duration.ZERO);
+	}
+
+	private void stop(Duration timeout, Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);
 		if (this.remote != null) {
 			this.remote.interrupt();
 		}
 		if (this.listenerThreads != null) {
-			this.listenerThreads.stop(STOP_TIMEOUT);
+			this.listenerThreads.stop(timeout);
 		}
 		long startNanos = System.nanoTime();
 		for (Thread thread : this.threads) {

@@ -82,6 +82,15 @@ final class ListenerThreads {
 		}
 	}
 
+	/**
+	 * Dispatch pending changes now instead of after the polling interval.
+	 */
+	void flush() {
+		if (this.subscribers.stream().anyMatch(Subscriber::isDue)) {
+			LockSupport.unpark(this.thread);
+		}
+	}
+
 	private void runDue() {
 		try {
 			for (Subscriber next = this.due.poll(); next != null; next = this.due.poll()) {

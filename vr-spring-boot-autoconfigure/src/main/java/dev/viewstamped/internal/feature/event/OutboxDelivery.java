@@ -99,6 +99,11 @@ final class OutboxDelivery implements Runnable {
 	/** Whether an event that has not been handled has changed since it was read. */
 	private volatile boolean outdated;
 
+	/** Whether the next attempt is to be made without a back-off. */
+	private volatile boolean retryRequested;
+
+	private volatile Activity activity = Activity.IDLE;
+
 	private volatile boolean woken;
 
 	private volatile boolean stopped;
@@ -155,6 +160,32 @@ final class OutboxDelivery implements Runnable {
 		return this.failures;
 	}
 
+	/**
+	 * Make the next attempt without a back-off.
+	 */
+	void retryNow() {
+		this.retryRequested = true;
+		this.signal.raise();
+	}
+
+	/**
+	 * Return whether the listener has handled all its events, or waits for a retry.
+	 */
+	boolean isSettled() {
+		// Read the flags first, because the relay resets them after it has stopped
+		// waiting
+		boolean interrupted = isBackoffInterrupted();
+		return switch (this.activity) {
+			case IDLE -> !this.primary.getAsBoolean() || !hasPending();
+			case DELIVERING -> false;
+			case BACKING_OFF -> !interrupted;
+		};
+	}
+
+	private boolean hasPending() {
+		return !this.operations.query(new FindNext(this.first), ReadOptions.stale()).isEmpty();
+	}
+
 	void stop() {
 		this.stopped = true;
 		this.signal.raise();
@@ -182,7 +213,7 @@ final class OutboxDelivery implements Runnable {
 	 */
 	private boolean deliverPending() throws InterruptedException {
 		try {
-			if (this.operations.query(new FindNext(this.first), ReadOptions.stale()).isEmpty()) {
+			if (!hasPending()) {
 				return false;
 			}
 			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
@@ -215,6 +246,7 @@ final class OutboxDelivery implements Runnable {
 	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
 		this.handled = this.first;
 		this.lastSent = this.first;
+		this.activity = Activity.DELIVERING;
 		try {
 			// This replica may not have applied the previous holder's acknowledgement yet
 			this.outdated = true;
@@ -235,6 +267,7 @@ final class OutboxDelivery implements Runnable {
 		}
 		finally {
 			awaitAcknowledgement(lock);
+			this.activity = Activity.IDLE;
 		}
 	}
 
@@ -257,11 +290,17 @@ final class OutboxDelivery implements Runnable {
 			return;
 		}
 		long leftNanos = this.retryNanos - this.nanoTime.getAsLong();
-		while (leftNanos > 0 && !this.outdated && mayDeliver(lock)) {
+		while (leftNanos > 0 && !isBackoffInterrupted() && mayDeliver(lock)) {
+			this.activity = Activity.BACKING_OFF;
 			acknowledge();
-			this.signal.await(() -> this.stopped || this.outdated, Math.min(leftNanos, IDLE_NANOS));
+			this.signal.await(() -> this.stopped || isBackoffInterrupted(), Math.min(leftNanos, IDLE_NANOS));
 			leftNanos = this.retryNanos - this.nanoTime.getAsLong();
 		}
+		this.activity = Activity.DELIVERING;
+	}
+
+	private boolean isBackoffInterrupted() {
+		return this.outdated || this.retryRequested;
 	}
 
 	/**
@@ -269,6 +308,7 @@ final class OutboxDelivery implements Runnable {
 	 * @return whether the listener succeeded
 	 */
 	private boolean deliver(Next event, HeldLock lock) throws InterruptedException {
+		this.retryRequested = false;
 		StoredEvent stored = event.kept();
 		try {
 			Object value = this.publisher.read(this.listener.eventClass(), stored.event());
@@ -371,6 +411,12 @@ final class OutboxDelivery implements Runnable {
 			}
 		}
 		while (lock.isHeld());
+	}
+
+	private enum Activity {
+
+		IDLE, DELIVERING, BACKING_OFF
+
 	}
 
 }

@@ -111,6 +111,13 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
+	 * Return whether the bean has handled all changes so far.
+	 */
+	boolean isSettled() {
+		return this.position >= this.ring.end();
+	}
+
+	/**
 	 * Notify the bean, once the buffered changes are delivered, that it will miss all
 	 * further changes.
 	 */

@@ -34,7 +34,7 @@ public final class LockExtension implements GroupExtension {
 	 */
 	public LockExtension(ReplicaGroup group, Duration lease, Supplier<String> process, Duration stopTimeout) {
 		ScheduledExecutorService scheduler = group.threads().scheduler();
-		this.table = new LockTable(group.maps());
+		this.table = new LockTable(group.maps(), group.timeShift());
 		this.requests = new LocalLockRequests(group.operations(), lease, process, group.time(), UUID::randomUUID,
 				scheduler, group.threads().cachedPool("lock-lost"));
 		this.locks = new LeasedLocks(this.requests, group.operations(), group.time());

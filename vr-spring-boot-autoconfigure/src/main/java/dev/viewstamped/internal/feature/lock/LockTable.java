@@ -28,6 +28,7 @@ import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
+import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
 
@@ -69,11 +70,18 @@ public final class LockTable {
 
 	private final FencingTokens tokens;
 
+	private final TimeShift timeShift;
+
 	/**
 	 * Create the table, which is empty in a new group.
 	 * @param state the replicated state that stores the table
 	 */
 	public LockTable(ReplicatedState state) {
+		this(state, TimeShift.NONE);
+	}
+
+	LockTable(ReplicatedState state, TimeShift timeShift) {
+		this.timeShift = timeShift;
 		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
 		this.requests = state.map(REQUESTS, LockRequestId.class, LockRequest.class);
 		this.tokens = new FencingTokens(state);
@@ -240,6 +248,10 @@ public final class LockTable {
 	@ReplicatedCommand("vr.lock.end")
 	boolean end(EndLease command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
+		if (InternalCommandContext.of(context).isTimer() && this.timeShift.isMoved()) {
+			// The timer may be early. LeaseWatch ends the lease in real time
+			return false;
+		}
 		LockLease lease = this.leases.get(command.id());
 		boolean renewedSince = lease != null && command.renewed() != 0 && command.renewed() != lease.renewed();
 		if (lease == null || (renewedSince && !lease.ended())) {

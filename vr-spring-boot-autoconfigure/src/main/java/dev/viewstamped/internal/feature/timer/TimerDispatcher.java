@@ -99,7 +99,18 @@ public final class TimerDispatcher implements LongConsumer {
 		}
 	}
 
-	private void wake() {
+	/**
+	 * Return when a trigger command is due next, according to the applied state.
+	 * @return nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for never
+	 */
+	public long dueNanos() {
+		return this.dueNanos;
+	}
+
+	/**
+	 * Make the dispatcher read the clock again.
+	 */
+	public void wake() {
 		LockSupport.unpark(this.thread);
 	}
 
@@ -163,7 +174,11 @@ public final class TimerDispatcher implements LongConsumer {
 				: (int) Math.max(1, this.size * allowedNanos / elapsedNanos);
 	}
 
-	private CompletableFuture<?> submit() {
+	/**
+	 * Send one trigger command. May be called on any thread.
+	 * @return a future that completes when the command has been executed
+	 */
+	public CompletableFuture<?> submit() {
 		return this.client.submit(TimerQueue.runCommand(), this.timeout);
 	}
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.timer;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.internal.group.GroupExtension;
@@ -20,6 +21,8 @@ public final class TimerExtension implements GroupExtension {
 
 	private final TimerOperations operations;
 
+	private final List<TimerDispatcher> dispatchers = new ArrayList<>();
+
 	private final @Nullable Thread thread;
 
 	public TimerExtension(ReplicaGroup group) {
@@ -27,12 +30,13 @@ public final class TimerExtension implements GroupExtension {
 		this.thread = group.hasReplica() ? dispatcherThread(group) : null;
 	}
 
-	private static Thread dispatcherThread(ReplicaGroup group) {
+	private Thread dispatcherThread(ReplicaGroup group) {
 		ReplicaRuntime replica = group.replica();
 		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
 				() -> group.monitor().status().isPrimary(),
-				() -> group.time().wallClockNanos() + replica.report().clockCorrectionNanos());
+				() -> group.timeShift().shift(group.time().wallClockNanos() + replica.report().clockCorrectionNanos()));
 		group.service().onTimersChanged(dispatcher);
+		this.dispatchers.add(dispatcher);
 		return group.threads().newThread("timers", () -> dispatch(dispatcher));
 	}
 
@@ -52,6 +56,14 @@ public final class TimerExtension implements GroupExtension {
 		catch (InterruptedException ex) {
 			logger.debug("The timer dispatcher stops with its group");
 		}
+	}
+
+	/**
+	 * Return the dispatchers of all work that becomes due with time.
+	 * @return the dispatchers, of which the first runs the timers, or none in client mode
+	 */
+	public List<TimerDispatcher> dispatchers() {
+		return this.dispatchers;
 	}
 
 	@Override

@@ -122,10 +122,17 @@ final class NodeWatch {
 		}
 		this.group = replica.groupId();
 		if (replica.membership().formedGroup()) {
-			this.log.warn(name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
+			String message = name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
 					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList()
-					+ " had any state. This is expected on the first start. If the group existed before, its data is lost");
+					+ " had any state. This is expected on the first start. If the group existed before, its data is lost";
+			// A single member without storage starts empty every time
+			if (replica.configuration().size() == 1 && report.storage() == null) {
+				this.log.info(message);
+			}
+			else {
+				this.log.warn(message);
+			}
 		}
 		else {
 			this.log.info(name(report) + ": Recovered the state of group " + Header.format(replica.groupId()));

@@ -60,6 +60,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private boolean started;
 
+	private boolean killed;
+
 	/**
 	 * Create a runtime that has not been started.
 	 * @param options the replica options. If the transport settings have no member ID,
@@ -231,6 +233,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 */
 	@Override
 	public synchronized void stop(Duration timeout) {
+		if (this.killed) {
+			return;
+		}
 		boolean stopped = this.loop.stop(timeout);
 		if (!stopped || !this.started) {
 			this.transport.close();
@@ -241,6 +246,22 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		this.storage.close();
 		this.status.stop(timeout);
+	}
+
+	/**
+	 * Stop the replica as a crash would: without a further message or a final checkpoint,
+	 * and without waiting for status listeners.
+	 * @param interruptHandler interrupts the handler that the loop may be running
+	 * @param timeout the maximum time to wait for the loop
+	 */
+	public synchronized void kill(Runnable interruptHandler, Duration timeout) {
+		this.killed = true;
+		this.transport.close();
+		this.loop.requestStop();
+		interruptHandler.run();
+		this.loop.stop(timeout);
+		this.storage.close();
+		this.status.stop(Duration.ZERO);
 	}
 
 	/**

@@ -120,6 +120,11 @@ final class CallContext implements InternalCommandContext {
 	}
 
 	@Override
+	public boolean isTimer() {
+		return this.timer != null;
+	}
+
+	@Override
 	public void exemptFromQuota() {
 		this.exempt = true;
 	}

@@ -213,6 +213,12 @@ final class CommandExecution {
 		}
 	}
 
+	synchronized void interruptThread() {
+		if (this.thread != null) {
+			this.thread.interrupt();
+		}
+	}
+
 	private void recordDuration(long nanos) {
 		this.handler.cost().record(nanos);
 		if (nanos > SLOW_NANOS) {

@@ -16,6 +16,12 @@ public interface InternalCommandContext extends CommandContext {
 	int protocol();
 
 	/**
+	 * Return whether a timer triggered this command.
+	 * @return {@code false} if a client sent the command
+	 */
+	boolean isTimer();
+
+	/**
 	 * Exempt this command from the state quota. Use this only for commands whose growth
 	 * is bounded by entries that the quota has already admitted.
 	 */

@@ -247,6 +247,17 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
+	 * Interrupt the command that is running on the loop, if any. May be called on any
+	 * thread.
+	 */
+	public void interrupt() {
+		CommandExecution current = this.onLoop;
+		if (current != null) {
+			current.interruptThread();
+		}
+	}
+
+	/**
 	 * Return the source of snapshots for reads on other threads.
 	 * @return the snapshots
 	 */

@@ -29,7 +29,7 @@ public final class GroupReadyPublisher implements GroupExtension {
 
 	private final AtomicBoolean published = new AtomicBoolean();
 
-	private @Nullable Thread thread;
+	private volatile @Nullable Thread thread;
 
 	public GroupReadyPublisher(ReplicaGroup group, ApplicationEventPublisher publisher) {
 		this.group = group;
@@ -67,6 +67,15 @@ public final class GroupReadyPublisher implements GroupExtension {
 					"A GroupReadyEvent listener failed. It will not be called again until the application restarts",
 					ex);
 		}
+	}
+
+	/**
+	 * Return whether the event is still to be published, or its listeners are running.
+	 * @return {@code false} once the listeners have returned
+	 */
+	public boolean isPending() {
+		Thread current = this.thread;
+		return current != null && current.isAlive();
 	}
 
 	@Override

@@ -1,0 +1,67 @@
+package dev.viewstamped.embedded;
+
+import java.time.Duration;
+
+import dev.viewstamped.internal.feature.lock.BreakLock;
+import dev.viewstamped.internal.feature.lock.ListLocks;
+import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.message.Reply;
+
+/**
+ * Returns the group of a {@link VrTest} to the state in which it started.
+ */
+final class StateReset {
+
+	private final GroupUnderTest group;
+
+	private final TestTime time;
+
+	private final VrTestClock clock;
+
+	StateReset(GroupUnderTest group, TestTime time, VrTestClock clock) {
+		this.group = group;
+		this.time = time;
+		this.clock = clock;
+	}
+
+	void run() {
+		this.group.awaitReadyListeners();
+		ReplicaGroup member = this.group.primary();
+		this.group.awaitListeners();
+		this.time.reset();
+		clear(member);
+		// Listeners hear of the removals, and may answer with commands
+		this.group.awaitListeners();
+		clear(member);
+		releaseLocks(member);
+		// Drops the events that await a retry, and completes indexes and migrations
+		this.clock.advance(Duration.ZERO);
+		this.time.reset();
+	}
+
+	private void clear(ReplicaGroup member) {
+		Reply reply;
+		do {
+			reply = GroupUnderTest
+				.await(member.replica().client().submit(TestStateMachine.CLEAR, this.group.timeout()));
+		}
+		while (!TestStateMachine.isCleared(reply.result()));
+	}
+
+	/**
+	 * Release the locks that the test left behind. Leader beans and outbox listeners keep
+	 * theirs.
+	 */
+	private static void releaseLocks(ReplicaGroup member) {
+		for (ListedLock lock : member.operations().query(new ListLocks("", Integer.MAX_VALUE))) {
+			if (!lock.lock().startsWith("leader:") && !lock.lock().startsWith("outbox:")) {
+				member.operations().execute(new BreakLock(lock.lock(), lock.fencingNumber()));
+			}
+		}
+		// The process learns of the loss on this thread, and stops using its cached locks
+		GroupUnderTest.await(member.threads().scheduler().submit(() -> {
+		}));
+	}
+
+}

@@ -1,0 +1,148 @@
+package dev.viewstamped.embedded;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.internal.feature.timer.TimerDispatcher;
+import dev.viewstamped.internal.feature.timer.TimerExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.Assert;
+
+/**
+ * Moves the time of a group under test, so that a timer of 24 hours is tested in
+ * milliseconds. It is a bean in tests with {@link VrTest @VrTest} or
+ * {@link EmbeddedVr @EmbeddedVr}, and {@link EmbeddedVrCluster#clock()} returns the one
+ * that all members of a cluster share.
+ * <p>
+ * The clock moves {@link CommandContext#time()}, and with it timers, the expiry of
+ * entries and the expiry of HTTP sessions. It does not move {@code Instant.now()},
+ * timeouts, or the leases of locks. Between calls of {@link #advance}, the time passes
+ * normally.
+ */
+public final class VrTestClock {
+
+	/**
+	 * Leaves room below the greatest time that fits into a {@code long} of nanoseconds.
+	 */
+	private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
+
+	/**
+	 * Due times are rounded up, so work that is scheduled for now is due a little later.
+	 */
+	private static final long ROUNDING_NANOS = TimeUnit.MICROSECONDS.toNanos(10);
+
+	/** The least that the time must move within the timeout. */
+	private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private final GroupUnderTest group;
+
+	private final TestTime time;
+
+	VrTestClock(GroupUnderTest group, TestTime time) {
+		this.group = group;
+		this.time = time;
+	}
+
+	/**
+	 * Make the member with the given context follow this clock.
+	 */
+	void registerIn(ConfigurableApplicationContext context) {
+		context.getBeanFactory().registerSingleton("vrTestTime", this.time);
+		context.getBeanFactory().registerSingleton("vrTestClock", this);
+	}
+
+	/**
+	 * Return the time that a command would see now.
+	 * @return the current time of the group
+	 */
+	public Instant now() {
+		return Instant.ofEpochSecond(0, this.time.nowNanos());
+	}
+
+	/**
+	 * Move the time forward, in steps from one due time to the next. Each step runs the
+	 * timers and expiries that are due, and waits for the event listeners. A timer sees
+	 * its own due time, and the timers that it schedules run too if they are due within
+	 * the duration. When this method returns, commands and queries see the new time.
+	 * <p>
+	 * Each {@code ONE_INSTANCE} delivery gets one attempt, also if it is waiting for a
+	 * retry. If the attempt fails, this method does not wait for that event or for those
+	 * behind it.
+	 * @param duration how far to move; {@link Duration#ZERO} only completes the pending
+	 * work
+	 * @throws IllegalArgumentException if the duration is negative, or leads beyond the
+	 * year 2199
+	 * @throws IllegalStateException if the group is unavailable, a listener does not
+	 * return, or timers keep scheduling each other without delay. The limit is 30
+	 * seconds, or the timeout of the cluster. The time has then moved by a part of the
+	 * duration.
+	 */
+	public synchronized void advance(Duration duration) {
+		Assert.isTrue(!duration.isNegative() && duration.compareTo(Duration.between(now(), LATEST)) < 0,
+				() -> "'duration' is %s, but must not be negative or lead beyond %s".formatted(duration, LATEST));
+		Assert.state(!this.group.primary().service().isHandling(), "A handler cannot advance the clock");
+		this.time.pauseAt(0);
+		try {
+			long targetNanos = this.time.nowNanos() + duration.toNanos();
+			this.group.retryDeliveries();
+			appendEntry();
+			runWorkDueBy(targetNanos);
+			this.time.pauseAt(targetNanos);
+			// Queries see the time of the last entry
+			appendEntry();
+			runWorkDueBy(targetNanos);
+		}
+		finally {
+			this.time.resume();
+			this.group.members().forEach((member) -> dispatchers(member).forEach(TimerDispatcher::wake));
+		}
+	}
+
+	/**
+	 * Send a trigger command, which becomes an entry even if no timer is due. The primary
+	 * has then also applied all commands that it received before.
+	 */
+	private void appendEntry() {
+		GroupUnderTest.await(dispatchers(this.group.primary()).get(0).submit());
+	}
+
+	private void runWorkDueBy(long targetNanos) {
+		long progressNanos = this.time.nowNanos();
+		long startNanos = System.nanoTime();
+		for (Due next = nextDue(); next.nanos() <= Math.max(targetNanos, this.time.nowNanos())
+				+ ROUNDING_NANOS; next = nextDue()) {
+			this.time.pauseAt(next.nanos());
+			GroupUnderTest.await(next.dispatcher().submit());
+			if (this.time.nowNanos() - progressNanos >= PROGRESS_NANOS) {
+				progressNanos = this.time.nowNanos();
+				startNanos = System.nanoTime();
+			}
+			Assert.state(System.nanoTime() - startNanos < this.group.timeout().toNanos(),
+					() -> "Work is still due at %s after %s. Check for a timer that schedules itself without a delay"
+						.formatted(now(), this.group.timeout()));
+		}
+	}
+
+	private Due nextDue() {
+		return this.group.whenSettled(() -> dispatchers(this.group.primary()).stream()
+			.map((dispatcher) -> new Due(dispatcher, dispatcher.dueNanos()))
+			.min(Comparator.comparingLong(Due::nanos))
+			.orElseThrow());
+	}
+
+	private static List<TimerDispatcher> dispatchers(ReplicaGroup member) {
+		return member.extension(TimerExtension.class).orElseThrow().dispatchers();
+	}
+
+	/**
+	 * The next due time of a dispatcher.
+	 */
+	private record Due(TimerDispatcher dispatcher, long nanos) {
+	}
+
+}

@@ -1,0 +1,41 @@
+package dev.viewstamped.internal.group;
+
+import dev.viewstamped.internal.protocol.state.StateMachine;
+
+/**
+ * The difference between the wall clock and the time that handlers see. Only the test
+ * support has one. It never affects the clocks of the protocol or of leases.
+ */
+public interface TimeShift {
+
+	/** Handlers see the time of the log entries. */
+	TimeShift NONE = new TimeShift() {
+	};
+
+	/**
+	 * Return the state machine that the replica calls.
+	 * @param service the service of the group
+	 * @return a state machine that passes the shifted time to the service
+	 */
+	default StateMachine applyTo(StateMachine service) {
+		return service;
+	}
+
+	/**
+	 * Return the time that a command would see now.
+	 * @param wallClockNanos the wall clock, in nanoseconds since the Unix epoch
+	 * @return the time in nanoseconds since the Unix epoch
+	 */
+	default long shift(long wallClockNanos) {
+		return wallClockNanos;
+	}
+
+	/**
+	 * Return whether the time has been moved, so that timers do not measure real time.
+	 * @return {@code true} if a test has moved the time
+	 */
+	default boolean isMoved() {
+		return false;
+	}
+
+}
