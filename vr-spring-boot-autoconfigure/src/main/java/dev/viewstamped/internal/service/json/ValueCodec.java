@@ -138,8 +138,8 @@ public final class ValueCodec<V> {
 		return this.type.translatingFailures(() -> {
 			byte[] known = this.type.write(NO_PREFIX, original);
 			byte[] json = this.type.write(NO_PREFIX, value);
-			if (!rewrite && (Arrays.equals(known, json) ? !hasUnserializedChange(before, original, value)
-					: differsOnlyInForm(original, known, value, json))) {
+			if (!rewrite && ((Arrays.equals(known, json) && !hasUnserializedChange(before, original, value))
+					|| differsOnlyInForm(original, known, value, json))) {
 				return before;
 			}
 			this.type.checkWritten(value, json, 0, Purpose.STORE);

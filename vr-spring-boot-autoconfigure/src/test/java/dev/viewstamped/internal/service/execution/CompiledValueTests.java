@@ -7,13 +7,18 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.viewstamped.Command;
+import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.json.ExactJson;
-import dev.viewstamped.internal.service.json.RoundTripCheck;
 import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import org.jetbrains.kotlin.cli.common.ExitCode;
@@ -28,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,6 +88,19 @@ class CompiledValueTests {
 			class Uncached(val name: String, val tags: List<String>, val limit: Int = 500) {
 			    @delegate:Transient val upper by lazy { name.uppercase() }
 			}
+			@JvmInline value class Cents(val value: Long)
+			open class Till(state: dev.viewstamped.ReplicatedState) {
+			    private val sales = state.map("sales", String::class.java, Data::class.java)
+			    @dev.viewstamped.ReplicatedCommand("till.sell")
+			    open fun sell(sale: Data, price: Cents, note: String?, more: List<Data> = emptyList()): Cents {
+			        sales.put(sale.name, sale)
+			        return Cents(price.value + more.size + sales.size())
+			    }
+			}
+			class Customer(private val till: Till) : java.util.concurrent.Callable<Long> {
+			    override fun call() = till.sell(Data("a", listOf("x")), Cents(5), null).value
+			}
+			class ClosedTill { @dev.viewstamped.ReplicatedCommand("till.close") fun close() {} }
 			""";
 
 	private static URLClassLoader classes;
@@ -97,10 +117,25 @@ class CompiledValueTests {
 			.isZero();
 		String kotlin = Files.writeString(directory.resolve("Values.kt"), KOTLIN).toString();
 		assertThat(new K2JVMCompiler().exec(System.err, "-java-parameters", "-jvm-target", "17", "-no-stdlib",
-				"-no-reflect", "-cp", jarOf("kotlin.Unit"), "-d", directory.toString(), kotlin))
+				"-no-reflect", "-cp", jarOf("kotlin.Unit") + File.pathSeparator + jarOf(Command.class.getName()), "-d",
+				directory.toString(), kotlin))
 			.isEqualTo(ExitCode.OK);
 		classes = new URLClassLoader(new URL[] { directory.toUri().toURL() },
 				CompiledValueTests.class.getClassLoader());
+	}
+
+	@Test
+	void handlerOfAKotlinBeanIsCalledDirectlyIfItIsOpen() throws ClassNotFoundException {
+		WebApplicationContextRunner runner = new WebApplicationContextRunner().withClassLoader(classes)
+			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class));
+		runner.withUserConfiguration(classes.loadClass("Till"), classes.loadClass("Customer")).run((context) -> {
+			assertThat(context.getBean(Callable.class).call()).isEqualTo(6L);
+			MessageType type = context.getBean(ReplicaGroup.class).handlers().command("till.sell").type();
+			byte[] withoutNote = "{\"sale\":null,\"price\":1,\"more\":[]}".getBytes(StandardCharsets.UTF_8);
+			assertThat((Object[]) type.message().read(withoutNote, 0)).containsExactly(null, 1L, null, List.of());
+		});
+		runner.withUserConfiguration(classes.loadClass("ClosedTill"))
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("kotlin-spring"));
 	}
 
 	private static String jarOf(String className) throws Exception {

@@ -22,9 +22,11 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
@@ -79,6 +81,21 @@ class VrTemplateTests {
 		assertThat(new String(this.client.commands.get(0), StandardCharsets.ISO_8859_1))
 			.isEqualTo("\377\0\0\3Put{\"key\":\"a\",\"value\":\"1\"}");
 		assertThat(this.observed).containsExactly("Put success true");
+	}
+
+	@Test
+	void queryHasTheConsistencyOfItsAnnotationUnlessTheCallerChoosesOne() throws Throwable {
+		StaleHandlers bean = new StaleHandlers();
+		this.registry.register(List.of(CandidateBean.of("stale", bean)));
+		for (int i = 0; i < 3; i++) {
+			this.client.queryReplies
+				.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(FakeVrClient.GROUP, 9, result("1"))));
+		}
+		this.template.invoke(this.registry.query("stale.count").signature(), bean, new Object[0]);
+		this.template.query(new Estimate());
+		this.template.query(new Estimate(), ReadOptions.linearizable());
+		assertThat(this.client.queries).extracting(FakeVrClient.RecordedQuery::consistency)
+			.containsExactly(Consistency.STALE, Consistency.STALE, Consistency.LINEARIZABLE);
 	}
 
 	@Test
@@ -300,6 +317,23 @@ class VrTemplateTests {
 	}
 
 	record Find(String key) implements Query<Optional<String>> {
+
+	}
+
+	record Estimate() implements Query<Long> {
+	}
+
+	static class StaleHandlers {
+
+		@ReplicatedQuery(value = "stale.count", consistency = Consistency.STALE)
+		long count() {
+			return 1;
+		}
+
+		@ReplicatedQuery(consistency = Consistency.STALE)
+		long estimate(Estimate query) {
+			return 1;
+		}
 
 	}
 

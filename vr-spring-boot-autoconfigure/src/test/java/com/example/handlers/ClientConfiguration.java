@@ -1,0 +1,10 @@
+package com.example.handlers;
+
+import dev.viewstamped.autoconfigure.ImportReplicatedServices;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+@ImportReplicatedServices(Transfers.class)
+class ClientConfiguration {
+
+}

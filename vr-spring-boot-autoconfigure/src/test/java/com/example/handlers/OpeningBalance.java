@@ -1,0 +1,48 @@
+package com.example.handlers;
+
+import dev.viewstamped.GroupReadyEvent;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import org.springframework.stereotype.Service;
+
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+@Component
+class OpeningBalance {
+
+	private final Opening opening;
+
+	OpeningBalance(Opening opening) {
+		this.opening = opening;
+	}
+
+	@EventListener(GroupReadyEvent.class)
+	void whenReady() {
+		this.opening.open();
+	}
+
+	@Service
+	static class Opening {
+
+		private final Accounts accounts;
+
+		private final ReplicatedValue<Boolean> opened;
+
+		Opening(Accounts accounts, ReplicatedState state) {
+			this.accounts = accounts;
+			this.opened = state.value("opened", Boolean.class, false);
+		}
+
+		@ReplicatedCommand("accounts.open")
+		public void open() {
+			if (!this.opened.get()) {
+				this.accounts.add("bank", 1_000_000);
+				this.opened.set(true);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,51 @@
+package com.example.values;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the example in {@code docs/values.md}, and verifies that it matches its source
+ * file.
+ */
+class ValuesTests {
+
+	@Test
+	void exampleIsCodeThatRuns() throws IOException {
+		String source = Files.readString(Path.of("src/test/java/com/example/values/JsonConfiguration.java"));
+		assertThat(Files.readString(Path.of("../docs/values.md")))
+			.contains("```java\n" + source.replaceAll("(?m)^(package|import) .*\n+", "") + "```\n");
+		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withUserConfiguration(JsonConfiguration.class, Payees.class)
+			.run((context) -> assertThat(context.getBean(Payees.class).add("ann", Iban.parse("DE02")))
+				.hasToString("DE02"));
+	}
+
+	static class Payees {
+
+		private final ReplicatedMap<String, Iban> payees;
+
+		Payees(ReplicatedState state) {
+			this.payees = state.map("payees", String.class, Iban.class);
+		}
+
+		@ReplicatedCommand("payees.add")
+		Iban add(String name, Iban iban) {
+			this.payees.put(name, iban);
+			return iban;
+		}
+
+	}
+
+}
