@@ -25,7 +25,6 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.service.execution.CurrentCallerContext;
 import dev.viewstamped.internal.service.execution.ServiceConnection;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
@@ -78,7 +77,7 @@ class CallerPropagationTests {
 
 	private final VrOperations vr = this.connection.newCaller();
 
-	private final CallerContext caller = new CurrentCallerContext(this.replica.maps().handlers(),
+	private final CallerContext caller = new CurrentContext(this.replica.maps().handlers(),
 			this.replica.service().propagation());
 
 	@BeforeEach
