@@ -57,6 +57,22 @@ class VrAutoConfigurationTests {
 	}
 
 	@Test
+	void runWithoutSecurityAndTracingStillHasTheCallerContext() {
+		this.contextRunner
+			.withClassLoader(new FilteredClassLoader("org.springframework.security", "io.micrometer"))
+			.run((context) -> assertThat(context).hasSingleBean(CallerContext.class)
+				.doesNotHaveBean("vrPrincipalHolder")
+				.doesNotHaveBean("vrCallTracer"));
+	}
+
+	@Test
+	void runWithATracerThatDoesNothingObservesNoCall() {
+		this.contextRunner.withBean(ObservationRegistry.class, ObservationRegistry::create)
+			.withBean(Tracer.class, () -> Tracer.NOOP)
+			.run((context) -> assertThat(context.getBeanProvider(CallTracer.class).getIfAvailable()).isNull());
+	}
+
+	@Test
 	void runWithoutJacksonHasNoBeans() {
 		this.contextRunner.withClassLoader(new FilteredClassLoader(JsonMapper.class))
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(VrProperties.class));
