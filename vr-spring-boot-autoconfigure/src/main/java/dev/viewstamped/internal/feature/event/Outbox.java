@@ -80,7 +80,7 @@ final class Outbox {
 		Publication.Event event = publication.events().get(index);
 		EventContext context = EventPublisher.context(publication, index);
 		this.events.put(new Key(listener, context.opNumber(), index),
-				new StoredEvent(context.id(), event, command.time().toEpochMilli(), null));
+				new StoredEvent(context.id(), event, command.time().toEpochMilli(), InternalCommandContext.of(command).cause(), null));
 	}
 
 	/**
@@ -219,12 +219,13 @@ final class Outbox {
 	 * @param event the event
 	 * @param publishedMillis when the event was published, in milliseconds since the Unix
 	 * epoch, or {@code null} if an older version stored it
+	 * @param cause the span of the publishing command, or {@code null} if it had none
 	 * @param attempts the failed attempts, or {@code null} if there were none
 	 */
-	record StoredEvent(UUID id, Publication.Event event, @Nullable Long publishedMillis, @Nullable Attempts attempts) {
+	record StoredEvent(UUID id, Publication.Event event, @Nullable Long publishedMillis, @Nullable String cause, @Nullable Attempts attempts) {
 
 		StoredEvent with(Attempts newAttempts) {
-			return new StoredEvent(this.id, this.event, this.publishedMillis, newAttempts);
+			return new StoredEvent(this.id, this.event, this.publishedMillis, this.cause, newAttempts);
 		}
 
 		/**

@@ -28,6 +28,8 @@ import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.execution.EventPublisher;
+import dev.viewstamped.internal.service.propagation.CallScope;
+import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,8 @@ final class OutboxDelivery implements Runnable {
 	private final ListenerMethod listener;
 
 	private final EventPublisher publisher;
+
+	private final ContextPropagation propagation;
 
 	private final VrOperations operations;
 
@@ -113,10 +117,11 @@ final class OutboxDelivery implements Runnable {
 	 * @param primary whether the local replica is the primary
 	 * @param nanoTime a monotonic clock
 	 */
-	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, VrOperations operations, ReplicatedLocks locks,
+	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, ContextPropagation propagation, VrOperations operations, ReplicatedLocks locks,
 			BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
 		this.publisher = publisher;
+		this.propagation = propagation;
 		this.operations = operations;
 		this.locks = locks;
 		this.primary = primary;
@@ -310,14 +315,19 @@ final class OutboxDelivery implements Runnable {
 	private boolean deliver(Next event, HeldLock lock) throws InterruptedException {
 		this.retryRequested = false;
 		StoredEvent stored = event.kept();
+		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
 		try {
 			Object value = this.publisher.read(this.listener.eventClass(), stored.event());
 			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id()));
 			return true;
 		}
 		catch (Throwable ex) {
+			scope.failed(ex);
 			onFailure(event, ex, lock);
 			return false;
+		}
+		finally {
+			scope.close();
 		}
 	}
 

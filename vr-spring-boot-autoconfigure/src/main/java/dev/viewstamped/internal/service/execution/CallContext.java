@@ -7,6 +7,7 @@ import java.util.UUID;
 import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
@@ -50,6 +51,8 @@ final class CallContext implements InternalCommandContext {
 
 	private final StateQuota quota;
 
+	private @Nullable ContextPropagation propagation;
+
 	private boolean exempt;
 
 	private boolean mayUseReserve;
@@ -89,10 +92,17 @@ final class CallContext implements InternalCommandContext {
 	/**
 	 * Set up the user and the trace of this call on the handler's thread.
 	 */
-	CallScope open(ContextPropagation propagation, String name) {
+	CallScope open(ContextPropagation callPropagation, String name) {
+		this.propagation = callPropagation;
 		this.work.calledBy(this);
-		return (this.timer != null) ? propagation.follow("timer", name, null)
-				: propagation.receive(HandlerKind.COMMAND, name, this.envelope);
+		return (this.timer != null) ? callPropagation.follow("timer", name, CallEnvelope.causeIn(this.timer.command()))
+				: callPropagation.receive(HandlerKind.COMMAND, name, this.envelope);
+	}
+
+	@Override
+	public @Nullable String cause() {
+		return (this.propagation != null && protocol() >= Versions.PROGRAMMING_MODEL_PROTOCOL)
+				? this.propagation.cause() : null;
 	}
 
 	CallEnvelope envelope() {
@@ -175,7 +185,7 @@ final class CallContext implements InternalCommandContext {
 
 	@Override
 	public UUID schedule(Instant when, Command<?> command) {
-		return this.timers.schedule(when.isAfter(time()) ? when : time(), opNumber(), this.scheduled++, command);
+		return this.timers.schedule(when.isAfter(time()) ? when : time(), opNumber(), this.scheduled++, command, cause());
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.execution;
 
 import dev.viewstamped.CommandContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Extension of {@link CommandContext} for the library's own handlers. Not intended for
@@ -20,6 +21,14 @@ public interface InternalCommandContext extends CommandContext {
 	 * @return {@code false} if a client sent the command
 	 */
 	boolean isTimer();
+
+	/**
+	 * Return what to store with work that this command leaves for later, so that the trace
+	 * of that work can link to this command.
+	 * @return a reference to the current span, or {@code null} if there is none or the group
+	 * has not agreed on a protocol version that stores one
+	 */
+	@Nullable String cause();
 
 	/**
 	 * Exempt this command from the state quota. Use this only for commands whose growth

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
@@ -147,8 +148,9 @@ public final class TimerQueue {
 	 * Add a timer to the changes of the command that is running on this thread.
 	 * @param opNumber the op-number of that command
 	 * @param number the number of timers that the command has already added
+	 * @param cause the span of that command, if it is to be stored
 	 */
-	UUID schedule(Instant when, long opNumber, int number, Command<?> command) {
+	UUID schedule(Instant when, long opNumber, int number, Command<?> command, @Nullable String cause) {
 		Assert.isTrue(when.isBefore(END_OF_TIME),
 				() -> "'when' is %s, but must be before %s".formatted(when, END_OF_TIME));
 		Assert.isTrue(number < 1 << NUMBER_BITS,
@@ -159,7 +161,7 @@ public final class TimerQueue {
 		Assert.notNull(handler,
 				() -> "%s cannot be scheduled because no @ReplicatedCommand method of this application handles it"
 					.formatted(command.getClass().getName()));
-		byte[] payload = this.mapper.encode(handler.name(), handler.type(), command);
+		byte[] payload = this.mapper.encode(CallEnvelope.causedBy(cause), handler.name(), handler.type(), command);
 		PayloadMapper.checkSize(HandlerKind.COMMAND, handler.name(), payload, this.maxCommandBytes);
 		UUID id = position(when, (opNumber << NUMBER_BITS) | number);
 		this.timers.put(id, new ScheduledCommand(payload));

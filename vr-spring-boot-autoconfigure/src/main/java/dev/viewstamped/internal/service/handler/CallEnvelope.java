@@ -57,6 +57,9 @@ public final class CallEnvelope implements CallerContext {
 
 	private static final int TRACE = 4;
 
+	/** The only entry in the trace of a timer. */
+	private static final String CAUSE = "cause";
+
 	private static final List<Kind> KINDS = List.of(Kind.NONE, Kind.ANONYMOUS, Kind.REMEMBERED, Kind.FULL);
 
 	/** The envelope of a caller that has nothing to add. */
@@ -105,6 +108,21 @@ public final class CallEnvelope implements CallerContext {
 	public static CallEnvelope of(CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace) {
 		return (principal.kind() == Kind.NONE && headers.isEmpty() && trace.isEmpty()) ? EMPTY
 				: new CallEnvelope(Form.SENT, principal, headers, trace);
+	}
+
+	/**
+	 * Create the envelope with which a timer stores its command.
+	 * @param cause the span that scheduled the timer, if any
+	 */
+	public static CallEnvelope causedBy(@Nullable String cause) {
+		return (cause != null) ? of(CallerPrincipal.NONE, Map.of(), Map.of(CAUSE, cause)) : ABSENT;
+	}
+
+	/**
+	 * Return the span that scheduled a timer's command, if it was stored.
+	 */
+	public static @Nullable String causeIn(byte[] command) {
+		return in(command, Versions.PROGRAMMING_MODEL_PROTOCOL).trace.get(CAUSE);
 	}
 
 	/**

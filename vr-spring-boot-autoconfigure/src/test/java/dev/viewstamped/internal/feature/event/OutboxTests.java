@@ -56,7 +56,7 @@ class OutboxTests {
 		void order(Order command, CommandContext context) {
 			this.outbox.events()
 				.put(new Key("mails", context.opNumber(), 0), new StoredEvent(new UUID(0, 0),
-						new Publication.Event("Ordered", "x".repeat(command.characters()), null), null, null));
+						new Publication.Event("Ordered", "x".repeat(command.characters()), null), null, null, null));
 		}
 
 	}

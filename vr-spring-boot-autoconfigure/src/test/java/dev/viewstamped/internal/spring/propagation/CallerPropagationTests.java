@@ -21,13 +21,16 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.service.execution.CurrentContext;
 import dev.viewstamped.internal.service.execution.ServiceConnection;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -53,10 +56,10 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.core.userdetails.User;
 
-import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.fail;
 
 /**
  * Tests for the way of the principal and the headers from a caller to its handler.

@@ -151,7 +151,11 @@ class MicrometerCallTracerTests {
 	void beforeTheAgreementTheTraceIsDroppedInSilence() {
 		install(Bridge.OPEN_TELEMETRY);
 		this.replica.protocol--;
-		assertThat(this.vr.execute(new Put())).isNotEqualTo(span("command put", Span.Kind.CLIENT).getTraceId());
+		this.vr.execute(new PutLater());
+		this.connection.runTimer();
+		assertThat(span("command later", Span.Kind.SERVER).getTraceId())
+			.isNotEqualTo(span("command later", Span.Kind.CLIENT).getTraceId());
+		assertThat(span("timer put", Span.Kind.CONSUMER).getLinks()).isEmpty();
 	}
 
 	@ParameterizedTest
