@@ -140,11 +140,6 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	@Override
-	public void agreed(int protocol) {
-		this.service.agreed(protocol);
-	}
-
-	@Override
 	public boolean answers(byte[] query) {
 		return this.service.answers(query);
 	}

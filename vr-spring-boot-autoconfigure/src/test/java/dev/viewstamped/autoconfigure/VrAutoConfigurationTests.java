@@ -62,8 +62,7 @@ class VrAutoConfigurationTests {
 
 	@Test
 	void runWithoutSecurityAndTracingStillHasTheCallerContext() {
-		this.contextRunner
-			.withClassLoader(new FilteredClassLoader("org.springframework.security", "io.micrometer"))
+		this.contextRunner.withClassLoader(new FilteredClassLoader("org.springframework.security", "io.micrometer"))
 			.run((context) -> assertThat(context).hasSingleBean(CallerContext.class)
 				.doesNotHaveBean("vrPrincipalHolder")
 				.doesNotHaveBean("vrCallTracer"));

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SnapshotParts;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.WriteSet;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,7 @@ final class MixedStateMachine implements StateMachine {
 	 * length of their name.
 	 */
 	private StateMachine of(byte[] message) {
-		return (message[0] == 0) ? this.service : this.recorder;
+		return (message[0] == 0 || CallEnvelope.precedes(message)) ? this.service : this.recorder;
 	}
 
 	private StateMachine serviceForEntry(byte[] payload) {

@@ -22,6 +22,7 @@ import dev.viewstamped.internal.io.runtime.NodeRuntime;
 import dev.viewstamped.internal.io.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.io.runtime.SystemTime;
 import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -32,6 +33,7 @@ import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.template.CommandObserver;
+import dev.viewstamped.internal.service.template.EnvelopeClient;
 import dev.viewstamped.internal.service.template.VrTemplate;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
@@ -117,9 +119,11 @@ public final class ReplicaGroup implements AutoCloseable {
 			ReplicaReport report = node().report().replica();
 			return (report != null) ? report.memberId() : settings.transport().memberId();
 		});
-		this.template = new VrTemplate(this.runtime.client(), mapper, this.handlers, this.service::isHandling,
+		VrClient client = new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes,
+				System::nanoTime);
+		this.template = new VrTemplate(client, mapper, this.handlers, this.service::isHandling,
 				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
-				this.service::readsEnvelopes, (replica != null) ? this.service.snapshots() : null);
+				(replica != null) ? this.service.snapshots() : null);
 	}
 
 	/**

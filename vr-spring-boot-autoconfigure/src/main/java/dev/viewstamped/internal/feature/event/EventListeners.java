@@ -155,8 +155,8 @@ final class EventListeners {
 					"Move the method to the application that runs the replicas, or remove 'delivery = "
 							+ "ONE_INSTANCE'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.service.propagation(), this.operations, this.locks,
-				this.primary, System::nanoTime);
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.service.propagation(),
+				this.operations, this.locks, this.primary, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("another listener already has the ID '%s'".formatted(method.id()),
 					"Set a unique 'id' in the annotation of one of the listeners");

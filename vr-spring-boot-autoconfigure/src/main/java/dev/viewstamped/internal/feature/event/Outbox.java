@@ -79,8 +79,8 @@ final class Outbox {
 	void store(String listener, CommandContext command, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
 		EventContext context = EventPublisher.context(publication, index);
-		this.events.put(new Key(listener, context.opNumber(), index),
-				new StoredEvent(context.id(), event, command.time().toEpochMilli(), InternalCommandContext.of(command).cause(), null));
+		this.events.put(new Key(listener, context.opNumber(), index), new StoredEvent(context.id(), event,
+				command.time().toEpochMilli(), InternalCommandContext.of(command).cause(), null));
 	}
 
 	/**
@@ -222,7 +222,8 @@ final class Outbox {
 	 * @param cause the span of the publishing command, or {@code null} if it had none
 	 * @param attempts the failed attempts, or {@code null} if there were none
 	 */
-	record StoredEvent(UUID id, Publication.Event event, @Nullable Long publishedMillis, @Nullable String cause, @Nullable Attempts attempts) {
+	record StoredEvent(UUID id, Publication.Event event, @Nullable Long publishedMillis, @Nullable String cause,
+			@Nullable Attempts attempts) {
 
 		StoredEvent with(Attempts newAttempts) {
 			return new StoredEvent(this.id, this.event, this.publishedMillis, this.cause, newAttempts);

@@ -117,8 +117,8 @@ final class OutboxDelivery implements Runnable {
 	 * @param primary whether the local replica is the primary
 	 * @param nanoTime a monotonic clock
 	 */
-	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, ContextPropagation propagation, VrOperations operations, ReplicatedLocks locks,
-			BooleanSupplier primary, LongSupplier nanoTime) {
+	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, ContextPropagation propagation,
+			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
 		this.publisher = publisher;
 		this.propagation = propagation;

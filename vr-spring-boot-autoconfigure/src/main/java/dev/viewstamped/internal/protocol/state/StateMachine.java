@@ -130,14 +130,6 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Tell the service the protocol version on which the group has agreed, according to
-	 * the applied state. Called often, and before every query.
-	 * @param protocol the version
-	 */
-	default void agreed(int protocol) {
-	}
-
-	/**
 	 * Called when the replica has stopped serving its state, at least until the next
 	 * {@link #restore}.
 	 */

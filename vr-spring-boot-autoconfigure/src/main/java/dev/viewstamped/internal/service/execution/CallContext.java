@@ -185,7 +185,8 @@ final class CallContext implements InternalCommandContext {
 
 	@Override
 	public UUID schedule(Instant when, Command<?> command) {
-		return this.timers.schedule(when.isAfter(time()) ? when : time(), opNumber(), this.scheduled++, command, cause());
+		return this.timers.schedule(when.isAfter(time()) ? when : time(), opNumber(), this.scheduled++, command,
+				cause());
 	}
 
 	@Override

@@ -23,10 +23,10 @@ public interface InternalCommandContext extends CommandContext {
 	boolean isTimer();
 
 	/**
-	 * Return what to store with work that this command leaves for later, so that the trace
-	 * of that work can link to this command.
-	 * @return a reference to the current span, or {@code null} if there is none or the group
-	 * has not agreed on a protocol version that stores one
+	 * Return what to store with work that this command leaves for later, so that the
+	 * trace of that work can link to this command.
+	 * @return a reference to the current span, or {@code null} if there is none or the
+	 * group has not agreed on a protocol version that stores one
 	 */
 	@Nullable String cause();
 

@@ -279,13 +279,6 @@ public final class ServiceStateMachine implements StateMachine {
 		return this.maps.handlers().isRunning();
 	}
 
-	@Override
-	public void agreed(int agreedProtocol) {
-		if (this.protocol != agreedProtocol) {
-			this.protocol = agreedProtocol;
-		}
-	}
-
 	/**
 	 * Return whether the group is known to have agreed on a protocol version that has the
 	 * {@link CallEnvelope}. May be called on any thread.
@@ -317,6 +310,9 @@ public final class ServiceStateMachine implements StateMachine {
 	public void reached(long timestampNanos, Versions versions) {
 		this.snapshots.invalidate();
 		this.changes.reached(timestampNanos, versions);
+		if (this.protocol != versions.protocol()) {
+			this.protocol = versions.protocol();
+		}
 	}
 
 	@Override

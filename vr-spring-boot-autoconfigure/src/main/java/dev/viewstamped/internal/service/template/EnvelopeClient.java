@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import dev.viewstamped.ReadOptions.Consistency;
@@ -26,7 +27,7 @@ import dev.viewstamped.internal.service.handler.PayloadMapper;
  * Sending the envelope first and falling back would not work: during a rolling upgrade,
  * an older primary makes a command that it cannot read wait for a newer primary.
  */
-final class EnvelopeClient implements VrClient {
+public final class EnvelopeClient implements VrClient {
 
 	private static final byte[] PROBE = CallEnvelope.withhold(PayloadMapper.header(CallEnvelope.PROBE));
 
@@ -39,6 +40,9 @@ final class EnvelopeClient implements VrClient {
 
 	private final BooleanSupplier agreedLocally;
 
+	private final LongSupplier nanoTime;
+
+	/** Whether a replica has asked for an envelope. */
 	private final AtomicBoolean asked;
 
 	private final EnvelopeClient waiting;
@@ -46,8 +50,10 @@ final class EnvelopeClient implements VrClient {
 	/**
 	 * Create a client.
 	 * @param agreedLocally whether the replica in this process has applied the agreement
+	 * @param nanoTime the clock by which a repeated call keeps its timeout
 	 */
-	EnvelopeClient(VrClient client, PayloadMapper mapper, BooleanSupplier agreedLocally) {
+	public EnvelopeClient(VrClient client, PayloadMapper mapper, BooleanSupplier agreedLocally, LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
 		this.client = client;
 		this.composable = client;
 		this.mapper = mapper;
@@ -61,6 +67,7 @@ final class EnvelopeClient implements VrClient {
 		this.composable = other.composable;
 		this.mapper = other.mapper;
 		this.agreedLocally = other.agreedLocally;
+		this.nanoTime = other.nanoTime;
 		this.asked = other.asked;
 		this.waiting = this;
 	}
@@ -93,10 +100,10 @@ final class EnvelopeClient implements VrClient {
 
 	private <A> CompletableFuture<A> negotiate(byte[] payload, Consistency probing, Duration timeout,
 			BiFunction<byte[], Duration, CompletableFuture<A>> send, Function<A, byte[]> result) {
-		long startNanos = System.nanoTime();
+		long startNanos = this.nanoTime.getAsLong();
 		Supplier<CompletableFuture<A>> sendWithEnvelope = () -> {
 			this.asked.set(true);
-			return send.apply(payload, timeout.minusNanos(System.nanoTime() - startNanos));
+			return send.apply(payload, timeout.minusNanos(this.nanoTime.getAsLong() - startNanos));
 		};
 		String essential = CallEnvelope.in(payload, Versions.PROGRAMMING_MODEL_PROTOCOL).essentialPart();
 		if (essential == null) {

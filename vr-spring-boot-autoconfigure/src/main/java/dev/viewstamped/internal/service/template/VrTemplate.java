@@ -23,7 +23,6 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.execution.LocalSnapshots;
 import dev.viewstamped.internal.service.failure.FailureTranslator;
-import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
@@ -75,7 +74,7 @@ public class VrTemplate implements VrOperations {
 
 	/**
 	 * Create a template.
-	 * @param client the client of the group
+	 * @param client the client of the group, normally an {@link EnvelopeClient}
 	 * @param mapper encodes commands and queries, and decodes results
 	 * @param registry provides the names of commands and queries
 	 * @param insideHandler whether the calling thread is running a handler or a read
@@ -83,14 +82,12 @@ public class VrTemplate implements VrOperations {
 	 * @param maxCommandBytes the maximum size of a command or query
 	 * @param observer notified when a call completes
 	 * @param propagation provides the context of each call
-	 * @param agreedLocally whether this process has a replica that knows that the group
-	 * reads a {@link CallEnvelope}
 	 * @param snapshots the snapshots of the local replica, or {@code null} in client mode
 	 */
 	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
 			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, ContextPropagation propagation,
-			BooleanSupplier agreedLocally, @Nullable LocalSnapshots snapshots) {
-		this.client = new EnvelopeClient(client, mapper, agreedLocally);
+			@Nullable LocalSnapshots snapshots) {
+		this.client = client;
 		this.mapper = mapper;
 		this.registry = registry;
 		this.insideHandler = insideHandler;

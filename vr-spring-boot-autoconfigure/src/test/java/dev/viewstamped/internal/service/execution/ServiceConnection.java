@@ -72,7 +72,7 @@ public final class ServiceConnection implements VrClient, AutoCloseable {
 			Duration timeout) {
 		this.sent.add(query);
 		return CompletableFuture.supplyAsync(() -> {
-			this.replica.service().agreed(this.replica.protocol);
+			this.replica.reach(this.opNumber);
 			byte[] result = ServiceReplica.result(this.replica.service().answer(query));
 			return new QueryReply(GROUP, GROUP, 1, 0, 0, this.opNumber, result);
 		}, this.loop);

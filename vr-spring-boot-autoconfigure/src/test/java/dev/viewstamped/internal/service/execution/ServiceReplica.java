@@ -26,6 +26,7 @@ import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.template.EnvelopeClient;
 import dev.viewstamped.internal.service.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
 
@@ -137,9 +138,9 @@ public final class ServiceReplica {
 	 * Create a template that may read this replica's state on the caller's thread.
 	 */
 	public VrTemplate template(VrClient client, Duration timeout, boolean readsLocally) {
-		return new VrTemplate(client, this.mapper, this.registry, this.service::isHandling, timeout, 1 << 20,
-				(command, outcome, nanos) -> {
-				}, this.service.propagation(), () -> false, readsLocally ? this.service.snapshots() : null);
+		return new VrTemplate(new EnvelopeClient(client, this.mapper, () -> false, () -> 0), this.mapper, this.registry,
+				this.service::isHandling, timeout, 1 << 20, (command, outcome, nanos) -> {
+				}, this.service.propagation(), readsLocally ? this.service.snapshots() : null);
 	}
 
 	public ServiceStateMachine service() {
@@ -210,8 +211,15 @@ public final class ServiceReplica {
 	byte[] apply(long opNumber, byte[] payload) {
 		this.last = new Viewstamp(0, 0, opNumber);
 		byte[] reply = this.service.apply(this.last, opNumber * 1000, payload);
-		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
+		reach(opNumber);
 		return reply;
+	}
+
+	/**
+	 * Tell the service the time and the agreed versions as of an entry.
+	 */
+	void reach(long opNumber) {
+		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
 	}
 
 	byte[] payload(Command<?> command) {
@@ -235,7 +243,7 @@ public final class ServiceReplica {
 	}
 
 	public <R> @Nullable R query(Query<R> query) {
-		this.service.agreed(this.protocol);
+		reach(this.last.opNumber());
 		return decode(query, this.service.query(payload(query)));
 	}
 

@@ -46,9 +46,8 @@ class CallEnvelopeTests {
 
 	@Test
 	void formatStaysTheSame() {
-		assertThat(HexFormat.of().formatHex(FULL.encode()))
-			.isEqualTo("ff22" + "0115" + "0203c3a46e02" + "015200" + "014601000000000000000203" + "030401680131"
-					+ "0403017400");
+		assertThat(HexFormat.of().formatHex(FULL.encode())).isEqualTo("ff22" + "0115" + "0203c3a46e02" + "015200"
+				+ "014601000000000000000203" + "030401680131" + "0403017400");
 	}
 
 	@Test
@@ -105,9 +104,8 @@ class CallEnvelopeTests {
 	@Test
 	void principalThatIsTooLargeFailsOnlyAHandlerThatAsksForIt() {
 		String large = "x".repeat(CallEnvelope.MAX_FIELD_BYTES);
-		CallEnvelope read = CallEnvelope.in(payload(
-				CallEnvelope.of(new CallerPrincipal(Kind.FULL, large, List.of()), Map.of("h", "1"), Map.of("t", large))),
-				AGREED);
+		CallEnvelope read = CallEnvelope.in(payload(CallEnvelope.of(new CallerPrincipal(Kind.FULL, large, List.of()),
+				Map.of("h", "1"), Map.of("t", large))), AGREED);
 		assertThat(read.objection(this.mapper, HandlerKind.COMMAND)).isNull();
 		assertThat(read.headers()).containsKey("h");
 		assertThat(read.trace()).isEmpty();

@@ -68,7 +68,7 @@ class VrTemplateTests {
 	private VrTemplate template(Duration timeout) {
 		return new VrTemplate(this.client, this.mapper, this.registry, this.handling::get, timeout, 1000,
 				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)),
-				new ContextPropagation(), () -> true, null);
+				new ContextPropagation(), null);
 	}
 
 	@Test
@@ -281,7 +281,7 @@ class VrTemplateTests {
 		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.handling::get,
 				Duration.ofSeconds(5), 1000, (command, outcome, nanos) -> {
 					throw new IllegalStateException("no meter");
-				}, new ContextPropagation(), () -> true, null);
+				}, new ContextPropagation(), null);
 		this.client.replies.add(CompletableFuture.completedFuture(FakeVrClient.reply(result("null"))));
 		assertThat(observedBadly.execute(new Put("a", "1"))).isEmpty();
 		assertThat(output).contains("The observer of the command 'Put' failed; the command itself is not affected");

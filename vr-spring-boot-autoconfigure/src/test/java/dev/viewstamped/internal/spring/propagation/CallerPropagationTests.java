@@ -3,7 +3,6 @@ package dev.viewstamped.internal.spring.propagation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,12 +40,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.authorization.method.AuthorizationManagerBeforeMethodInterceptor;
 import org.springframework.security.core.AuthenticatedPrincipal;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
@@ -139,11 +141,13 @@ class CallerPropagationTests {
 		assertThat(this.vr.execute(new Who()).authorities()).containsExactly(new Authority("FACTOR_PASSWORD", LOGIN));
 		assertThat(this.handlers.tokens.get(0).getAuthorities()).isEqualTo(List.of(factor));
 		assertThat(this.handlers.tokens.get(0).getPrincipal()).isEqualTo("ann");
-		assertThat(this.connection.sent).noneMatch((sent) -> new String(sent, StandardCharsets.UTF_8).contains("secret"));
+		assertThat(this.connection.sent)
+			.noneMatch((sent) -> new String(sent, StandardCharsets.UTF_8).contains("secret"));
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { SecurityContextHolder.MODE_THREADLOCAL, SecurityContextHolder.MODE_INHERITABLETHREADLOCAL })
+	@ValueSource(
+			strings = { SecurityContextHolder.MODE_THREADLOCAL, SecurityContextHolder.MODE_INHERITABLETHREADLOCAL })
 	void noUserStaysOnTheHandlersThread(String strategy) {
 		SecurityContextHolder.setStrategyName(strategy);
 		logIn("ann");
@@ -210,7 +214,8 @@ class CallerPropagationTests {
 
 	@Test
 	void injectedContextIsRefusedOutsideAHandler() {
-		assertThatIllegalStateException().isThrownBy(this.caller::principal).withMessageContaining("handler's own thread");
+		assertThatIllegalStateException().isThrownBy(this.caller::principal)
+			.withMessageContaining("handler's own thread");
 	}
 
 	@Test
@@ -270,7 +275,9 @@ class CallerPropagationTests {
 	}
 
 	private CallerPrincipal queryAsOlderCaller() {
-		byte[] result = this.connection.query(this.replica.payload(new WhoAsks()), Consistency.STALE, 0, Duration.ZERO).join().result();
+		byte[] result = this.connection.query(this.replica.payload(new WhoAsks()), Consistency.STALE, 0, Duration.ZERO)
+			.join()
+			.result();
 		PayloadMapper mapper = new PayloadMapper();
 		return (CallerPrincipal) mapper.decodeResult(result, mapper.typeOf(HandlerKind.QUERY, WhoAsks.class));
 	}
@@ -286,6 +293,12 @@ class CallerPropagationTests {
 			.propagation()
 			.configure(new SpringSecurityPrincipalHolder(SecurityContextHolder::getContextHolderStrategy, this.trust),
 					List.of(interceptors), null);
+	}
+
+	private static Guarded guarded() {
+		ProxyFactory factory = new ProxyFactory(new Guarded());
+		factory.addAdvisor(AuthorizationManagerBeforeMethodInterceptor.preAuthorize());
+		return (Guarded) factory.getProxy();
 	}
 
 	private static void logIn(String name) {
@@ -324,11 +337,22 @@ class CallerPropagationTests {
 	record Own() implements Command<CallerPrincipal> {
 	}
 
+	static class Guarded {
+
+		@PreAuthorize("authentication.name == 'ann'")
+		public String get() {
+			return token().getName();
+		}
+
+	}
+
 	final class Handlers {
 
 		final List<Authentication> tokens = new CopyOnWriteArrayList<>();
 
 		final List<CallerPrincipal> principals = new CopyOnWriteArrayList<>();
+
+		final Guarded guarded = guarded();
 
 		@ReplicatedCommand
 		CallerPrincipal who(Who command, CommandContext context) {
@@ -350,12 +374,7 @@ class CallerPropagationTests {
 
 		@ReplicatedQuery
 		String name(NameInToken query) {
-			try {
-				return token().getName();
-			}
-			catch (RuntimeException ex) {
-				throw new IllegalArgumentException("Failed to evaluate an expression", ex);
-			}
+			return this.guarded.get();
 		}
 
 		@ReplicatedCommand

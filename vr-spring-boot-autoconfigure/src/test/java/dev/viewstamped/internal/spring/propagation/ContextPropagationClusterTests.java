@@ -13,11 +13,9 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
-import org.springframework.context.annotation.Configuration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
-import io.micrometer.tracing.Link;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.exporter.FinishedSpan;
@@ -33,6 +31,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
@@ -71,7 +70,8 @@ class ContextPropagationClusterTests {
 		assertThat(handler.getTraceId()).isEqualTo(span("request", null).getTraceId());
 		FinishedSpan delivery = span("outbox mail", Span.Kind.CONSUMER);
 		assertThat(delivery.getTraceId()).isNotEqualTo(handler.getTraceId());
-		assertThat(delivery.getLinks()).map((link) -> link.getTraceContext().spanId()).containsExactly(handler.getSpanId());
+		assertThat(delivery.getLinks()).map((link) -> link.getTraceContext().spanId())
+			.containsExactly(handler.getSpanId());
 		MeterRegistry meters = backup.getBean(MeterRegistry.class);
 		assertThat(meters.get("vr.call").tag("vr.name", "Place").timer().count()).isOne();
 		assertThat(meters.get("vr.request").tag("command", "Place").timer().count()).isOne();
@@ -82,7 +82,8 @@ class ContextPropagationClusterTests {
 		VrConnectionDetails members = () -> IntStream.range(0, cluster.size())
 			.mapToObj((member) -> URI.create(cluster.baseUrl(member)).getAuthority())
 			.toList();
-		try (ConfigurableApplicationContext client = new SpringApplicationBuilder(Application.class).bannerMode(Mode.OFF)
+		try (ConfigurableApplicationContext client = new SpringApplicationBuilder(Application.class)
+			.bannerMode(Mode.OFF)
 			.web(WebApplicationType.NONE)
 			.properties("vr.mode=client")
 			.initializers((context) -> context.getBeanFactory().registerSingleton("members", members))

@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.spring.propagation;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import ch.qos.logback.classic.Logger;
@@ -66,8 +65,8 @@ class MicrometerCallTracerTests {
 	@EnumSource
 	void oneTraceLeadsFromTheRequestToTheHandlers(Bridge bridge) {
 		install(bridge);
-		List<String> seen = request().observe(
-				() -> List.of(this.propagation.traceId(), this.vr.submit(new Put()).join().value(), this.vr.query(new Get())));
+		List<String> seen = request().observe(() -> List.of(this.propagation.traceId(),
+				this.vr.submit(new Put()).join().value(), this.vr.query(new Get())));
 		FinishedSpan request = span("request", null);
 		assertThat(seen).containsOnly(request.getTraceId());
 		for (String name : List.of("command put", "query get")) {
@@ -75,7 +74,8 @@ class MicrometerCallTracerTests {
 			assertThat(call.getParentId()).isEqualTo(request.getSpanId());
 			assertThat(span(name, Span.Kind.SERVER).getParentId()).isEqualTo(call.getSpanId());
 		}
-		assertThat(span("query get", Span.Kind.CLIENT).getTags()).containsEntry("vr.kind", "query").containsEntry("vr.name", "get");
+		assertThat(span("query get", Span.Kind.CLIENT).getTags()).containsEntry("vr.kind", "query")
+			.containsEntry("vr.name", "get");
 		assertThat(this.spans).hasSize(5);
 		assertThat(this.propagation.traceId()).isNull();
 		assertThat(this.connection.onReplicaThread(this.propagation::traceId)).isNull();

@@ -147,7 +147,6 @@ public final class LogApplier {
 				this.onApplied.accept(entry);
 			}
 		}
-		this.stateMachine.agreed(appliedMembership().versions().protocol());
 		return false;
 	}
 
@@ -157,7 +156,6 @@ public final class LogApplier {
 	 */
 	public @Nullable HandlerResult query(byte[] query) {
 		try {
-			this.stateMachine.agreed(appliedMembership().versions().protocol());
 			return this.stateMachine.answer(query);
 		}
 		catch (Throwable ex) {
