@@ -1,12 +1,15 @@
 package com.example.reads;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
@@ -14,6 +17,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -23,6 +27,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -106,6 +114,32 @@ class ReadsTests {
 	}
 
 	@Test
+	void queryMethodJoinsARead() {
+		Reporter reporter = cluster.replica(1).getBean(Reporter.class);
+		assertThat(reporter.thread()).startsWith("vr-");
+		assertThat(vr(1).read(reporter::thread)).isEqualTo(Thread.currentThread().getName());
+	}
+
+	/**
+	 * A standby has no vote, so it forwards every linearizable query.
+	 */
+	@Test
+	@Tag("slow")
+	void standbyReadsItsOwnState() {
+		int port = TestSocketUtils.findAvailableTcpPort();
+		try (ConfigurableApplicationContext member = run(port, "--vr.members=localhost:" + port);
+				ConfigurableApplicationContext standby = run(TestSocketUtils.findAvailableTcpPort(), "--vr.join=localhost:" + port)) {
+			Stock stock = standby.getBean(Stock.class);
+			Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreException(ReplicaUnavailableException.class)
+				.until(() -> stock.total(ReadOptions.stale()) == 0);
+			for (int count = 1; count <= 5; count++) {
+				member.getBean(VrOperations.class).execute(new SetStock("book", count));
+				assertThat(stock.countOf("book")).isEqualTo(count);
+			}
+		}
+	}
+
+	@Test
 	@Order(Integer.MAX_VALUE)
 	void staleReadNeedsNoQuorumButARunningReplica() {
 		vr(0).execute(new SetStock("book", 7));
@@ -116,6 +150,11 @@ class ReadsTests {
 		assertThat(stock.total(ReadOptions.stale())).isEqualTo(7);
 		cluster.kill(0);
 		assertThatExceptionOfType(ReplicaUnavailableException.class).isThrownBy(() -> stock.total(ReadOptions.stale()));
+	}
+
+	private static ConfigurableApplicationContext run(int port, String group) {
+		return SpringApplication.run(ReadsApplication.class, "--server.port=" + port, "--vr.address=localhost:" + port,
+				group, "--vr.drain.timeout=0");
 	}
 
 	private static VrOperations vr(int member) {
@@ -144,6 +183,11 @@ class ReadsTests {
 		@ReplicatedQuery
 		String caller(ReportCaller query) {
 			return CALLER.get();
+		}
+
+		@ReplicatedQuery("reporter.thread")
+		public String thread() {
+			return Thread.currentThread().getName();
 		}
 
 	}

@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.internal.service.template.CommandObserver;
 import org.awaitility.Awaitility;
@@ -78,6 +80,15 @@ class ReplicatedSessionRepositoryTests {
 		assertThat(found.isExpired()).isFalse();
 		this.repository.deleteById(session.getId());
 		assertThat(this.repository.findById(session.getId())).isNull();
+	}
+
+	@Test
+	void repositoryWorksInsideARead(@Autowired VrOperations vr) {
+		vr.read(ReadOptions.stale(), () -> {
+			String id = created(Map.of("colour", "blue"));
+			assertThat(attributes(find(id))).isEqualTo(Map.of("colour", "blue"));
+			return null;
+		});
 	}
 
 	@Test
