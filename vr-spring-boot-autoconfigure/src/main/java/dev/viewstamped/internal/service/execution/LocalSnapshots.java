@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * when the state is fresh enough. Answering that query captures the state. A replica to
  * which the query was forwarded answers it as an unknown query.
  * <p>
- * The latest snapshot stays available until the state changes. No snapshot is taken
+ * The latest snapshot stays available until the next entry is applied. No snapshot is taken
  * unless a thread asks for one, because each one makes later changes copy pages.
  */
 public final class LocalSnapshots {
@@ -56,7 +56,7 @@ public final class LocalSnapshots {
 	 */
 	public @Nullable LocalSnapshot latest() {
 		Captured captured = this.latest;
-		return (captured != null) ? captured.snapshot.get() : null;
+		return (captured != null) ? captured.snapshot : null;
 	}
 
 	/**
@@ -136,25 +136,22 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * A captured state, whose position only the replies tell.
+	 * A captured state, whose position is known once a reply has arrived.
 	 */
 	private static final class Captured {
 
 		private final StateView view;
 
-		private final AtomicReference<@Nullable LocalSnapshot> snapshot = new AtomicReference<>();
+		private volatile @Nullable LocalSnapshot snapshot;
 
 		Captured(StateView view) {
 			this.view = view;
 		}
 
-		/**
-		 * Record a position of this state. It has several if entries did not change it,
-		 * and keeps the latest.
-		 */
+		
 		LocalSnapshot at(ReadToken token) {
 			LocalSnapshot located = new LocalSnapshot(this.view, token);
-			this.snapshot.updateAndGet((known) -> (known == null || token.isAfter(known.token())) ? located : known);
+			this.snapshot = located;
 			return located;
 		}
 

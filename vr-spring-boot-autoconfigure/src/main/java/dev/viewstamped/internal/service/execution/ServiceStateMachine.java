@@ -308,6 +308,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public void reached(long timestampNanos, Versions versions) {
+		// Entries expire by this time, even if no command has changed them
 		this.snapshots.invalidate();
 		this.changes.reached(timestampNanos, versions);
 		if (this.protocol != versions.protocol()) {

@@ -24,6 +24,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.service.common.LocalQuery;
@@ -96,6 +97,13 @@ class LocalReadsTests {
 		this.local.service().restore(0, Snapshot.EMPTY);
 		assertThat(this.vr.read(ReadOptions.stale(), this::value)).isZero();
 		this.local.service().stopped();
+		assertThat(this.local.service().snapshots().latest()).isNull();
+	}
+
+	@Test
+	void snapshotIsNotReusedAfterTimeHasAdvanced() {
+		this.vr.read(this::value);
+		this.local.service().reached(1000, Versions.FIRST);
 		assertThat(this.local.service().snapshots().latest()).isNull();
 	}
 
