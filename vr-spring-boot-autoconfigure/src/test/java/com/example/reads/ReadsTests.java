@@ -1,15 +1,12 @@
 package com.example.reads;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.GroupMonitor;
-import dev.viewstamped.GroupStatus;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
@@ -129,9 +126,12 @@ class ReadsTests {
 	void standbyReadsItsOwnState() {
 		int port = TestSocketUtils.findAvailableTcpPort();
 		try (ConfigurableApplicationContext member = run(port, "--vr.members=localhost:" + port);
-				ConfigurableApplicationContext standby = run(TestSocketUtils.findAvailableTcpPort(), "--vr.join=localhost:" + port)) {
+				ConfigurableApplicationContext standby = run(TestSocketUtils.findAvailableTcpPort(),
+						"--vr.join=localhost:" + port)) {
 			Stock stock = standby.getBean(Stock.class);
-			Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreException(ReplicaUnavailableException.class)
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(60))
+				.ignoreException(ReplicaUnavailableException.class)
 				.until(() -> stock.total(ReadOptions.stale()) == 0);
 			for (int count = 1; count <= 5; count++) {
 				member.getBean(VrOperations.class).execute(new SetStock("book", count));

@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.common.Listing;
+import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.common.OperatorOutcome;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
@@ -155,7 +156,7 @@ public final class OutboxOperations {
 	 * Query for the numbers of events of each listener that has any.
 	 */
 	@ReplicatedName("vr.outbox.count")
-	public record CountEvents() implements Query<List<EventCounts>> {
+	public record CountEvents() implements LocalQuery<List<EventCounts>> {
 
 	}
 
@@ -182,7 +183,7 @@ public final class OutboxOperations {
 	 */
 	@ReplicatedName("vr.outbox.list")
 	public record ListEvents(boolean parked, @Nullable String from,
-			boolean values) implements Query<Listing<ListedEvent>> {
+			boolean values) implements LocalQuery<Listing<ListedEvent>> {
 
 	}
 

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.service.execution;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * when the state is fresh enough. Answering that query captures the state. A replica to
  * which the query was forwarded answers it as an unknown query.
  * <p>
- * The latest snapshot stays available until the next entry is applied. No snapshot is taken
- * unless a thread asks for one, because each one makes later changes copy pages.
+ * The latest snapshot stays available until the next entry is applied. No snapshot is
+ * taken unless a thread asks for one, because each one makes later changes copy pages.
  */
 public final class LocalSnapshots {
 
@@ -148,7 +147,6 @@ public final class LocalSnapshots {
 			this.view = view;
 		}
 
-		
 		LocalSnapshot at(ReadToken token) {
 			LocalSnapshot located = new LocalSnapshot(this.view, token);
 			this.snapshot = located;

@@ -10,6 +10,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.common.Listing;
+import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.common.OperatorOutcome;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
@@ -100,7 +101,7 @@ public final class TimerOperations {
 		return OperatorOutcome.DONE;
 	}
 
-	public record CountTimers() implements Query<TimerCounts> {
+	public record CountTimers() implements LocalQuery<TimerCounts> {
 
 	}
 
@@ -123,7 +124,7 @@ public final class TimerOperations {
 	 * @param values whether to include the application's data
 	 */
 	public record ListTimers(boolean parked, @Nullable UUID from,
-			boolean values) implements Query<Listing<ListedTimer>> {
+			boolean values) implements LocalQuery<Listing<ListedTimer>> {
 
 	}
 
