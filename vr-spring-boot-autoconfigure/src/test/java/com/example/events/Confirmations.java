@@ -12,7 +12,7 @@ class Confirmations {
 
 	private static final Logger logger = LoggerFactory.getLogger(Confirmations.class);
 
-	@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "orders.confirm")
+	@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "orders.confirm", maxAttempts = 20)
 	void send(OrderPlaced order, EventContext context) {
 		logger.info("Mail {} to {}: we have your order {}", context.id(), order.customer(), order.id());
 	}

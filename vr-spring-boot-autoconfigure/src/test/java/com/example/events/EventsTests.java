@@ -38,13 +38,13 @@ class EventsTests {
 	}
 
 	@Test
-	void reservationExpires(@Autowired VrOperations vr) throws IOException {
+	void reservationExpires(@Autowired Reservations reservations) throws IOException {
 		assertThat(Files.readString(Path.of("../docs/timers.md"))).contains("```java\n"
 				+ Files.readString(Path.of("src/test/java/com/example/events/Reservations.java")) + "```\n");
-		assertThat(vr.execute(new Reserve("12A", "ann", Duration.ofHours(1)))).isTrue();
-		assertThat(vr.execute(new Reserve("12B", "ann", Duration.ofMillis(50)))).isTrue();
-		Awaitility.await().until(() -> vr.query(new FindReservation("12B")).isEmpty());
-		assertThat(vr.query(new FindReservation("12A"))).contains("ann");
+		assertThat(reservations.reserve("12A", "ann", Duration.ofHours(1))).isTrue();
+		assertThat(reservations.reserve("12B", "ann", Duration.ofMillis(50))).isTrue();
+		Awaitility.await().until(() -> reservations.find("12B").isEmpty());
+		assertThat(reservations.find("12A")).contains("ann");
 	}
 
 	@Test

@@ -5,22 +5,13 @@ import java.util.Optional;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import org.springframework.stereotype.Component;
 
-record Reserve(String seat, String customer, Duration time) implements Command<Boolean> {
-
-}
-
 record Expire(String seat) implements Command<Void> {
-
-}
-
-record FindReservation(String seat) implements Query<Optional<String>> {
 
 }
 
@@ -29,28 +20,31 @@ class Reservations {
 
 	private final ReplicatedMap<String, String> reservations;
 
-	Reservations(ReplicatedState state) {
+	private final CommandContext context;
+
+	Reservations(ReplicatedState state, CommandContext context) {
 		this.reservations = state.map("reservations", String.class, String.class);
+		this.context = context;
 	}
 
 	@ReplicatedCommand("reservations.reserve")
-	boolean reserve(Reserve command, CommandContext context) {
-		if (this.reservations.containsKey(command.seat())) {
+	public boolean reserve(String seat, String customer, Duration time) {
+		if (this.reservations.containsKey(seat)) {
 			return false;
 		}
-		this.reservations.put(command.seat(), command.customer());
-		context.schedule(context.time().plus(command.time()), new Expire(command.seat()));
+		this.reservations.put(seat, customer);
+		this.context.schedule(this.context.time().plus(time), new Expire(seat));
 		return true;
 	}
 
-	@ReplicatedCommand("reservations.expire")
+	@ReplicatedCommand(value = "reservations.expire", timerAttempts = 3, timerBackoff = "10s")
 	void expire(Expire command) {
 		this.reservations.remove(command.seat());
 	}
 
 	@ReplicatedQuery("reservations.find")
-	Optional<String> find(FindReservation query) {
-		return Optional.ofNullable(this.reservations.get(query.seat()));
+	public Optional<String> find(String seat) {
+		return Optional.ofNullable(this.reservations.get(seat));
 	}
 
 }

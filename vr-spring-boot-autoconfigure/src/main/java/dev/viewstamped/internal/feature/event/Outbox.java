@@ -144,7 +144,7 @@ final class Outbox {
 	 * Return the number of events that a map holds for a listener.
 	 */
 	static long count(ReplicatedMap<Key, StoredEvent> events, String listener) {
-		return events.entries(first(listener), last(listener)).count();
+		return events.startingWith(listener).keys().count();
 	}
 
 	/**

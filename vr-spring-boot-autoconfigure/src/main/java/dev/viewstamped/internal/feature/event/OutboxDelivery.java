@@ -322,12 +322,27 @@ final class OutboxDelivery implements Runnable {
 			return true;
 		}
 		catch (Throwable ex) {
-			scope.failed(ex);
-			onFailure(event, ex, lock);
+			Throwable failure = describable(ex);
+			scope.failed(failure);
+			onFailure(event, failure, lock);
 			return false;
 		}
 		finally {
 			scope.close();
+		}
+	}
+
+	/**
+	 * An application's exception may itself throw from {@code getMessage()}, which must
+	 * not end the delivery.
+	 */
+	private static Throwable describable(Throwable failure) {
+		try {
+			failure.getMessage();
+			return failure;
+		}
+		catch (RuntimeException ex) {
+			return ex;
 		}
 	}
 

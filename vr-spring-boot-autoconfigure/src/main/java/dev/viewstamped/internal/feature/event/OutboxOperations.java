@@ -2,7 +2,6 @@ package dev.viewstamped.internal.feature.event;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,18 +50,16 @@ public final class OutboxOperations {
 	}
 
 	private static void addListeners(ReplicatedMap<Key, StoredEvent> events, Set<String> listeners) {
-		Optional<Map.Entry<Key, StoredEvent>> next = events.entries().findFirst();
+		Optional<Key> next = events.keys().findFirst();
 		while (next.isPresent()) {
-			String listener = next.get().getKey().listener();
+			String listener = next.get().listener();
 			listeners.add(listener);
-			next = events.entriesFrom(Outbox.last(listener)).findFirst();
+			next = events.range(Outbox.last(listener), null).keys().findFirst();
 		}
 	}
 
 	private EventCounts count(String listener) {
-		Optional<StoredEvent> next = this.pending.entries(Outbox.first(listener), Outbox.last(listener))
-			.findFirst()
-			.map(Map.Entry::getValue);
+		Optional<StoredEvent> next = this.pending.startingWith(listener).values().findFirst();
 		return new EventCounts(listener, Outbox.count(this.pending, listener), Outbox.count(this.parked, listener),
 				next.map(OutboxOperations::published).orElse(null), next.map(StoredEvent::usedAttempts).orElse(0));
 	}

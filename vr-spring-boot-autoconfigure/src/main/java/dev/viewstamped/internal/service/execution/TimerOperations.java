@@ -36,7 +36,7 @@ public final class TimerOperations {
 
 	@ReplicatedQuery("vr.timer.count")
 	TimerCounts count(CountTimers query) {
-		Instant nextDue = this.queue.entries().findFirst().map((first) -> TimerQueue.due(first.getKey())).orElse(null);
+		Instant nextDue = this.queue.keys().findFirst().map(TimerQueue::due).orElse(null);
 		return new TimerCounts(this.queue.size(), this.failed.parked().size(), nextDue);
 	}
 

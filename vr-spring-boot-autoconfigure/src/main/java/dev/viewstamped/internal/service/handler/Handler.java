@@ -36,7 +36,7 @@ public final class Handler {
 		MessageType type = signature.type();
 		this.signature = signature;
 		this.method = method;
-		this.timerRetries = TimerRetries.of(method);
+		this.timerRetries = TimerRetries.of(method, type);
 		this.type = type;
 		this.invocation = invocation(method.bind(), type);
 

@@ -28,7 +28,7 @@ public record TimerRetries(int attempts, Duration backoff) {
 	 * Read the settings from a handler's annotation.
 	 * @throws StartupException if they are invalid
 	 */
-	static TimerRetries of(BeanMethod method) {
+	static TimerRetries of(BeanMethod method, MessageType type) {
 		ReplicatedCommand annotation = AnnotatedElementUtils.findMergedAnnotation(method.method(),
 				ReplicatedCommand.class);
 		if (annotation == null) {
@@ -37,6 +37,10 @@ public record TimerRetries(int attempts, Duration backoff) {
 		if (annotation.timerAttempts() < 1) {
 			throw method.invalid("its 'timerAttempts' is " + annotation.timerAttempts(),
 					"Use 1 for no retries, or a larger number");
+		}
+		if (annotation.timerAttempts() > 1 && type.isArguments()) {
+			throw method.invalid("it has 'timerAttempts', but only a Command object can be scheduled as a timer",
+					"Make the method take a record that implements Command, or remove 'timerAttempts'");
 		}
 		Duration backoff = parse(annotation.timerBackoff());
 		if (backoff == null || backoff.compareTo(MIN_BACKOFF) < 0 || backoff.compareTo(MAX_BACKOFF) > 0) {

@@ -174,6 +174,8 @@ class EventListenersTests {
 					WrongMap       | There is no replicated map named 'stok'. Use one of the maps that beans have declared: [stock,
 					WrongTypes     | The changes of 'stock' are not assignable to dev.viewstamped.MapChange<java.lang.String, java.lang.String>
 					ChangeOnce     | is only available for events that a command publishes. Call CommandContext.publish
+					NoAttempts     | its 'maxAttempts' is 0
+					NoRetries      | only ONE_INSTANCE delivery is retried
 					AsyncMethod    | it is annotated with @Async, so the call would return before the work is done
 					AsyncClass     | it is annotated with @Async
 					AsyncInherited | it is annotated with @Async
@@ -259,6 +261,22 @@ class EventListenersTests {
 	static class Mailer {
 
 		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		void on(Ordered event) {
+		}
+
+	}
+
+	static class NoAttempts {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, maxAttempts = 0)
+		void on(Ordered event) {
+		}
+
+	}
+
+	static class NoRetries {
+
+		@ReplicatedEventListener(maxAttempts = 3)
 		void on(Ordered event) {
 		}
 
