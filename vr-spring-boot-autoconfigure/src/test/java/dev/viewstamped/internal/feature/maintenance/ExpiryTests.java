@@ -1,0 +1,111 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.protocol.model.Versions;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for the time to live of map entries.
+ */
+class ExpiryTests {
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private final MaintainedService service = new MaintainedService();
+
+	private final ReplicatedMap<String, List<Integer>> map = this.service.deploy(ExpiryTests::declare);
+
+	private static ReplicatedMap<String, List<Integer>> declare(ReplicatedState state) {
+		return state.map("m", String.class, new ValueType<List<Integer>>() {
+		});
+	}
+
+	@Test
+	void queryJudgesByTheLastEntryAndSizeCountsUntilRemoval() {
+		this.service.command(() -> this.map.put("a", List.of(1), MINUTE));
+		this.service.advance(MINUTE);
+		assertThat(this.service.query(() -> this.map.containsKey("a"))).isTrue();
+		this.service.command(() -> {
+			assertThat(this.map.get("a")).isNull();
+			assertThat(this.map.containsKey("a")).isFalse();
+			assertThat(this.map.values()).isEmpty();
+		});
+		assertThat(this.service.query(() -> Optional.ofNullable(this.map.get("a")))).isEmpty();
+		assertThat(this.service.query(() -> this.map.keys().toList())).isEmpty();
+		assertThat(this.service.query(this.map::size)).isOne();
+		this.service.settle();
+		assertThat(this.service.storedMaps()).isEmpty();
+	}
+
+	@Test
+	void putSetsTheTimeAgainAndOtherChangesRetainIt() {
+		this.service.command(() -> Stream.of("put", "longer", "in place", "compute", "merge")
+			.forEach((key) -> this.map.put(key, List.of(1), MINUTE)));
+		this.service.command(() -> {
+			this.map.put("put", List.of(1));
+			this.map.put("longer", List.of(1), Duration.ofDays(365_000));
+			this.map.get("in place").add(2);
+			this.map.compute("compute", (key, value) -> List.of(2));
+			this.map.merge("merge", List.of(2), (old, added) -> added);
+		});
+		this.service.advance(MINUTE);
+		this.service.settle();
+		assertThat(this.service.query(() -> this.map.keys().toList())).containsExactly("longer", "put");
+	}
+
+	@Test
+	void defaultAppliesToEveryNewEntry() {
+		ReplicatedMap<String, List<Integer>> expiring = this.service
+			.deploy((state) -> declare(state).expireAfter(MINUTE));
+		this.service.command(() -> expiring.put("revived", List.of(0)));
+		this.service.advance(MINUTE);
+		this.service.command(() -> {
+			expiring.put("put", List.of(1));
+			expiring.putIfAbsent("absent", List.of(1));
+			assertThat(expiring.merge("revived", List.of(1), (old, added) -> old)).containsExactly(1);
+			expiring.put("own", List.of(1), MINUTE.multipliedBy(2));
+		});
+		this.service.settle();
+		assertThat(this.service.query(expiring::size)).isEqualTo(4);
+		this.service.advance(MINUTE);
+		this.service.settle();
+		assertThat(this.service.query(() -> expiring.keys().toList())).containsExactly("own");
+	}
+
+	@Test
+	void listenersSeeEachRemovalOnceAndBatchesAreBounded() {
+		this.service.command(() -> IntStream.range(0, 100).forEach((i) -> this.map.put("k" + i, List.of(i), MINUTE)));
+		List<String> changed = new ArrayList<>();
+		this.service.replica()
+			.service()
+			.changes()
+			.watch("m", (key) -> changed.add(new String(key, StandardCharsets.UTF_8)));
+		assertThat(this.service.settle()).isZero();
+		this.service.advance(MINUTE);
+		assertThat(this.service.settle()).isGreaterThan(1);
+		assertThat(changed).hasSize(100).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void timeToLiveWaitsForTheProtocolVersion() {
+		this.service.replica().protocol = Versions.PROGRAMMING_MODEL_PROTOCOL - 1;
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.service.command(() -> this.map.put("a", List.of(), MINUTE)))
+			.withMessageContaining("A time to live in 'm' needs protocol version 13");
+	}
+
+}

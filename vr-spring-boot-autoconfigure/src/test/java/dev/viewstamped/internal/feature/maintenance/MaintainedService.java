@@ -1,0 +1,144 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.service.execution.LocalOperations;
+import dev.viewstamped.internal.service.execution.ServiceReplica;
+import dev.viewstamped.internal.service.map.MapStatus;
+import dev.viewstamped.internal.service.map.StateView;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A service replica with a {@link JobRunner}. Tests pass commands and queries as lambdas,
+ * decide when batches run, and deploy other releases on the same state.
+ */
+final class MaintainedService {
+
+	private final Lambdas lambdas = new Lambdas();
+
+	private ServiceReplica replica = new ServiceReplica((state) -> this.lambdas);
+
+	private LocalOperations operations = new LocalOperations(this.replica);
+
+	private JobRunner runner = new JobRunner(this.operations, () -> 0);
+
+	/** The time to which the clock was last advanced. */
+	private long advancedNanos;
+
+	/** The time that each entry of a batch appears to take. */
+	long nanosPerEntry;
+
+	/**
+	 * Replace the replica with one that has the same state and runs the given release.
+	 * @param release declares the maps
+	 * @return what the release returned
+	 */
+	<T> T deploy(Function<ReplicatedState, T> release) {
+		AtomicReference<T> declared = new AtomicReference<>();
+		AtomicLong nanoTime = new AtomicLong();
+		Snapshot state = this.replica.service().snapshot();
+		long timeNanos = nowNanos();
+		this.replica = ServiceReplica.withBeans((created) -> {
+			declared.set(release.apply(created.maps()));
+			return List.of(this.lambdas, new MaintenanceCommands(created.maps(), TimeUnit.SECONDS.toNanos(1),
+					() -> nanoTime.addAndGet(this.nanosPerEntry)));
+		});
+		this.replica.protocol = Versions.NEWEST_PROTOCOL;
+		this.replica.service().restore(0, state);
+		this.operations = new LocalOperations(this.replica);
+		this.runner = new JobRunner(this.operations, this::nowNanos);
+		this.operations.advance(Duration.ofNanos(timeNanos));
+		command(() -> {
+		});
+		return declared.get();
+	}
+
+	ServiceReplica replica() {
+		return this.replica;
+	}
+
+	private long nowNanos() {
+		return Math.max(view().timeNanos(), this.advancedNanos);
+	}
+
+	/**
+	 * Advance the clock without making a log entry.
+	 */
+	void advance(Duration time) {
+		this.operations.advance(time);
+		this.advancedNanos = nowNanos() + time.toNanos();
+	}
+
+	void command(Runnable command) {
+		this.lambdas.next = command;
+		this.operations.execute(new Run());
+	}
+
+	<T> T query(Supplier<T> query) {
+		return this.replica.maps().handlers().read(view(), query::get);
+	}
+
+	StateView view() {
+		return this.replica.service().view();
+	}
+
+	List<PendingJob> jobs() {
+		return PendingJob.in(view(), this.replica.maps());
+	}
+
+	/**
+	 * Run one batch of each job that is due.
+	 * @return whether there was any
+	 */
+	boolean runBatch() {
+		return this.runner.runDue(jobs());
+	}
+
+	/**
+	 * Run batches until no job is due.
+	 * @return the number of rounds
+	 */
+	int settle() {
+		int rounds = 0;
+		while (runBatch()) {
+			assertThat(++rounds).isLessThan(10_000);
+		}
+		return rounds;
+	}
+
+	MapStatus status(String map) {
+		return MapStatus.decode(view().tree(MapStatus.MAP).get(MapStatus.keyOf(map)));
+	}
+
+	List<String> storedMaps() {
+		return this.replica.service().snapshot().mapNames();
+	}
+
+	record Run() implements Command<Void> {
+	}
+
+	static final class Lambdas {
+
+		private transient Runnable next = () -> {
+		};
+
+		@ReplicatedCommand
+		void run(Run command) {
+			this.next.run();
+		}
+
+	}
+
+}

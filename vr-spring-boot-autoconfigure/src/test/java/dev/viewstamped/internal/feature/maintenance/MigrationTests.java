@@ -1,0 +1,115 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.ReplicatedIndex;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.service.map.MapStatus;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ReplicatedMap#migrate}. The group of {@link ServiceReplica} has agreed
+ * on level 3.
+ */
+class MigrationTests {
+
+	private final MaintainedService service = new MaintainedService();
+
+	private static ReplicatedMap<Integer, String> declare(ReplicatedState state) {
+		return state.map("m", Integer.class, String.class);
+	}
+
+	private void fill(int entries) {
+		ReplicatedMap<Integer, String> map = this.service.deploy(MigrationTests::declare);
+		this.service.command(() -> IntStream.range(0, entries).forEach((key) -> map.put(key, "")));
+	}
+
+	private List<String> distinctValues(ReplicatedMap<Integer, String> map) {
+		return this.service.query(() -> map.values().distinct().toList());
+	}
+
+	@Test
+	void migrationsRunOnceAndInOrderAcrossFailovers() {
+		fill(100);
+		Function<ReplicatedState, ReplicatedMap<Integer, String>> release = (state) -> declare(state)
+			.migrate("third", 3, (key, value) -> value + "c")
+			.migrate("first", 1, (key, value) -> value + "a")
+			.migrate("second", 1, (key, value) -> value + "b")
+			.migrate("later", 4, (key, value) -> value + "d");
+		ReplicatedMap<Integer, String> map;
+		do {
+			map = this.service.deploy(release);
+		}
+		while (this.service.runBatch());
+		assertThat(distinctValues(map)).containsExactly("abc");
+		assertThat(this.service.status("m").migrations()).containsOnlyKeys("first", "second", "third")
+			.allSatisfy((name, status) -> assertThat(status.processed()).isEqualTo(100));
+	}
+
+	@Test
+	void migrationOfEmptyMapIsCompleteImmediately() {
+		ReplicatedMap<Integer, String> map = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "migrated"));
+		this.service.command(() -> map.put(1, "new"));
+		assertThat(this.service.jobs()).isEmpty();
+		assertThat(distinctValues(map)).containsExactly("new");
+	}
+
+	@Test
+	void failureChangesNothingOfItsBatchAndStopsUntilTheNextPrimary() {
+		fill(40);
+		ReplicatedMap<Integer, String> broken = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value + "a".repeat(1 + 0 / (key - 20)))
+				.migrate("b", 2, (key, value) -> value + "b"));
+		this.service.settle();
+		this.service.advance(Duration.ofHours(1));
+		assertThat(this.service.settle()).isZero();
+		assertThat(this.service.status("m").migrations().get("a").failure()).contains("'20'", "by zero");
+		assertThat(this.service.query(() -> broken.values().filter("a"::equals).count())).isEqualTo(16);
+		ReplicatedMap<Integer, String> fixed = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value + "a"));
+		this.service.settle();
+		assertThat(distinctValues(fixed)).containsExactly("a");
+		assertThat(this.service.status("m").migrations().get("a").failure()).isNull();
+	}
+
+	@Test
+	void slowEntriesMakeSmallBatches() {
+		fill(40);
+		this.service.nanosPerEntry = TimeUnit.MILLISECONDS.toNanos(5);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "a"));
+		assertThat(this.service.settle()).isEqualTo(20);
+	}
+
+	@Test
+	void batchThatIsTooLargeIsSplit() {
+		fill(16);
+		String large = "x".repeat(1_100_000);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> large));
+		this.service.settle();
+		assertThat(this.service.status("m").migrations().get("a").completedAt()).isNotNull();
+	}
+
+	@Test
+	void migrationMaintainsIndexesAndRetainsExpiry() {
+		ReplicatedMap<Integer, String> old = this.service.deploy(MigrationTests::declare);
+		this.service.command(() -> IntStream.range(0, 100).forEach((key) -> old.put(key, "old", Duration.ofHours(1))));
+		ReplicatedIndex<String, Integer, String> index = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "new")
+				.index("value", String.class, (value) -> value));
+		this.service.settle();
+		assertThat(this.service.query(() -> List.of(index.values("new").count(), index.all().keys().count())))
+			.containsExactly(100L, 100L);
+		this.service.advance(Duration.ofHours(1));
+		this.service.settle();
+		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
+	}
+
+}
