@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
  * replicated state is unchanged, but any side effects outside it are not rolled back.
  * Sending the command again counts as a new command.
  * <p>
+ * If the handler's exception is one of the {@link ExceptionTypes}, the cause is a copy of
+ * it, and a handler method that was called directly throws that copy instead. Unless the
+ * application refused the call on purpose, the message names the command, the code, the
+ * member whose log has the stack trace, and the trace ID.
+ * <p>
  * If Spring MVC maps the handler's exception to an HTTP status, for example through
  * {@code @ResponseStatus}, a controller that propagates this exception responds with that
  * status.

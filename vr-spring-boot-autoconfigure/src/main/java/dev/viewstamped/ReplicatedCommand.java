@@ -27,7 +27,7 @@ import java.lang.annotation.Target;
  * {@link ReplicatedMap}s and {@link ReplicatedValue}s, and it may use clocks, random
  * numbers and injected beans. It executes only on the primary, one command at a time, and
  * every replica applies its changes. If it throws an exception, its changes are discarded
- * and the caller receives a {@link CommandFailedException}.
+ * and the caller receives that exception or a {@link CommandFailedException}.
  * <p>
  * If the primary fails before the command is committed, the handler may execute again on
  * the next primary, and only the changes from that execution take effect (VR Revisited

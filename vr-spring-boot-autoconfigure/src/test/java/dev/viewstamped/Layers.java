@@ -26,7 +26,7 @@ public final class Layers {
 				below("internal.", "group problem"),
 				below("internal.feature.", "event timer maintenance", "lock", "leader kubernetes session"),
 				below("", "integration shedlock"),
-				below("internal.spring.", "actuate config diagnostics propagation proxy", "web", "context"),
+				below("internal.spring.", "actuate config diagnostics validation propagation proxy", "web", "context"),
 				below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();

@@ -3,26 +3,31 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.ExceptionTypesCustomizer;
+import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.failure.AllowedExceptions;
+import dev.viewstamped.internal.spring.validation.ValidationExtension;
 import dev.viewstamped.internal.spring.web.CauseExceptionResolver;
 import dev.viewstamped.internal.spring.web.ProblemExceptionResolver;
+import jakarta.validation.executable.ExecutableValidator;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Configures which exceptions reach the caller as themselves, and the default responses
- * of Spring MVC.
+ * Configures which exceptions reach the caller as themselves, the validation of calls,
+ * and the default responses of Spring MVC.
  */
 @Configuration(proxyBeanMethods = false)
 class ErrorHandlingConfiguration {
@@ -36,6 +41,18 @@ class ErrorHandlingConfiguration {
 					? AutoConfigurationPackages.get(beanFactory) : List.of());
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(allowed));
 		};
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ExecutableValidator.class)
+	@ConditionalOnResource(resources = "classpath:META-INF/services/jakarta.validation.spi.ValidationProvider")
+	static class ValidationConfiguration {
+
+		@Bean
+		GroupExtension.Factory vrValidationExtension(ApplicationContext context) {
+			return (group) -> new ValidationExtension(group, context);
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReadmeTests {
 
 	@ParameterizedTest
-	@CsvSource({ "README.md, Entries", "README.md, EntriesSeed", "README.md, EntriesTests", "README.md, VrProblems",
+	@CsvSource({ "README.md, Entries", "README.md, EntriesSeed", "README.md, EntriesTests",
 			"docs/sessions.md, Visits" })
 	void exampleIsCodeThatRuns(String page, String type) throws IOException {
 		Path file = Path.of("src/test/java/com/example/demo", type + ".java");

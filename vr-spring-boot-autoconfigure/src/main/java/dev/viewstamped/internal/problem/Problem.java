@@ -34,14 +34,12 @@ import org.springframework.web.ErrorResponse;
  */
 public record Problem(HttpStatus status, String code, String detail) {
 
-	/**
-	 * The request attribute that holds the exception with which loading or saving the
-	 * HTTP session failed. Only the session filter knows how to answer that.
-	 */
-	public static final String SESSION_FAILURE = Problem.class.getName() + ".SESSION_FAILURE";
-
 	private static final Pattern HEADERS_OF_REPLACED_CONTENT = Pattern
 		.compile("(?i)content-(?!security).*|location|etag|last-modified|expires|cache-control|retry-after");
+
+	/** The problem for a {@link UniqueIndexViolationException}. */
+	public static final Problem DUPLICATE = new Problem(HttpStatus.CONFLICT, "unique-index-violation",
+			"A value that must be unique is already in use.");
 
 	public static Problem of(VrException failure) {
 		if (failure instanceof CommandRejectedException rejected) {

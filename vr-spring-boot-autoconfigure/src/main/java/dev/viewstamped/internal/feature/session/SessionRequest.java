@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.problem.Problem;
+import dev.viewstamped.internal.problem.SessionFailures;
 import dev.viewstamped.session.ReplicatedSession;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * session so that it is loaded only once, and records failures so that the request waits
  * for an unavailable group only once.
  */
-public final class SessionRequest {
+public final class SessionRequest implements SessionFailures {
 
 	private static final ThreadLocal<SessionRequest> CURRENT = new ThreadLocal<>();
 
@@ -131,10 +131,6 @@ public final class SessionRequest {
 		}
 		catch (VrException ex) {
 			this.failure = ex;
-			HttpServletRequest current = this.request;
-			if (current != null) {
-				current.setAttribute(Problem.SESSION_FAILURE, ex);
-			}
 			throw ex;
 		}
 	}
@@ -161,11 +157,8 @@ public final class SessionRequest {
 						|| response.getStatus() >= HttpServletResponse.SC_BAD_REQUEST);
 	}
 
-	/**
-	 * Return the failure of a call to the group that caused the given exception, or
-	 * {@code null} if the exception has another cause.
-	 */
-	@Nullable VrException findGroupFailure(Throwable thrown) {
+	@Override
+	public @Nullable VrException findGroupFailure(Throwable thrown) {
 		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
 			if (cause == this.failure) {
 				return this.failure;

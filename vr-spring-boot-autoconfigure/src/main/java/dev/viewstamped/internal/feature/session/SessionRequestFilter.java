@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.problem.Problem;
+import dev.viewstamped.internal.problem.SessionFailures;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.DispatcherType;
@@ -30,7 +31,7 @@ public final class SessionRequestFilter implements Filter {
 
 	private static final Log logger = LogFactory.getLog(SessionRequestFilter.class);
 
-	private static final String STATE = SessionRequest.class.getName();
+	private static final String STATE = SessionFailures.ATTRIBUTE;
 
 	private final Supplier<? extends Filter> sessionFilter;
 

@@ -94,7 +94,7 @@ final class CallContext implements InternalCommandContext {
 	 */
 	CallScope open(ContextPropagation callPropagation, String name) {
 		this.propagation = callPropagation;
-		this.work.calledBy(this);
+		this.work.calledBy(this, name);
 		return (this.timer != null) ? callPropagation.follow("timer", name, CallEnvelope.causeIn(this.timer.command()))
 				: callPropagation.receive(HandlerKind.COMMAND, name, this.envelope);
 	}

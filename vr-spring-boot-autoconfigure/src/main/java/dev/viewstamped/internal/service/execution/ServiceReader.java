@@ -94,7 +94,7 @@ final class ServiceReader {
 	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
 		long startNanos = this.nanoTime.getAsLong();
 		try {
-			this.state.calledBy(this.envelope);
+			this.state.calledBy(this.envelope, handler.name());
 			return this.handlers.run(this.state, call);
 		}
 		finally {

@@ -77,14 +77,17 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	/**
-	 * Add the exceptions that a handler method declares.
+	 * Add the exceptions that a handler method, or the interface method that it
+	 * implements, declares.
 	 */
 	public void addDeclaredBy(Method handler) {
 		declaredBy(handler).forEach(this.declared::add);
 	}
 
 	private static Stream<Class<?>> declaredBy(Method handler) {
-		return Stream.of(handler.getExceptionTypes()).filter(AllowedExceptions::isSpecific);
+		return Stream.of(handler, ClassUtils.getInterfaceMethodIfPossible(handler, null))
+			.flatMap((method) -> Stream.of(method.getExceptionTypes()))
+			.filter(AllowedExceptions::isSpecific);
 	}
 
 	/**

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.viewstamped.internal.service.json.JsonType;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -75,8 +74,7 @@ final class ExceptionClass {
 		if (codec == null && Denial.SECURITY_PRESENT) {
 			codec = SecurityErrors.codecOf(field.getType());
 		}
-		return (codec != null) ? codec
-				: FieldCodec.of(new JsonType(mapper, mapper.constructType(field.getGenericType())));
+		return (codec != null) ? codec : FieldCodec.of(mapper, field.getGenericType());
 	}
 
 	/**
@@ -139,6 +137,8 @@ final class ExceptionClass {
 	 */
 	Exception build(@Nullable String message, Map<String, byte[]> values) throws ReflectiveOperationException {
 		Exception exception = (Exception) this.constructor.obtain().newInstance(message);
+		// Without the frames of reflection
+		exception.fillInStackTrace();
 		for (Map.Entry<String, byte[]> value : values.entrySet()) {
 			SentField sent = this.fields.get(value.getKey());
 			if (sent != null) {

@@ -1,11 +1,15 @@
 package dev.viewstamped.internal.service.failure;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.Type;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.service.json.JsonType;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -19,9 +23,14 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 	/**
 	 * Create a codec that treats the value like the result of a handler.
 	 */
-	static FieldCodec of(JsonType type) {
-		return new FieldCodec((value) -> type.writeLossless(new byte[0], value, RoundTripCheck.Purpose.READ),
-				(json) -> type.read(json, 0));
+	static FieldCodec of(JsonMapper mapper, Type declared) {
+		JavaType type = mapper.constructType(declared);
+		JsonType json = new JsonType(mapper, type);
+		return new FieldCodec((value) -> {
+			// The exception of a library may refer to an object graph of any size
+			mapper.writerFor(type).writeValue(new SizeLimit(), value);
+			return json.writeLossless(new byte[0], value, RoundTripCheck.Purpose.READ);
+		}, (bytes) -> json.read(bytes, 0));
 	}
 
 	/**
@@ -35,6 +44,22 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 					.readerFor(form)
 					.with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 					.readValue(json)));
+	}
+
+	/**
+	 * Discards its input, and fails as soon as that is too large to be sent.
+	 */
+	private static final class SizeLimit extends OutputStream {
+
+		private int bytes;
+
+		@Override
+		public void write(int value) throws IOException {
+			if (++this.bytes > ExceptionCodec.MAX_BYTES) {
+				throw new IOException("It takes more than %s bytes".formatted(ExceptionCodec.MAX_BYTES));
+			}
+		}
+
 	}
 
 }

@@ -98,6 +98,10 @@ public final class Handler {
 		return this.signature;
 	}
 
+	public Class<?> beanType() {
+		return bean().type();
+	}
+
 	CandidateBean bean() {
 		return this.method.owner();
 	}

@@ -128,6 +128,15 @@ public final class HandlerRegistry {
 	}
 
 	/**
+	 * Return the handlers of the application, without those of this library.
+	 */
+	public List<Handler> applicationHandlers() {
+		return Stream.concat(commandNames().stream().map(this::command), queryNames().stream().map(this::query))
+			.filter((handler) -> handler != null && !handler.name().startsWith(OWN_PREFIX))
+			.toList();
+	}
+
+	/**
 	 * Return the exception types that callers in this process may rebuild.
 	 */
 	public AllowedExceptions allowedExceptions() {

@@ -35,7 +35,7 @@ public record MessageType(HandlerKind kind, MessageJson message, JsonType result
 		return new MessageType(kind, new JsonType(mapper, message), new JsonType(mapper, result));
 	}
 
-	Class<?> messageClass() {
+	public Class<?> messageClass() {
 		return this.message.rawClass();
 	}
 

@@ -58,6 +58,15 @@ public final class CurrentHandler {
 	}
 
 	/**
+	 * Return whether this thread is executing the command or query with the given name.
+	 * Handlers that have joined it do not count.
+	 */
+	public boolean isExecuting(String name) {
+		StateView view = this.current.get();
+		return view != null && name.equals(view.callName());
+	}
+
+	/**
 	 * Return whether the calling thread is inside a handler or a read.
 	 */
 	public boolean isRunning() {

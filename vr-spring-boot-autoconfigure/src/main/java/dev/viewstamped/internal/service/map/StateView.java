@@ -21,6 +21,8 @@ public class StateView {
 
 	private @Nullable CallerContext caller;
 
+	private @Nullable String callName;
+
 	private final long timeNanos;
 
 	private final Versions versions;
@@ -120,10 +122,15 @@ public class StateView {
 	}
 
 	/**
-	 * Record who has sent the call whose handler uses this view.
+	 * Record the call whose handler uses this view, and who has sent it.
 	 */
-	public void calledBy(CallerContext sender) {
+	public void calledBy(CallerContext sender, String name) {
 		this.caller = sender;
+		this.callName = name;
+	}
+
+	@Nullable String callName() {
+		return this.callName;
 	}
 
 	/**

@@ -14,6 +14,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.service.failure.Violations;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.propagation.CallScope;
 import org.apache.commons.logging.Log;
@@ -148,7 +149,8 @@ final class PendingCall<A, T> {
 		if (failure instanceof CommandFailedException) {
 			return "failed";
 		}
-		if (failure instanceof CommandRejectedException || failure instanceof IllegalArgumentException) {
+		if (failure instanceof CommandRejectedException || failure instanceof IllegalArgumentException
+				|| Violations.ofCall(failure) != null) {
 			return "rejected";
 		}
 		if (failure instanceof ReplicaUnavailableException) {

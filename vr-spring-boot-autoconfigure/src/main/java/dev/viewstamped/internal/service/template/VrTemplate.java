@@ -72,6 +72,8 @@ public class VrTemplate implements VrOperations {
 
 	private final WaitingThreads threads = new WaitingThreads();
 
+	private volatile @Nullable CallValidator validator;
+
 	/**
 	 * Create a template.
 	 * @param client the client of the group, normally an {@link EnvelopeClient}
@@ -97,6 +99,18 @@ public class VrTemplate implements VrOperations {
 		this.propagation = propagation;
 		this.causalReads = new CausalReads(this.client, requestTimeout);
 		this.reads = (snapshots != null) ? new LocalReads(snapshots, this::awaitReply, requestTimeout) : null;
+	}
+
+	/**
+	 * Set the validator. This is a separate step because its beans may depend on the
+	 * group.
+	 */
+	public void setValidator(CallValidator validator) {
+		this.validator = validator;
+	}
+
+	public boolean validates() {
+		return this.validator != null;
 	}
 
 	@Override
@@ -185,9 +199,7 @@ public class VrTemplate implements VrOperations {
 	 */
 	public @Nullable Object invoke(HandlerSignature signature, Object target, @Nullable Object[] arguments)
 			throws Throwable {
-		MessageType type = signature.type();
-		Call call = type.isArguments() ? new Call(signature.name(), type, arguments, signature.method(), target)
-				: new Call(signature.name(), type, checkNotNull(type.kind(), arguments[0]), null, null);
+		Call call = callOf(signature, target, arguments);
 		try {
 			return (call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
 					: awaitQuery(call, signature.readOptions()).value();
@@ -195,6 +207,24 @@ public class VrTemplate implements VrOperations {
 		catch (CommandFailedException ex) {
 			throw FailureTranslator.thrownBy(signature.method(), ex);
 		}
+	}
+
+	/**
+	 * Validate a call that joins the running handler or read, and so is not sent.
+	 */
+	public void validate(HandlerSignature signature, Object target, @Nullable Object[] arguments) {
+		CallValidator constraints = this.validator;
+		RuntimeException invalid = (constraints != null)
+				? constraints.findViolations(callOf(signature, target, arguments)) : null;
+		if (invalid != null) {
+			throw invalid;
+		}
+	}
+
+	private static Call callOf(HandlerSignature signature, Object target, @Nullable Object[] arguments) {
+		MessageType type = signature.type();
+		return type.isArguments() ? new Call(signature.name(), type, arguments, signature.method(), target)
+				: new Call(signature.name(), type, checkNotNull(type.kind(), arguments[0]), null, null);
 	}
 
 	private Call callOf(HandlerKind kind, Object message) {
@@ -243,6 +273,12 @@ public class VrTemplate implements VrOperations {
 	private <A, T> PendingCall<A, T> start(Call call, Function<byte[], CompletableFuture<A>> transmit,
 			Function<A, T> result) {
 		checkMaySend(call.name());
+		CallValidator constraints = this.validator;
+		RuntimeException invalid = (constraints != null) ? constraints.findViolations(call) : null;
+		if (invalid != null) {
+			return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
+					() -> CompletableFuture.<A>failedFuture(invalid), result);
+		}
 		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
 		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
 		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(), () -> {
@@ -305,6 +341,13 @@ public class VrTemplate implements VrOperations {
 	 */
 	private void checkMaySend(String name) {
 		if (!this.insideHandler.getAsBoolean()) {
+			return;
+		}
+		CallValidator constraints = this.validator;
+		if (constraints != null && constraints.isValidating()) {
+			// A validator may cause the HTTP session to be loaded, to find the locale
+			Assert.state(name.startsWith(HandlerRegistry.OWN_PREFIX),
+					() -> "A validator cannot send '%s'. Check the state in the handler instead".formatted(name));
 			return;
 		}
 		if (this.reads == null || !this.reads.isReading()) {

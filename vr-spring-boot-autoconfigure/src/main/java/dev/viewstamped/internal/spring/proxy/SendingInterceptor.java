@@ -37,7 +37,7 @@ final class SendingInterceptor implements MethodInterceptor {
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		ReplicaGroup group = this.group.get();
 		CurrentHandler current = group.maps().handlers();
-		if (current.isRunningCommand()) {
+		if (current.isRunningCommand() && !group.template().validates()) {
 			return invocation.proceed();
 		}
 		Object target = Objects.requireNonNull(invocation.getThis());
@@ -45,10 +45,14 @@ final class SendingInterceptor implements MethodInterceptor {
 		if (!current.isRunning()) {
 			return group.template().invoke(signature, target, invocation.getArguments());
 		}
-		if (signature.type().kind() == HandlerKind.COMMAND) {
+		if (signature.type().kind() == HandlerKind.COMMAND && !current.isRunningCommand()) {
 			throw new IllegalStateException(("The command '%s' cannot be called inside a query or a read, which cannot "
 					+ "change the state. Call it afterwards, or make the caller a @ReplicatedCommand")
 				.formatted(signature.name()));
+		}
+		// The handler's own call has been validated by its caller
+		if (!current.isExecuting(signature.name())) {
+			group.template().validate(signature, target, invocation.getArguments());
 		}
 		return invocation.proceed();
 	}

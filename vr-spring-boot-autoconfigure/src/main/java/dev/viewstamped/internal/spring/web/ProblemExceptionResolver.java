@@ -6,8 +6,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.problem.Problem;
+import dev.viewstamped.internal.problem.SessionFailures;
 import dev.viewstamped.internal.service.failure.Denial;
 import dev.viewstamped.internal.service.failure.RemoteStatusException;
 import dev.viewstamped.internal.service.failure.Violations;
@@ -50,9 +52,7 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception ex) {
 		Throwable failure = unwrap(ex);
-		// Spring Security's filter decides between 401, 403 and a login page
-		if (response.isCommitted() || failure == request.getAttribute(Problem.SESSION_FAILURE)
-				|| Denial.of(failure) != Denial.NONE) {
+		if (response.isCommitted() || isForAFilter(request, failure)) {
 			return null;
 		}
 		ErrorResponse error = responseTo(failure);
@@ -73,6 +73,13 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 		return new ModelAndView();
 	}
 
+	private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
+		// Spring Security decides between 401, 403 and a login page
+		return Denial.of(failure) != Denial.NONE
+				|| (request.getAttribute(SessionFailures.ATTRIBUTE) instanceof SessionFailures session
+						&& session.findGroupFailure(failure) != null);
+	}
+
 	/**
 	 * Remove what {@code join()} or {@code get()} of a future has added.
 	 */
@@ -86,6 +93,9 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 				? failure.getCause() : failure;
 		if (thrown instanceof RemoteStatusException remote) {
 			return remote;
+		}
+		if (thrown instanceof UniqueIndexViolationException) {
+			return Problem.DUPLICATE.toResponse(thrown);
 		}
 		Violations violations = Violations.ofCall(thrown);
 		if (violations != null) {

@@ -1,0 +1,8 @@
+package com.example.errors;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class ErrorsApplication {
+
+}
