@@ -5,6 +5,7 @@ import java.time.Duration;
 import dev.viewstamped.internal.feature.lock.BreakLock;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.message.Reply;
 
@@ -35,6 +36,7 @@ final class StateReset {
 		this.group.awaitListeners();
 		clear(member);
 		releaseLocks(member);
+member.extension(MaintenanceExtension.class).orElseThrow().reset();
 		// Drops the events that await a retry, and completes indexes and migrations
 		this.clock.advance(Duration.ZERO);
 		this.time.reset();

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
 import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
@@ -90,16 +91,16 @@ public final class VrTestClock {
 		try {
 			long targetNanos = this.time.nowNanos() + duration.toNanos();
 			this.group.retryDeliveries();
-			appendEntry();
+			triggerTimer();
 			runWorkDueBy(targetNanos);
 			this.time.pauseAt(targetNanos);
 			// Queries see the time of the last entry
-			appendEntry();
+			triggerTimer();
 			runWorkDueBy(targetNanos);
 		}
 		finally {
 			this.time.resume();
-			this.group.members().forEach((member) -> dispatchers(member).forEach(TimerDispatcher::wake));
+			this.group.members().forEach((member) -> timers(member).wake());
 		}
 	}
 
@@ -107,8 +108,8 @@ public final class VrTestClock {
 	 * Send a trigger command, which becomes an entry even if no timer is due. The primary
 	 * has then also applied all commands that it received before.
 	 */
-	private void appendEntry() {
-		GroupUnderTest.await(dispatchers(this.group.primary()).get(0).submit());
+	private void triggerTimer() {
+		GroupUnderTest.await(timers(this.group.primary()).submit());
 	}
 
 	private void runWorkDueBy(long targetNanos) {
@@ -117,7 +118,7 @@ public final class VrTestClock {
 		for (Due next = nextDue(); next.nanos() <= Math.max(targetNanos, this.time.nowNanos())
 				+ ROUNDING_NANOS; next = nextDue()) {
 			this.time.pauseAt(next.nanos());
-			GroupUnderTest.await(next.dispatcher().submit());
+			next.work().run();
 			if (this.time.nowNanos() - progressNanos >= PROGRESS_NANOS) {
 				progressNanos = this.time.nowNanos();
 				startNanos = System.nanoTime();
@@ -129,20 +130,23 @@ public final class VrTestClock {
 	}
 
 	private Due nextDue() {
-		return this.group.whenSettled(() -> dispatchers(this.group.primary()).stream()
-			.map((dispatcher) -> new Due(dispatcher, dispatcher.dueNanos()))
-			.min(Comparator.comparingLong(Due::nanos))
-			.orElseThrow());
+		return this.group.whenSettled(() -> {
+			ReplicaGroup primary = this.group.primary();
+			MaintenanceExtension maps = primary.extension(MaintenanceExtension.class).orElseThrow();
+			Due batch = new Due(maps.dueNanos(), maps::runDue);
+			Due timer = new Due(timers(primary).dueNanos(), this::triggerTimer);
+			return (batch.nanos() <= timer.nanos()) ? batch : timer;
+		});
 	}
 
-	private static List<TimerDispatcher> dispatchers(ReplicaGroup member) {
-		return member.extension(TimerExtension.class).orElseThrow().dispatchers();
+	private static TimerDispatcher timers(ReplicaGroup member) {
+		return member.extension(TimerExtension.class).orElseThrow().dispatcher();
 	}
 
 	/**
-	 * The next due time of a dispatcher.
+	 * Work, and the time at which it is due.
 	 */
-	private record Due(TimerDispatcher dispatcher, long nanos) {
+	private record Due(long nanos, Runnable work) {
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.maintenance;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
@@ -150,11 +151,37 @@ public final class MaintenanceExtension implements GroupExtension {
 	 * @return whether any job was due
 	 */
 	public synchronized boolean runDue() {
-		if (!this.group.monitor().status().isPrimary()) {
+		findJobs();
+		boolean ran = this.runner.runDue(this.jobs);
+		if (ran) {
 			this.outdated = true;
-			this.jobs = List.of();
-			this.runner.reset();
-			return false;
+		}
+		return ran;
+	}
+
+	/**
+	 * Return when the applied state calls for the next batch of a job that has not failed.
+	 * @return the time in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for
+	 * never
+	 */
+	public synchronized long dueNanos() {
+		findJobs();
+		return earliest(this.jobs.stream().filter((pending) -> !pending.failed()));
+	}
+
+	/**
+	 * Forget the jobs and when they were attempted.
+	 */
+	public synchronized void reset() {
+		this.outdated = true;
+		this.jobs = List.of();
+		this.runner.reset();
+	}
+
+	private void findJobs() {
+		if (!this.group.monitor().status().isPrimary()) {
+			reset();
+			return;
 		}
 		if (this.outdated) {
 			this.expiryNanos = ExpiryTimes.NEVER;
@@ -168,13 +195,8 @@ public final class MaintenanceExtension implements GroupExtension {
 				.mapToLong(PendingJob::dueNanos)
 				.min()
 				.orElse(ExpiryTimes.NEVER);
-		}
-		boolean ran = this.runner.runDue(this.jobs);
-		if (ran) {
-			this.outdated = true;
-		}
-		return ran;
-	}
+}
+}
 
 	/**
 	 * Return when the next job is due, as of the last call to {@link #runDue()}.
@@ -182,11 +204,15 @@ public final class MaintenanceExtension implements GroupExtension {
 	 * no job is pending
 	 */
 	public synchronized long nextDueNanos() {
-		return this.jobs.stream().mapToLong(this.runner::dueNanos).min().orElse(Long.MAX_VALUE);
+		return earliest(this.jobs.stream());
+}
+
+private long earliest(Stream<PendingJob> pending) {
+return pending.mapToLong(this.runner::dueNanos).min().orElse(Long.MAX_VALUE);
 	}
 
 	private long wallClockNanos() {
-		return this.group.time().wallClockNanos() + this.group.replica().report().clockCorrectionNanos();
+		return this.group.timeShift().shift(this.group.time().wallClockNanos() + this.group.replica().report().clockCorrectionNanos());
 	}
 
 }

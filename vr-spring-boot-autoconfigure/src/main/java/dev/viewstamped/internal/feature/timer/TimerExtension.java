@@ -11,6 +11,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * Adds timers to a group: runs the {@link TimerDispatcher} of the local replica, and
  * provides the operations for operators.
@@ -21,7 +23,7 @@ public final class TimerExtension implements GroupExtension {
 
 	private final TimerOperations operations;
 
-	private final List<TimerDispatcher> dispatchers = new ArrayList<>();
+	private @Nullable TimerDispatcher dispatcher;
 
 	private final @Nullable Thread thread;
 
@@ -36,7 +38,7 @@ public final class TimerExtension implements GroupExtension {
 				() -> group.monitor().status().isPrimary(),
 				() -> group.timeShift().shift(group.time().wallClockNanos() + replica.report().clockCorrectionNanos()));
 		group.service().onTimersChanged(dispatcher);
-		this.dispatchers.add(dispatcher);
+		this.dispatcher = dispatcher;
 		return group.threads().newThread("timers", () -> dispatch(dispatcher));
 	}
 
@@ -59,11 +61,13 @@ public final class TimerExtension implements GroupExtension {
 	}
 
 	/**
-	 * Return the dispatchers of all work that becomes due with time.
-	 * @return the dispatchers, of which the first runs the timers, or none in client mode
+	 * Return the dispatcher of the local replica.
+	 * @return the dispatcher
+	 * @throws IllegalStateException in client mode
 	 */
-	public List<TimerDispatcher> dispatchers() {
-		return this.dispatchers;
+	public TimerDispatcher dispatcher() {
+		Assert.state(this.dispatcher != null, "This process is only a client of the group");
+		return this.dispatcher;
 	}
 
 	@Override
