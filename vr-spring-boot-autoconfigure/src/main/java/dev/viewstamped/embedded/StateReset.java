@@ -36,7 +36,7 @@ final class StateReset {
 		this.group.awaitListeners();
 		clear(member);
 		releaseLocks(member);
-member.extension(MaintenanceExtension.class).orElseThrow().reset();
+		member.extension(MaintenanceExtension.class).orElseThrow().reset();
 		// Drops the events that await a retry, and completes indexes and migrations
 		this.clock.advance(Duration.ZERO);
 		this.time.reset();

@@ -2,8 +2,6 @@ package dev.viewstamped.embedded;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;

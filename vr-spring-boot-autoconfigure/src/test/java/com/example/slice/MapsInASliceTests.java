@@ -1,7 +1,6 @@
 package com.example.slice;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,9 +28,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for expiry, indexes, migrations, validation and failing timers in a {@link VrTest}.
+ * Tests for expiry, indexes, migrations, validation and failing timers in a
+ * {@link VrTest}.
  */
-@VrTest(handlers = { MapsInASliceTests.Coupons.class, MapsInASliceTests.Witness.class }, properties = "vr.application.level=1")
+@VrTest(handlers = { MapsInASliceTests.Coupons.class, MapsInASliceTests.Witness.class },
+		properties = "vr.application.level=1")
 class MapsInASliceTests {
 
 	@Autowired

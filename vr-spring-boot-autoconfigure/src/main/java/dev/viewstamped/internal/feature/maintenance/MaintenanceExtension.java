@@ -160,7 +160,8 @@ public final class MaintenanceExtension implements GroupExtension {
 	}
 
 	/**
-	 * Return when the applied state calls for the next batch of a job that has not failed.
+	 * Return when the applied state calls for the next batch of a job that has not
+	 * failed.
 	 * @return the time in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for
 	 * never
 	 */
@@ -195,8 +196,8 @@ public final class MaintenanceExtension implements GroupExtension {
 				.mapToLong(PendingJob::dueNanos)
 				.min()
 				.orElse(ExpiryTimes.NEVER);
-}
-}
+		}
+	}
 
 	/**
 	 * Return when the next job is due, as of the last call to {@link #runDue()}.
@@ -205,14 +206,15 @@ public final class MaintenanceExtension implements GroupExtension {
 	 */
 	public synchronized long nextDueNanos() {
 		return earliest(this.jobs.stream());
-}
+	}
 
-private long earliest(Stream<PendingJob> pending) {
-return pending.mapToLong(this.runner::dueNanos).min().orElse(Long.MAX_VALUE);
+	private long earliest(Stream<PendingJob> pending) {
+		return pending.mapToLong(this.runner::dueNanos).min().orElse(Long.MAX_VALUE);
 	}
 
 	private long wallClockNanos() {
-		return this.group.timeShift().shift(this.group.time().wallClockNanos() + this.group.replica().report().clockCorrectionNanos());
+		return this.group.timeShift()
+			.shift(this.group.time().wallClockNanos() + this.group.replica().report().clockCorrectionNanos());
 	}
 
 }

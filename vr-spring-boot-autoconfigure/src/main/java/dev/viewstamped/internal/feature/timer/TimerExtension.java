@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.feature.timer;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.internal.group.GroupExtension;
