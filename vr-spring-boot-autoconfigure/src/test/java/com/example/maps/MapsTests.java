@@ -1,0 +1,73 @@
+package com.example.maps;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.CursorPage;
+import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.embedded.VrTestClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Runs the examples in the guides to maps, indexes and releases, and verifies that they
+ * match their source files.
+ */
+@VrTest(properties = "vr.application.level=1")
+class MapsTests {
+
+	@ParameterizedTest
+	@CsvSource({ "maps, Carts", "indexes, Articles", "releases, Prices" })
+	void exampleIsCodeThatRuns(String page, String type) throws IOException {
+		String source = Files.readString(Path.of("src/test/java/com/example/maps", type + ".java"));
+		assertThat(Files.readString(Path.of("../docs/guide", page + ".md")))
+			.contains("```java\n" + source.substring(source.indexOf("@Service")) + "```\n");
+	}
+
+	@Test
+	void cartLinesAddUpAndExpire(@Autowired Carts carts, @Autowired VrTestClock clock) {
+		carts.add("ann", "tea", 1);
+		carts.add("bob", "tea", 5);
+		clock.advance(Duration.ofDays(6));
+		carts.add("ann", "tea", 2);
+		carts.add("ann", "jam", 1);
+		assertThat(carts.items("ann", null).content()).containsExactly(new Carts.Item("jam", 1),
+				new Carts.Item("tea", 3));
+		clock.advance(Duration.ofDays(1));
+		assertThat(carts.items("ann", null).content()).containsExactly(new Carts.Item("jam", 1));
+	}
+
+	@Test
+	void articlesAreFoundThroughIndexes(@Autowired Articles articles) {
+		IntStream.range(0, 21).forEach((i) -> articles.publish("part-" + i, "ann", Set.of("java", "tag-" + i)));
+		assertThatExceptionOfType(UniqueIndexViolationException.class)
+			.isThrownBy(() -> articles.publish("part-3", "bob", Set.of()))
+			.extracting(UniqueIndexViolationException::getIndex)
+			.isEqualTo("slug");
+		assertThat(articles.tagged("tag-3")).containsExactly(articles.find("part-3").orElseThrow());
+		CursorPage<String> first = articles.newest("ann", null).map(Articles.Article::slug);
+		assertThat(first.content()).hasSize(20).startsWith("part-20", "part-19");
+		assertThat(articles.newest("ann", first.nextCursor()).map(Articles.Article::slug))
+			.isEqualTo(new CursorPage<>(List.of("part-0"), null));
+	}
+
+	@Test
+	void pricesAreReadInCents(@Autowired Prices prices) {
+		prices.set("tea", new BigDecimal("2.50"));
+		assertThat(prices.findCents("tea")).contains(250L);
+	}
+
+}
