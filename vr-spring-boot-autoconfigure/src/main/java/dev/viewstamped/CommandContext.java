@@ -32,7 +32,9 @@ public interface CommandContext extends CallerContext {
 	 * Return the unique ID of this call, for use as an idempotency key with other
 	 * systems. The ID stays the same if the handler runs again because the primary failed
 	 * before the command was committed. For a scheduled command, it is the ID that
-	 * {@link #schedule} returned.
+	 * {@link #schedule} returned. For a call with an {@link IdempotencyKey}, it follows
+	 * from the key and its scope. It is then the same for every retry, and also for a
+	 * call that reuses the key after it has expired.
 	 * @return the ID of the call
 	 */
 	UUID id();

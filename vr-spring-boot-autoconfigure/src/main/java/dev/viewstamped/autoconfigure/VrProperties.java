@@ -48,6 +48,7 @@ import org.springframework.util.unit.DataSize;
  * releases support.
  * @param application Settings that identify the release of the application.
  * @param locks Distributed lock settings.
+ * @param idempotency Settings for commands that have an idempotency key.
  */
 @ConfigurationProperties("vr")
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
@@ -57,7 +58,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
 		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
 		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
-		@DefaultValue Application application, @DefaultValue Locks locks) {
+		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
 	/**
 	 * How an application participates in the group.
@@ -335,6 +336,19 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 
 	private static String hidden(@Nullable String secret) {
 		return (secret != null) ? "******" : "unset";
+	}
+
+	/**
+	 * Settings for commands that have an idempotency key.
+	 *
+	 * @param retention How long the result of a successful call is remembered.
+	 * @param maxSize Size of the remembered calls at which new keys are refused as busy.
+	 * Defaults to a quarter of the state quota.
+	 * @param scopeHeaders Names of the call headers, such as a tenant, whose values
+	 * separate the keys of different callers. Empty by default.
+	 */
+	public record Idempotency(@DefaultValue("24h") Duration retention, @Nullable DataSize maxSize,
+			@DefaultValue List<String> scopeHeaders) {
 	}
 
 }

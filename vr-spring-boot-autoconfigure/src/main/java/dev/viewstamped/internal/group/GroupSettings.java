@@ -10,6 +10,7 @@ import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.service.execution.IdempotencySettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  * @param shares the shares of the state quota that features may use
  * @param maxParked the maximum number of parked timers, and of parked events for each
  * listener
+ * @param idempotency the settings for idempotency keys
  * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
-		Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked, HeapBudget heap,
-		@Nullable LocalReplica replica) {
+		Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked,
+		IdempotencySettings idempotency, HeapBudget heap, @Nullable LocalReplica replica) {
 
 	/**
 	 * The settings that apply only to a replica.

@@ -105,7 +105,8 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.maps = new ReplicatedMaps(mapper);
 		this.handlers = new HandlerRegistry(mapper, replica != null);
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),
-				settings.maxParked(), replica != null && replica.inlineHandlers(), System::nanoTime, () -> {
+				settings.maxParked(), settings.idempotency(), replica != null && replica.inlineHandlers(),
+				System::nanoTime, () -> {
 					replica().transferLeadership();
 					onFatalError.run();
 				});

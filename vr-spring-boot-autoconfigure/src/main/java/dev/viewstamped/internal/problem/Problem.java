@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import jakarta.servlet.http.HttpServletResponse;
@@ -40,6 +41,15 @@ public record Problem(HttpStatus status, String code, String detail) {
 	/** The problem for a {@link UniqueIndexViolationException}. */
 	public static final Problem DUPLICATE = new Problem(HttpStatus.CONFLICT, "unique-index-violation",
 			"A value that must be unique is already in use.");
+
+	/** The problem for an {@link InvalidIdempotencyKeyException}. */
+	public static final Problem INVALID_KEY = new Problem(HttpStatus.BAD_REQUEST, "invalid-idempotency-key",
+			"The idempotency key must not be blank, and must have at most %s characters."
+				.formatted(IdempotencyKey.MAX_LENGTH));
+
+	/** The problem for an {@link IdempotencyKeyReusedException}. */
+	public static final Problem REUSED_KEY = new Problem(HttpStatus.UNPROCESSABLE_CONTENT, "idempotency-key-reused",
+			"The idempotency key was already used for a different request.");
 
 	public static Problem of(VrException failure) {
 		if (failure instanceof CommandRejectedException rejected) {

@@ -61,6 +61,11 @@ final class CallContext implements InternalCommandContext {
 
 	private @Nullable Publication published;
 
+	/** The ID that follows from the idempotency key, if the call has one. */
+	private @Nullable UUID keyedId;
+
+	private boolean replayed;
+
 	/**
 	 * Create a new context.
 	 * @param timer the timer that triggered the command, or {@code null} if a client sent
@@ -161,12 +166,36 @@ final class CallContext implements InternalCommandContext {
 		return (excess != null) ? new QuotaRefusal(this.quota, growth, excess, this.timer) : null;
 	}
 
+	long quotaBytes() {
+		return this.quota.quotaBytes();
+	}
+
 	/**
-	 * {@inheritDoc} The upper half comes from the client's random ID. The lower half
-	 * mixes in the session and the request number, so that it differs for each call.
+	 * Record that the call is answered with a remembered result.
 	 */
+	void markReplayed() {
+		this.replayed = true;
+	}
+
+	boolean isReplayed() {
+		return this.replayed;
+	}
+
+	void identifyBy(UUID idOfKey) {
+		this.keyedId = idOfKey;
+	}
+
 	@Override
 	public UUID id() {
+		return (this.keyedId != null) ? this.keyedId : uniqueId();
+	}
+
+	/**
+	 * Return an ID that no other call has, not even one that reuses an expired
+	 * idempotency key. The upper half comes from the client's random ID. The lower half
+	 * mixes in the session and the request number.
+	 */
+	UUID uniqueId() {
 		if (this.timer != null) {
 			return this.timer.id();
 		}

@@ -49,6 +49,8 @@ final class CommandExecution {
 
 	private final ContextPropagation propagation;
 
+	private final IdempotencyStore idempotency;
+
 	private final int maxReplyBytes;
 
 	private @Nullable Thread thread;
@@ -65,7 +67,8 @@ final class CommandExecution {
 	private volatile @Nullable HandlerRefusal handlerRefusal;
 
 	CommandExecution(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
-			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation, int maxReplyBytes) {
+			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation,
+			IdempotencyStore idempotency, int maxReplyBytes) {
 		this.handler = handler;
 		this.command = command;
 		this.context = context;
@@ -74,6 +77,7 @@ final class CommandExecution {
 		this.failures = failures;
 		this.handlers = handlers;
 		this.propagation = propagation;
+		this.idempotency = idempotency;
 		this.maxReplyBytes = maxReplyBytes;
 	}
 
@@ -94,7 +98,9 @@ final class CommandExecution {
 			}
 			byte[] reply = this.handlers.run(this.work, () -> {
 				this.context.consumeTimer();
-				return this.handler.invoke(this.mapper, this.command, this.context);
+				return IdempotencyStore.appliesTo(this.handler, this.context)
+						? this.idempotency.execute(this.handler, this.command, this.context, this.work)
+						: this.handler.invoke(this.mapper, this.command, this.context);
 			});
 			if (reply.length > this.maxReplyBytes) {
 				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes),
@@ -220,7 +226,10 @@ final class CommandExecution {
 	}
 
 	private void recordDuration(long nanos) {
-		this.handler.cost().record(nanos);
+		// Replays must not make a slow handler look fast enough for the loop
+		if (!this.context.isReplayed()) {
+			this.handler.cost().record(nanos);
+		}
 		if (nanos > SLOW_NANOS) {
 			logger.warn("The command '%s' took %s ms in %s and delayed other commands. Keep handlers short"
 				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));

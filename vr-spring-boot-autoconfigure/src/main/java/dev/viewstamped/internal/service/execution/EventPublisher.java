@@ -64,10 +64,10 @@ public final class EventPublisher {
 	 * {@code null} if there are none
 	 * @return the publication, including the new event
 	 */
-	Publication publish(CommandContext command, @Nullable Publication publication, Object object) {
+	Publication publish(CallContext command, @Nullable Publication publication, Object object) {
 		Event event = write(object);
 		Publication all = (publication != null) ? publication
-				: new Publication(command.opNumber(), command.id(), new ArrayList<>(1));
+				: new Publication(command.opNumber(), command.uniqueId(), new ArrayList<>(1));
 		// The value is serialized when the command ends. Put it for every event anyway,
 		// so that calls from other threads are rejected
 		this.map.put("", all);

@@ -82,6 +82,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final TimerQueue timers;
 
+	private final IdempotencyStore idempotency;
+
 	private final LocalSnapshots snapshots;
 
 	private volatile IntSupplier memberId = () -> 0;
@@ -128,14 +130,15 @@ public final class ServiceStateMachine implements StateMachine {
 	 * @param maxReplyBytes the maximum size of a command's result
 	 * @param shares the parts of the state quota that features may use
 	 * @param maxParkedTimers the maximum number of parked timers
+	 * @param idempotency the settings for idempotency keys
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param nanoTime the clock that measures how long handlers take
 	 * @param onFatalError called on any thread when the process should be restarted,
 	 * because a handler ran out of memory or because timed-out handlers ignore interrupts
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			StateShares shares, int maxParkedTimers, boolean inlineHandlers, LongSupplier nanoTime,
-			Runnable onFatalError) {
+			StateShares shares, int maxParkedTimers, IdempotencySettings idempotency, boolean inlineHandlers,
+			LongSupplier nanoTime, Runnable onFatalError) {
 		this.shares = shares;
 		this.inlineHandlers = inlineHandlers;
 		this.maxReplyBytes = maxReplyBytes;
@@ -146,6 +149,8 @@ public final class ServiceStateMachine implements StateMachine {
 		this.nanoTime = nanoTime;
 		this.failures = new HandlerFailures(mapper.failures(), () -> this.memberId.getAsInt(), onFatalError);
 		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes, maxParkedTimers);
+		this.idempotency = new IdempotencyStore(maps, mapper, idempotency);
+		this.idempotency.measure(this.changes, this.applied);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 	}
 
@@ -179,6 +184,14 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public FailedTimers failedTimers() {
 		return this.timers.failed();
+	}
+
+	/**
+	 * Return the store of idempotency keys.
+	 * @return the store
+	 */
+	public IdempotencyStore idempotency() {
+		return this.idempotency;
 	}
 
 	/**
@@ -336,7 +349,11 @@ public final class ServiceStateMachine implements StateMachine {
 	public boolean readsAll(byte[] command) {
 		String name = this.mapper.nameIn(command);
 		Handler handler = this.registry.command(name);
-		return (handler != null) ? this.mapper.readsAll(command, handler.type()) : TimerQueue.RUN.equals(name);
+		if (handler == null) {
+			return TimerQueue.RUN.equals(name);
+		}
+		boolean ignoresKey = handler.type().key() == null && CallEnvelope.in(command, this.protocol).hasKey();
+		return !ignoresKey && this.mapper.readsAll(command, handler.type());
 	}
 
 	@Override
@@ -384,7 +401,7 @@ public final class ServiceStateMachine implements StateMachine {
 				new Versions(invocation.protocol(), invocation.level()));
 		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota);
 		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
-				this.maps.handlers(), this.propagation, this.maxReplyBytes);
+				this.maps.handlers(), this.propagation, this.idempotency, this.maxReplyBytes);
 		this.latest = run;
 		this.latestTimer = timer;
 		if (inline) {

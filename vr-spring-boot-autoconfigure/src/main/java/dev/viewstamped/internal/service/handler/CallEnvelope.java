@@ -43,6 +43,9 @@ public final class CallEnvelope implements CallerContext {
 	 */
 	public static final String PROBE = "vr.envelope";
 
+	/** The subject of messages about a call that {@linkplain #hasKey() has a key}. */
+	public static final String KEYED_CALL = "A call with an idempotency key";
+
 	private static final int MAX_CAUSES = 16;
 
 	private static final byte MARKER = (byte) 0xff;
@@ -56,6 +59,8 @@ public final class CallEnvelope implements CallerContext {
 	private static final int HEADERS = 3;
 
 	private static final int TRACE = 4;
+
+	private static final int HAS_KEY = 5;
 
 	/** The only entry in the trace of a timer. */
 	private static final String CAUSE = "cause";
@@ -89,16 +94,19 @@ public final class CallEnvelope implements CallerContext {
 
 	private final Map<String, String> trace;
 
+	private final boolean hasKey;
+
 	private CallEnvelope(Form form, @Nullable CallerPrincipal principal) {
-		this(form, principal, Map.of(), Map.of());
+		this(form, principal, Map.of(), Map.of(), false);
 	}
 
 	private CallEnvelope(Form form, @Nullable CallerPrincipal principal, Map<String, String> headers,
-			Map<String, String> trace) {
+			Map<String, String> trace, boolean hasKey) {
 		this.form = form;
 		this.principal = principal;
 		this.headers = headers;
 		this.trace = trace;
+		this.hasKey = hasKey;
 	}
 
 	/**
@@ -107,7 +115,22 @@ public final class CallEnvelope implements CallerContext {
 	 */
 	public static CallEnvelope of(CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace) {
 		return (principal.kind() == Kind.NONE && headers.isEmpty() && trace.isEmpty()) ? EMPTY
-				: new CallEnvelope(Form.SENT, principal, headers, trace);
+				: new CallEnvelope(Form.SENT, principal, headers, trace, false);
+	}
+
+	/**
+	 * Return a copy for a call that has an idempotency key among its arguments.
+	 */
+	public CallEnvelope withKey() {
+		return new CallEnvelope(this.form, this.principal, this.headers, this.trace, true);
+	}
+
+	/**
+	 * Return whether the caller relies on an idempotency key. A primary that does not
+	 * find the key must not run the call.
+	 */
+	public boolean hasKey() {
+		return this.hasKey;
 	}
 
 	/**
@@ -212,6 +235,9 @@ public final class CallEnvelope implements CallerContext {
 	 * the envelope may be withheld
 	 */
 	public @Nullable String essentialPart() {
+		if (this.hasKey) {
+			return KEYED_CALL;
+		}
 		return this.headers.isEmpty() ? null : "A call with the headers " + this.headers.keySet();
 	}
 
@@ -293,6 +319,10 @@ public final class CallEnvelope implements CallerContext {
 		if (!this.trace.isEmpty()) {
 			writeField(fields, TRACE, (out) -> writeMap(out, this.trace));
 		}
+		if (this.hasKey) {
+			fields.writeByte(HAS_KEY);
+			fields.writeBytes(NO_BYTES);
+		}
 		ByteWriter envelope = new ByteWriter(fields.position() + Integer.BYTES);
 		envelope.writeByte(MARKER);
 		envelope.writeBytes(fields.buffer(), 0, fields.position());
@@ -337,6 +367,7 @@ public final class CallEnvelope implements CallerContext {
 		CallerPrincipal principal = CallerPrincipal.NONE;
 		Map<String, String> headers = Map.of();
 		Map<String, String> trace = Map.of();
+		boolean hasKey = false;
 		ByteReader fields = section(payload, new ByteReader(payload, 1, payload.length - 1), payload.length);
 		while (fields.remaining() > 0) {
 			int tag = fields.readByte();
@@ -346,12 +377,13 @@ public final class CallEnvelope implements CallerContext {
 				case PRINCIPAL_TOO_LARGE -> principal = null;
 				case HEADERS -> headers = readMap(field);
 				case TRACE -> trace = readMap(field);
+				case HAS_KEY -> hasKey = true;
 				default -> {
 					// The field of a later release
 				}
 			}
 		}
-		return new CallEnvelope(Form.SENT, principal, headers, trace);
+		return new CallEnvelope(Form.SENT, principal, headers, trace, hasKey);
 	}
 
 	/**

@@ -53,8 +53,13 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		boolean takesObject = HandlerSignature.takesObject(method(), this.bean.owner().type());
 		String name = takesObject ? objectName() : methodName();
 		checkLength(name);
-		return new HandlerSignature(name, takesObject ? objectType(name) : argumentsType(name), method(),
-				readOptions());
+		try {
+			return new HandlerSignature(name, takesObject ? objectType(name) : argumentsType(name), method(),
+					readOptions());
+		}
+		catch (KeyDeclaration.MisplacedKeyException ex) {
+			throw ex.in(this.bean);
+		}
 	}
 
 	private void checkAdvice() {
@@ -105,8 +110,10 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 			.forEach((parameter) -> checkJson(json, parameter.type(), "parameter '%s': ".formatted(parameter.name())));
 		JavaType returned = inspected.resolve(method().getGenericReturnType());
 		checkJson(json, returned, "its result: ");
+		KeyDeclaration key = KeyDeclaration.in(this.kind, inspected.declarations(), parameters);
 		try {
-			return new MessageType(this.kind, new JsonArguments(json, parameters), JsonType.boxing(json, returned));
+			return new MessageType(this.kind, new JsonArguments(json, parameters), JsonType.boxing(json, returned),
+					key);
 		}
 		catch (IllegalArgumentException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), "Change the name in @JsonProperty or @JsonAlias");
@@ -116,6 +123,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	private MessageType objectType(String name) {
 		MessageType type = this.mapper.typeOf(this.kind, messageClass(), name);
 		JsonMapper json = this.mapper.json(name);
+		KeyDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		checkReturnType(type);
 		checkJson(json, json.constructType(messageClass()), "");
 		checkJson(json, type.result().type(), "");

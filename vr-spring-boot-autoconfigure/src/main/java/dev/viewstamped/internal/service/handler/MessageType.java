@@ -4,6 +4,7 @@ import dev.viewstamped.internal.service.json.JsonArguments;
 import dev.viewstamped.internal.service.json.JsonType;
 import dev.viewstamped.internal.service.json.MessageJson;
 import dev.viewstamped.internal.service.json.RoundTripCheck;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -15,12 +16,14 @@ import org.springframework.core.ResolvableType;
  * @param kind whether it is a command or a query
  * @param message the codec for the command or query object, or for the method's arguments
  * @param result the codec for the result
+ * @param key where a command has its idempotency key, or {@code null} if it has none
  */
-public record MessageType(HandlerKind kind, MessageJson message, JsonType result) {
+public record MessageType(HandlerKind kind, MessageJson message, JsonType result, @Nullable KeyDeclaration key) {
 
 	/**
 	 * Create the message type for a class.
-	 * @throws IllegalArgumentException if the class does not declare its result type
+	 * @throws IllegalArgumentException if the class does not declare its result type, or
+	 * misuses an idempotency key
 	 */
 	static MessageType of(JsonMapper mapper, HandlerKind kind, Class<?> messageClass) {
 		Class<?> messageInterface = kind.messageInterface();
@@ -32,7 +35,8 @@ public record MessageType(HandlerKind kind, MessageJson message, JsonType result
 		}
 		JavaType message = mapper.constructType(messageClass);
 		JavaType result = message.findSuperType(messageInterface).containedType(0);
-		return new MessageType(kind, new JsonType(mapper, message), new JsonType(mapper, result));
+		return new MessageType(kind, new JsonType(mapper, message), new JsonType(mapper, result),
+				KeyDeclaration.in(kind, messageClass));
 	}
 
 	public Class<?> messageClass() {

@@ -53,6 +53,13 @@ final class MethodParameters {
 	}
 
 	/**
+	 * Return the declarations of the method whose annotations count.
+	 */
+	List<Method> declarations() {
+		return this.declarations;
+	}
+
+	/**
 	 * Resolve the type variables in a type of the method against the class of the bean.
 	 */
 	JavaType resolve(Type type) {

@@ -37,6 +37,11 @@ public final class JsonArguments implements MessageJson {
 
 	private static final int EXPECTED_BYTES = 256;
 
+	/** The empty value of each optional type. */
+	static final Map<Class<?>, Object> EMPTY = Map.of(Optional.class, Optional.empty(), OptionalInt.class,
+			OptionalInt.empty(), OptionalLong.class, OptionalLong.empty(), OptionalDouble.class,
+			OptionalDouble.empty());
+
 	private final JsonMapper mapper;
 
 	private final List<Argument> arguments = new ArrayList<>();
@@ -75,6 +80,10 @@ public final class JsonArguments implements MessageJson {
 	private void addName(String name, int index) {
 		Assert.isTrue(this.indexes.computeIfAbsent(name, (key) -> index) == index,
 				() -> "two parameters have the name or alias '%s'".formatted(name));
+	}
+
+	List<Parameter> parameters() {
+		return this.arguments.stream().map(Argument::parameter).toList();
 	}
 
 	@Override
@@ -185,10 +194,6 @@ public final class JsonArguments implements MessageJson {
 	private record Argument(Parameter parameter, byte[] label, JsonType type, ObjectReader reader) {
 
 		private static final byte[] NO_PREFIX = {};
-
-		private static final Map<Class<?>, Object> EMPTY = Map.of(Optional.class, Optional.empty(), OptionalInt.class,
-				OptionalInt.empty(), OptionalLong.class, OptionalLong.empty(), OptionalDouble.class,
-				OptionalDouble.empty());
 
 		void write(@Nullable Object value, RoundTripCheck.Purpose purpose, ByteWriter out) {
 			out.writeRaw(this.label);

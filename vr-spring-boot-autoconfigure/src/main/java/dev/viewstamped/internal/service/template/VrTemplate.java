@@ -27,6 +27,7 @@ import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.HandlerSignature;
+import dev.viewstamped.internal.service.handler.KeyDeclaration;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
@@ -326,7 +327,9 @@ public class VrTemplate implements VrOperations {
 
 	private byte[] encode(OutgoingCall call, String name, MessageType type, Object message) {
 		try {
-			return this.mapper.encode(call.envelope(), name, type, message);
+			KeyDeclaration key = type.key();
+			boolean hasKey = key != null && key.keyIn(name, message) != null;
+			return this.mapper.encode(hasKey ? call.envelope().withKey() : call.envelope(), name, type, message);
 		}
 		catch (RuntimeException | Error ex) {
 			call.scope().failed(ex);

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.execution.FailedTimers;
+import dev.viewstamped.internal.service.execution.IdempotencyStore;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.execution.TimerOperations.TimerCounts;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -39,6 +40,7 @@ public final class FeatureMeters implements MeterBinder {
 		if (this.group.hasReplica()) {
 			Backlog backlog = new Backlog(this.group);
 			bindTimers(registry, backlog);
+			bindIdempotency(registry, service.idempotency());
 			this.group.extension(EventExtension.class)
 				.ifPresent((events) -> events
 					.forEachOutboxListener((listener, failures) -> bindOutbox(registry, backlog, listener, failures)));
@@ -64,6 +66,20 @@ public final class FeatureMeters implements MeterBinder {
 					TimeUnit.MILLISECONDS)
 			.description("How long the first pending timer has been due")
 			.register(registry);
+	}
+
+	private static void bindIdempotency(MeterRegistry registry, IdempotencyStore store) {
+		Gauge.builder("vr.idempotency.keys", store, IdempotencyStore::keys)
+			.description("Calls that are remembered by their idempotency key")
+			.register(registry);
+		Gauge.builder("vr.idempotency.size", store, IdempotencyStore::sizeBytes)
+			.description("Size of the calls that are remembered by their idempotency key")
+			.baseUnit("bytes")
+			.register(registry);
+		count(registry, "vr.idempotency.replays", store, IdempotencyStore::replays,
+				"Calls that received a remembered result while this replica was the primary");
+		count(registry, "vr.idempotency.refusals", store, IdempotencyStore::refusals,
+				"New idempotency keys that exceeded the size limit while this replica was the primary");
 	}
 
 	private static void bindOutbox(MeterRegistry registry, Backlog backlog, String listener, Number failures) {

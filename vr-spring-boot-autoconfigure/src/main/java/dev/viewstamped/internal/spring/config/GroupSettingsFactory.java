@@ -18,6 +18,7 @@ import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.IdempotencySettings;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Decides from the properties whether this application is a client, a member of the
@@ -131,7 +133,14 @@ public final class GroupSettingsFactory {
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, timing.requestTimeout(), timing.viewChangeTimeout(),
 				new StateShares(shares.sessions(), shares.outbox(), shares.timers()), this.properties.limits().parked(),
-				this.heap, replica);
+				idempotency(), this.heap, replica);
+	}
+
+	private IdempotencySettings idempotency() {
+		VrProperties.Idempotency idempotency = this.properties.idempotency();
+		DataSize maxSize = idempotency.maxSize();
+		return new IdempotencySettings(idempotency.retention(), (maxSize != null) ? maxSize.toBytes() : null,
+				idempotency.scopeHeaders());
 	}
 
 	private void checkWeb(String what, boolean servletApplication) {

@@ -30,6 +30,8 @@ public final class VrPropertiesCheck {
 
 	private static final Duration MAX_SOAK = Duration.ofDays(365);
 
+	private static final Duration MAX_RETENTION = Duration.ofDays(3650);
+
 	private static final DataSize MAX_COMMAND_SIZE = DataSize.ofMegabytes(64);
 
 	private static final DataSize MAX_LOG_SIZE = DataSize.ofTerabytes(1);
@@ -95,6 +97,7 @@ public final class VrPropertiesCheck {
 		checkRange("vr.locks.lease", this.properties.locks().lease(), MIN_LEASE, MAX_DURATION,
 				"Use a duration such as '10s'. An application loses its locks when it has been down or "
 						+ "disconnected for this long.");
+		checkIdempotency(this.properties.idempotency());
 		checkSoak(this.properties.upgrade());
 		checkTransport(this.properties.transport(), sslBundles);
 	}
@@ -108,6 +111,15 @@ public final class VrPropertiesCheck {
 		checkRange("vr.limits.state-shares.sessions", limits.stateShares().sessions(), 1, 100, action);
 		checkRange("vr.limits.state-shares.outbox", limits.stateShares().outbox(), 1, 100, action);
 		checkRange("vr.limits.state-shares.timers", limits.stateShares().timers(), 1, 100, action);
+	}
+
+	private static void checkIdempotency(VrProperties.Idempotency idempotency) {
+		checkRange("vr.idempotency.retention", idempotency.retention(), MIN_DURATION, MAX_RETENTION,
+				"Use a duration such as '24h' that is longer than any client keeps retrying.");
+		if (idempotency.maxSize() != null) {
+			checkRange("vr.idempotency.max-size", idempotency.maxSize(), DataSize.ofBytes(1), MAX_STATE_SIZE,
+					"Use a size such as '64MB', or remove the property to derive the limit from the state quota.");
+		}
 	}
 
 	private static void checkSoak(Upgrade upgrade) {

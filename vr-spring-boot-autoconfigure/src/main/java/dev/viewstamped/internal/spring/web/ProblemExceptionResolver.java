@@ -7,6 +7,8 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.IdempotencyKeyReusedException;
+import dev.viewstamped.InvalidIdempotencyKeyException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.problem.Problem;
 import dev.viewstamped.internal.problem.SessionFailures;
@@ -96,6 +98,12 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 		}
 		if (thrown instanceof UniqueIndexViolationException) {
 			return Problem.DUPLICATE.toResponse(thrown);
+		}
+		if (thrown instanceof InvalidIdempotencyKeyException) {
+			return Problem.INVALID_KEY.toResponse(thrown);
+		}
+		if (thrown instanceof IdempotencyKeyReusedException) {
+			return Problem.REUSED_KEY.toResponse(thrown);
 		}
 		Violations violations = Violations.ofCall(thrown);
 		if (violations != null) {

@@ -26,6 +26,7 @@ import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import dev.viewstamped.internal.service.execution.EncodedChange;
+import dev.viewstamped.internal.service.execution.IdempotencySettings;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
@@ -62,7 +63,8 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, 1, true, System::nanoTime, () -> {
+			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, 1, IdempotencySettings.DEFAULT, true,
+			System::nanoTime, () -> {
 			});
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,

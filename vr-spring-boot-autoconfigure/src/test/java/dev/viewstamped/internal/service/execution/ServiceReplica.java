@@ -93,7 +93,7 @@ public final class ServiceReplica {
 
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
-				MAX_PARKED, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
+				MAX_PARKED, IdempotencySettings.DEFAULT, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
 		List<CandidateBean> beans = new ArrayList<>();
 		for (Object bean : release.apply(this)) {
 			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));
