@@ -72,11 +72,10 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 	 * @throws MisplacedKeyException if the annotation cannot work where it is
 	 */
 	static @Nullable KeyDeclaration in(HandlerKind kind, Class<?> messageClass) {
-		ReflectionUtils.doWithFields(messageClass, (field) -> checkNoneIn(field.getType()),
-				(field) -> !Modifier.isStatic(field.getModifiers()));
+		ReflectionUtils.doWithFields(messageClass, (field) -> checkNoneIn(field.getType()), KeyDeclaration::isSent);
 		List<KeyDeclaration> keys = new ArrayList<>();
 		annotatedFields(messageClass).forEach((field, annotation) -> {
-			if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) != 0) {
+			if (!isSent(field)) {
 				throw new MisplacedKeyException(
 						"the @IdempotencyKey '%s' is static or transient, so it is not sent".formatted(field.getName()),
 						"Remove the modifier");
@@ -121,6 +120,10 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 						"Move the annotation to a component of the command");
 			}
 		}
+	}
+
+	private static boolean isSent(Field field) {
+		return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
 	}
 
 	private static List<IdempotencyKey> annotationsOn(List<Method> declarations, int index) {
