@@ -72,10 +72,10 @@ class ConfigStore {
 	@ReplicatedQuery("config.list")
 	ConfigListing list(FindEntries query) {
 		String path = path(query.application(), query.profile());
-		String end = path.substring(0, path.length() - 1) + (char) (SEPARATOR + 1);
+		
 		Map<String, ConfigEntry> found = new LinkedHashMap<>();
-		this.entries.entries(path, end).forEach((entry) -> found.put(entry.getValue().key(), entry.getValue()));
-		return new ConfigListing(query.application(), query.profile(), revision(path), found);
+		this.entries.startingWith(path).values().forEach((entry) -> found.put(entry.key(), entry));
+		return new ConfigListing(query.application(), query.profile(), this.revisions.getOrDefault(path, 0L), found);
 	}
 
 	@ReplicatedQuery("config.sources")
@@ -83,10 +83,7 @@ class ConfigStore {
 		return new ConfigSources(query.sources().stream().map(this::list).toList());
 	}
 
-	private long revision(String path) {
-		@Nullable Long revision = this.revisions.get(path);
-		return Objects.requireNonNullElse(revision, 0L);
-	}
+	
 
 	private static String path(String application, String profile) {
 		return application + SEPARATOR + profile + SEPARATOR;
