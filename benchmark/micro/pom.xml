@@ -25,6 +25,8 @@
 	</dependencyManagement>
 
 	<properties>
+		<bench.calls.skip>true</bench.calls.skip>
+		<bench.callers>16</bench.callers>
 		<bench.jmh.skip>true</bench.jmh.skip>
 		<bench.jmh.arguments>-f 1 -wi 3 -w 1 -i 5 -r 1</bench.jmh.arguments>
 	</properties>
@@ -75,6 +77,18 @@
 							<skip>${bench.jmh.skip}</skip>
 							<executable>${java.home}/bin/java</executable>
 							<commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${bench.jmh.arguments}</commandlineArgs>
+						</configuration>
+					</execution>
+					<execution>
+						<id>calls</id>
+						<phase>verify</phase>
+						<goals>
+							<goal>exec</goal>
+						</goals>
+						<configuration>
+							<skip>${bench.calls.skip}</skip>
+							<executable>${java.home}/bin/java</executable>
+							<commandlineArgs>-Xmx3g -Dbench.callers=${bench.callers} -classpath %classpath dev.viewstamped.benchmark.calls.CallCosts</commandlineArgs>
 						</configuration>
 					</execution>
 				</executions>

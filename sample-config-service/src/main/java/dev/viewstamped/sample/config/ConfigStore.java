@@ -2,7 +2,6 @@ package dev.viewstamped.sample.config;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 import dev.viewstamped.CommandContext;
@@ -10,7 +9,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
-import org.jspecify.annotations.Nullable;
+
 import org.springframework.stereotype.Component;
 
 /**
@@ -72,7 +71,7 @@ class ConfigStore {
 	@ReplicatedQuery("config.list")
 	ConfigListing list(FindEntries query) {
 		String path = path(query.application(), query.profile());
-		
+
 		Map<String, ConfigEntry> found = new LinkedHashMap<>();
 		this.entries.startingWith(path).values().forEach((entry) -> found.put(entry.key(), entry));
 		return new ConfigListing(query.application(), query.profile(), this.revisions.getOrDefault(path, 0L), found);
@@ -82,8 +81,6 @@ class ConfigStore {
 	ConfigSources sources(FindSources query) {
 		return new ConfigSources(query.sources().stream().map(this::list).toList());
 	}
-
-	
 
 	private static String path(String application, String profile) {
 		return application + SEPARATOR + profile + SEPARATOR;
