@@ -12,6 +12,7 @@ import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.leader.LeaderElection;
 import dev.viewstamped.internal.feature.lock.LockExtension;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
+import dev.viewstamped.internal.feature.maintenance.UndeclaredMapsReporter;
 import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
@@ -142,6 +143,7 @@ public final class VrAutoConfiguration {
 			.onFatalError(liveness::report)
 			.extension(TimerExtension::new)
 			.extension(MaintenanceExtension::new)
+			.extension(UndeclaredMapsReporter::new)
 			.extension(this::locks)
 			.extension(this::events)
 			.extension(this::leaderElection)

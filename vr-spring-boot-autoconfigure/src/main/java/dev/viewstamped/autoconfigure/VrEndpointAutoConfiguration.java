@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.spring.actuate.JsonListAdvice;
@@ -37,10 +38,12 @@ public final class VrEndpointAutoConfiguration {
 	@Bean
 	VrEndpoint vrEndpoint(VrNode node, ObjectProvider<VrConnectionDetails> connectionDetails,
 			ObjectProvider<GroupControllers> controllers, ObjectProvider<VrOperations> operations,
-			VrEndpointProperties properties) {
+			ObjectProvider<ReplicaGroup> groups, VrEndpointProperties properties) {
 		VrConnectionDetails details = connectionDetails.getIfAvailable();
+		ReplicaGroup group = groups.getIfAvailable();
 		return new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
-				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(), properties.showValues());
+				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(),
+				(group != null) ? group.maps() : null, properties.showValues());
 	}
 
 	@Bean

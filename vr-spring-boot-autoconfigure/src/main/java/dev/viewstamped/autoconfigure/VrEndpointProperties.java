@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Configuration properties for the {@code vr} Actuator endpoint.
  *
- * @param showValues When to show the application's data, such as the arguments of timers,
- * events and failure messages.
+ * @param showValues When to show the application's data, such as the entries of maps, the
+ * arguments of timers, events and failure messages.
  * @param roles Roles used to determine whether a user is authorized to be shown the
  * application's data. When empty, all authenticated users are authorized.
  */

@@ -1,11 +1,12 @@
 package dev.viewstamped.autoconfigure;
 
-import java.util.Map;
+import java.util.List;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.spring.actuate.Backlog;
+import dev.viewstamped.internal.spring.actuate.MapWarnings;
 import dev.viewstamped.internal.spring.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.spring.actuate.VrHealthIndicator;
 
@@ -46,8 +47,8 @@ public final class VrHealthContributorAutoConfiguration {
 	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards,
 			ObjectProvider<ReplicaGroup> groups) {
 		ReplicaGroup group = groups.getIfAvailable();
-		return new VrHealthIndicator(node, guards.orderedStream().toList(),
-				(group != null && group.hasReplica()) ? new Backlog(group)::warnings : Map::of);
+		return new VrHealthIndicator(node, guards.orderedStream().toList(), (group != null && group.hasReplica())
+				? List.of(new Backlog(group)::warnings, new MapWarnings(group)) : List.of());
 	}
 
 	@Configuration(proxyBeanMethods = false)

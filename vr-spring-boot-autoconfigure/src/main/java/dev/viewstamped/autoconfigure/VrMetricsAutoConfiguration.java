@@ -7,6 +7,7 @@ import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.spring.actuate.CommandTimers;
 import dev.viewstamped.internal.spring.actuate.FeatureMeters;
+import dev.viewstamped.internal.spring.actuate.MapMeters;
 import dev.viewstamped.internal.spring.actuate.VrMeterBinder;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -41,6 +42,12 @@ public final class VrMetricsAutoConfiguration {
 	@ConditionalOnBean(ReplicaGroup.class)
 	FeatureMeters vrFeatureMeters(ReplicaGroup group) {
 		return new FeatureMeters(group);
+	}
+
+	@Bean
+	@ConditionalOnBean(ReplicaGroup.class)
+	MapMeters vrMapMeters(ReplicaGroup group) {
+		return new MapMeters(group);
 	}
 
 }

@@ -12,6 +12,7 @@ import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.IdempotencyKey;
+import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import jakarta.servlet.http.HttpServletResponse;
@@ -37,6 +38,10 @@ public record Problem(HttpStatus status, String code, String detail) {
 
 	private static final Pattern HEADERS_OF_REPLACED_CONTENT = Pattern
 		.compile("(?i)content-(?!security).*|location|etag|last-modified|expires|cache-control|retry-after");
+
+	/** The problem for an {@link InvalidCursorException}. */
+	public static final Problem INVALID_CURSOR = new Problem(HttpStatus.BAD_REQUEST, "invalid-cursor",
+			"The cursor is not valid.");
 
 	/** The problem for a {@link UniqueIndexViolationException}. */
 	public static final Problem DUPLICATE = new Problem(HttpStatus.CONFLICT, "unique-index-violation",

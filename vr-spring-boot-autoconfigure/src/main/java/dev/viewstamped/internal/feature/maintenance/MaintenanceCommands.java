@@ -67,13 +67,17 @@ public final class MaintenanceCommands {
 		if (map == null || work.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
 			return 0;
 		}
-		Batch batch = new Batch(command.maxEntries(), this.maxBatchNanos, this.nanoTime);
+		Batch batch = startBatch(command.maxEntries());
 		switch (job.kind()) {
 			case EXPIRY -> removeExpired(work, map, batch);
 			case INDEX -> advanceIndex(work, map, job, batch);
 			case MIGRATION -> migrate(work, job, batch, context.time());
 		}
 		return batch.entries();
+	}
+
+	Batch startBatch(int maxEntries) {
+		return new Batch(maxEntries, this.maxBatchNanos, this.nanoTime);
 	}
 
 	private static void removeExpired(UnitOfWork work, TypedMap<?, ?> map, Batch batch) {

@@ -57,7 +57,8 @@ public final class MaintenanceExtension implements GroupExtension {
 		this.runner = new JobRunner(group.operations(), this::wallClockNanos);
 		GroupSettings.LocalReplica replica = group.settings().replica();
 		long timeoutNanos = (replica != null) ? replica.options().limits().commandTimeoutNanos() : Long.MAX_VALUE;
-		this.handlers = List.of(new MaintenanceCommands(group.maps(), timeoutNanos, System::nanoTime));
+		MaintenanceCommands commands = new MaintenanceCommands(group.maps(), timeoutNanos, System::nanoTime);
+		this.handlers = List.of(commands, new DropCommands(group.maps(), commands), new MapQueries(group.maps()));
 	}
 
 	@Override

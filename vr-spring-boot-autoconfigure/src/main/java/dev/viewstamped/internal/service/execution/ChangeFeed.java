@@ -6,13 +6,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.ChangeObserver;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import dev.viewstamped.internal.service.map.StateView;
@@ -165,10 +164,10 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Return a view of the given maps at the time of the last applied entry.
+	 * Return a view of a snapshot at the time of the last applied entry.
 	 */
-	StateView viewOf(Function<String, PageTree> maps) {
-		return new StateView(maps, this.timeNanos, this.versions);
+	StateView viewOf(Snapshot snapshot) {
+		return new StateView(snapshot, this.timeNanos, this.versions);
 	}
 
 	@Override

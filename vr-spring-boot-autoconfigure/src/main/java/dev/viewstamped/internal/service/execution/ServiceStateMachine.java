@@ -316,7 +316,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 * @return the view, which any thread may use and which later entries do not affect
 	 */
 	public StateView view() {
-		return this.changes.viewOf(snapshot()::map);
+		return this.changes.viewOf(snapshot());
 	}
 
 	@Override

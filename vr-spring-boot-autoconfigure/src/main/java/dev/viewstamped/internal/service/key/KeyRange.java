@@ -72,7 +72,7 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 		if (position == null || position.isEmpty()) {
 			return this;
 		}
-		if (!position.matches("c[\\w-]*") || position.length() % 4 == 2) {
+		if (!isPosition(position)) {
 			throw new InvalidCursorException(
 					"'%.100s' is not a cursor. Pass the nextCursor of a page, or null for the first page"
 						.formatted(position));
@@ -85,6 +85,13 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 	 */
 	public static String position(byte[] key) {
 		return "c" + Base64.getUrlEncoder().withoutPadding().encodeToString(key);
+	}
+
+	/**
+	 * Return whether a string may be a result of {@link #position}.
+	 */
+	public static boolean isPosition(String text) {
+		return text.matches("c[\\w-]*") && text.length() % 4 != 2;
 	}
 
 	public Cursor cursor(PageTree tree) {

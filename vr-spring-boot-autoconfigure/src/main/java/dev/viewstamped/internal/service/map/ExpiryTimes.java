@@ -60,6 +60,14 @@ public record ExpiryTimes(PageTree tree, long nowNanos) {
 		return times.isEmpty() ? NEVER : ByteBuffer.wrap(times.get(0)).getLong();
 	}
 
+	/**
+	 * Return the number of entries that have an expiry time. Each takes two entries of
+	 * the tree.
+	 */
+	public long count() {
+		return this.tree.size() / 2;
+	}
+
 	public boolean isExpired(byte[] key) {
 		return timeOf(key) <= this.nowNanos;
 	}

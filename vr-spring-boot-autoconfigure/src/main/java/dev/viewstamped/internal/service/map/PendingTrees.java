@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.map;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -43,6 +44,15 @@ public final class PendingTrees {
 		else {
 			statuses.put(key, updated.encode());
 		}
+	}
+
+	/**
+	 * Remove an entry and its expiry time from a map that this release does not declare.
+	 * The indexes of the map must be stale.
+	 */
+	public void removeEntry(String map, byte[] key) {
+		tree(map).remove(key);
+		new IndexTree(tree(ExpiryTimes.treeName(map))).set(key, List.of());
 	}
 
 	void addTo(WriteSetWriter record) {

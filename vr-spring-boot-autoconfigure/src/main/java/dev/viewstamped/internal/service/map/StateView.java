@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.map;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -8,8 +9,11 @@ import java.util.function.Supplier;
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 /**
  * Read-only view of the replicated state, on which a query runs. Values are decoded on
@@ -27,6 +31,8 @@ public class StateView {
 
 	private final Versions versions;
 
+	private final @Nullable Snapshot snapshot;
+
 	/**
 	 * Create a new view.
 	 * @param state returns the entries of the map with a given name
@@ -35,6 +41,19 @@ public class StateView {
 	 * @param versions the versions that the group has agreed on
 	 */
 	public StateView(Function<String, PageTree> state, long timeNanos, Versions versions) {
+		this(state, null, timeNanos, versions);
+	}
+
+	/**
+	 * Create a view of a snapshot, which can also list its maps.
+	 */
+	public StateView(Snapshot snapshot, long timeNanos, Versions versions) {
+		this(snapshot::map, snapshot, timeNanos, versions);
+	}
+
+	private StateView(Function<String, PageTree> state, @Nullable Snapshot snapshot, long timeNanos,
+			Versions versions) {
+		this.snapshot = snapshot;
 		this.state = state;
 		this.timeNanos = timeNanos;
 		this.versions = versions;
@@ -53,6 +72,16 @@ public class StateView {
 	 */
 	public final PageTree tree(String name) {
 		return this.state.apply(name);
+	}
+
+	/**
+	 * Return the names of all trees that have entries, whether or not this release
+	 * declares them.
+	 * @throws IllegalStateException if this is the view of a command
+	 */
+	public final List<String> treeNames() {
+		Assert.state(this.snapshot != null, "Only a query or read can list the maps");
+		return this.snapshot.mapNames();
 	}
 
 	/**

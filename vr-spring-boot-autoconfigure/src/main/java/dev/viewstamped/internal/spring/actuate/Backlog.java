@@ -82,7 +82,7 @@ public final class Backlog {
 		return details;
 	}
 
-	private static void add(Map<String, String> details, String name, Stream<String> warnings) {
+	static void add(Map<String, String> details, String name, Stream<String> warnings) {
 		String text = warnings.collect(Collectors.joining(". "));
 		if (!text.isEmpty()) {
 			details.put(name, text);

@@ -1,12 +1,14 @@
 package dev.viewstamped.internal.spring.actuate;
 
+import dev.viewstamped.VrException;
+
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
  * A part of the {@link VrEndpoint} with a path of its own, such as
  * {@code /actuator/vr/locks}. An operation that a part does not implement responds with
- * 404.
+ * 404, and one that throws a {@link VrException} with 503.
  */
 interface EndpointPart {
 

@@ -38,15 +38,8 @@ final class LockOperations implements EndpointPart {
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		String from = request.from();
-		List<ListedLock> locks;
-		try {
-			locks = this.operations.query(new ListLocks((from != null) ? from : "", PAGE_SIZE + 1),
-					ReadOptions.stale());
-		}
-		catch (VrException ex) {
-			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
-					String.valueOf(ex.getMessage()));
-		}
+		List<ListedLock> locks = this.operations.query(new ListLocks((from != null) ? from : "", PAGE_SIZE + 1),
+				ReadOptions.stale());
 		Instant now = this.clock.instant();
 		return new WebEndpointResponse<>(new JsonObject()
 			.with("locks", locks.stream().limit(PAGE_SIZE).map((lock) -> describe(lock, now)).toList())

@@ -10,9 +10,11 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
  * A request to read an {@link EndpointPart}.
  *
  * @param from the position at which to start, or {@code null} for the first page
+ * @param size the maximum number of entries in a page of a map, or {@code null} for the
+ * default
  * @param showValues whether the caller may see the application's data
  */
-record ReadRequest(@Nullable String from, boolean showValues) {
+record ReadRequest(@Nullable String from, @Nullable Integer size, boolean showValues) {
 
 	private static final JsonMapper MAPPER = JsonMapper.builder()
 		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -34,6 +36,14 @@ record ReadRequest(@Nullable String from, boolean showValues) {
 	@Nullable Object json(@Nullable String json) {
 		return (this.showValues && json != null) ? MAPPER.readValue(json, Object.class)
 				: SanitizableData.SANITIZED_VALUE;
+	}
+
+	/**
+	 * Return a failure that names keys of the application, or where to find it if the
+	 * caller may not see it.
+	 */
+	String loggedFailure(String failure) {
+		return this.showValues ? failure : SanitizableData.SANITIZED_VALUE + " (see the log of the primary)";
 	}
 
 }

@@ -1,16 +1,21 @@
 package dev.viewstamped.internal.spring.actuate;
 
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.RepairResult;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -60,10 +65,12 @@ public class VrEndpoint {
 	 * @param controllers the controllers that change the group automatically
 	 * @param operations the client for the replicated state, or {@code null} if there is
 	 * none
+	 * @param maps the maps that this instance declares, or {@code null} if there is no
+	 * replicated state
 	 * @param showValues when to show the application's data
 	 */
 	public VrEndpoint(VrNode node, Supplier<List<String>> addresses, GroupControllers controllers,
-			@Nullable VrOperations operations, Show showValues) {
+			@Nullable VrOperations operations, @Nullable ReplicatedMaps maps, Show showValues) {
 		this.node = node;
 		this.group = new GroupOperations(node);
 		this.addresses = addresses;
@@ -76,6 +83,11 @@ public class VrEndpoint {
 		if (operations != null) {
 			this.parts.put("timers", new TimersPart(operations));
 			this.parts.put("events", new EventsPart(operations));
+		}
+		if (operations != null && maps != null) {
+			this.parts.put("maps", new MapsPart(operations, maps));
+			this.parts.put("indexes", new IndexesPart(operations, maps));
+			this.parts.put("migrations", new MigrationsPart(operations));
 		}
 	}
 
@@ -98,7 +110,7 @@ public class VrEndpoint {
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(@Selector String part, @Nullable String from) {
-		return read(part, new ReadRequest(from, this.showValues.isShown(true)));
+		return read(part, new ReadRequest(from, null, this.showValues.isShown(true)));
 	}
 
 	WebEndpointResponse<OperationResponseBody> read(String part, ReadRequest request) {
@@ -107,51 +119,74 @@ public class VrEndpoint {
 			case "status" -> new WebEndpointResponse<>(describe().only("status", "role", "condition"));
 			case "epoch" -> new WebEndpointResponse<>(description().describeEpoch());
 			case RECONFIGURATION -> this.group.change();
-			default -> partNamed(part).read(request);
+			default -> call(part, (named) -> named.read(request));
 		};
 	}
 
 	/**
 	 * Return one item of a part.
-	 * @param part the name of an {@link EndpointPart}
-	 * @param item the name of the item
 	 * @param from for a list, the position at which to start
+	 * @param size for a map, the maximum number of entries
+	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
+	 * item's name
 	 * @return the item, or 404 if a name is unknown
 	 */
 	@ReadOperation
-	public WebEndpointResponse<OperationResponseBody> item(@Selector String part, @Selector String item,
-			@Nullable String from) {
-		return read(part, item, new ReadRequest(from, this.showValues.isShown(true)));
+	public WebEndpointResponse<OperationResponseBody> item(@Nullable String from, @Nullable Integer size,
+			@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		return read(path, new ReadRequest(from, size, this.showValues.isShown(true)));
 	}
 
-	WebEndpointResponse<OperationResponseBody> read(String part, String item, ReadRequest request) {
-		return partNamed(part).read(item, request);
+	WebEndpointResponse<OperationResponseBody> read(String[] path, ReadRequest request) {
+		return callItem(path, (part, item) -> part.read(item, request));
 	}
 
 	/**
 	 * Act on one item of a part.
-	 * @param part the name of an {@link EndpointPart}
-	 * @param item the name of the item
+	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
+	 * item's name
 	 * @return the outcome, or 404 if a name is unknown
 	 */
 	@WriteOperation
-	public WebEndpointResponse<OperationResponseBody> writeItem(@Selector String part, @Selector String item) {
-		return partNamed(part).write(item);
+	public WebEndpointResponse<OperationResponseBody> writeItem(
+			@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		return callItem(path, EndpointPart::write);
 	}
 
 	/**
 	 * Delete one item of a part.
-	 * @param part the name of an {@link EndpointPart}
-	 * @param item the name of the item
+	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
+	 * item's name
 	 * @return the outcome, or 404 if a name is unknown
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> deleteItem(@Selector String part, @Selector String item) {
-		return partNamed(part).delete(item);
+	public WebEndpointResponse<OperationResponseBody> deleteItem(
+			@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		return callItem(path, EndpointPart::delete);
 	}
 
-	private EndpointPart partNamed(String name) {
-		return this.parts.getOrDefault(name, UNKNOWN);
+	/**
+	 * The part has no selector of its own, because Spring MVC's endpoint mapping would
+	 * repeat it in the remaining segments.
+	 */
+	private WebEndpointResponse<OperationResponseBody> callItem(String[] path,
+			BiFunction<EndpointPart, String, WebEndpointResponse<OperationResponseBody>> operation) {
+		if (path.length < 2) {
+			return EndpointPart.notFound();
+		}
+		String item = String.join("/", Arrays.copyOfRange(path, 1, path.length));
+		return call(path[0], (part) -> operation.apply(part, item));
+	}
+
+	private WebEndpointResponse<OperationResponseBody> call(String part,
+			Function<EndpointPart, WebEndpointResponse<OperationResponseBody>> operation) {
+		try {
+			return operation.apply(this.parts.getOrDefault(part, UNKNOWN));
+		}
+		catch (VrException ex) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					String.valueOf(ex.getMessage()));
+		}
 	}
 
 	/**

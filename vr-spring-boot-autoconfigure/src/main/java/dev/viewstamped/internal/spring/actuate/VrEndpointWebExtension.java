@@ -41,17 +41,17 @@ public class VrEndpointWebExtension {
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(SecurityContext securityContext, @Selector String part,
 			@Nullable String from) {
-		return this.delegate.read(part, request(securityContext, from));
+		return this.delegate.read(part, request(securityContext, from, null));
 	}
 
 	@ReadOperation
-	public WebEndpointResponse<OperationResponseBody> item(SecurityContext securityContext, @Selector String part,
-			@Selector String item, @Nullable String from) {
-		return this.delegate.read(part, item, request(securityContext, from));
+	public WebEndpointResponse<OperationResponseBody> item(SecurityContext securityContext, @Nullable String from,
+			@Nullable Integer size, @Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		return this.delegate.read(path, request(securityContext, from, size));
 	}
 
-	private ReadRequest request(SecurityContext securityContext, @Nullable String from) {
-		return new ReadRequest(from, this.showValues.isShown(securityContext, this.roles));
+	private ReadRequest request(SecurityContext securityContext, @Nullable String from, @Nullable Integer size) {
+		return new ReadRequest(from, size, this.showValues.isShown(securityContext, this.roles));
 	}
 
 }

@@ -31,16 +31,16 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 
 	private final List<BootstrapGuard> guards;
 
-	private final Supplier<Map<String, String>> warnings;
+	private final List<Supplier<Map<String, String>>> warnings;
 
 	/**
 	 * Create a new health indicator.
 	 * @param node the local replica or client
 	 * @param guards the guards that must record a new group before it accepts traffic
-	 * @param warnings supplies details about work that is stuck. They do not affect the
-	 * status, because taking replicas out of service would not help
+	 * @param warnings supply details about work that is unfinished or stuck. They do not
+	 * affect the status, because taking replicas out of service would not help
 	 */
-	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<Map<String, String>> warnings) {
+	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, List<Supplier<Map<String, String>>> warnings) {
 		super("Replica health check failed");
 		this.node = node;
 		this.warnings = warnings;
@@ -53,7 +53,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		ReplicaReport replica = report.replica();
 		boolean admitted = replica == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(replica));
 		if (report.isAvailable() && admitted) {
-			builder.up().withDetails(this.warnings.get());
+			builder.up();
+			this.warnings.forEach((details) -> builder.withDetails(details.get()));
 		}
 		else if (replica != null && replica.status() == Status.STOPPED) {
 			builder.down();

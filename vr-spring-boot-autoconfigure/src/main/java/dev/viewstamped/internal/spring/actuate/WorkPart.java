@@ -1,10 +1,8 @@
 package dev.viewstamped.internal.spring.actuate;
 
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
-import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.common.Listing;
@@ -52,7 +50,7 @@ abstract class WorkPart<K> implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
-		return respond(() -> new WebEndpointResponse<>(count(this.operations)));
+		return new WebEndpointResponse<>(count(this.operations));
 	}
 
 	@Override
@@ -66,11 +64,9 @@ abstract class WorkPart<K> implements EndpointPart {
 			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'from' is malformed. Use the value of 'next' from the previous page");
 		}
-		return respond(() -> {
-			Listing<JsonObject> page = list(this.operations, item.equals("parked"), start, request);
-			return new WebEndpointResponse<>(
-					new JsonObject().with(this.noun + "s", page.items()).with("next", page.next()));
-		});
+		Listing<JsonObject> page = list(this.operations, item.equals("parked"), start, request);
+		return new WebEndpointResponse<>(
+				new JsonObject().with(this.noun + "s", page.items()).with("next", page.next()));
 	}
 
 	@Override
@@ -91,12 +87,12 @@ abstract class WorkPart<K> implements EndpointPart {
 					"The path does not end with a value that identifies a listed " + this.noun);
 		}
 		String subject = "The %s %s ".formatted(this.noun, key);
-		return respond(() -> switch (this.operations.execute(command.apply(key))) {
+		return switch (this.operations.execute(command.apply(key))) {
 			case DONE -> GroupOperations.messageResponse(WebEndpointResponse.STATUS_OK, subject + done);
 			case NOT_FOUND -> GroupOperations.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
 					subject + "is neither pending nor parked");
 			case NOT_ALLOWED -> GroupOperations.messageResponse(GroupOperations.CONFLICT, subject + notAllowed);
-		});
+		};
 	}
 
 	private @Nullable K parseOrNull(String key) {
@@ -105,17 +101,6 @@ abstract class WorkPart<K> implements EndpointPart {
 		}
 		catch (IllegalArgumentException ex) {
 			return null;
-		}
-	}
-
-	private static WebEndpointResponse<OperationResponseBody> respond(
-			Supplier<WebEndpointResponse<OperationResponseBody>> call) {
-		try {
-			return call.get();
-		}
-		catch (VrException ex) {
-			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
-					String.valueOf(ex.getMessage()));
 		}
 	}
 

@@ -6,9 +6,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CommandFailedException;
-import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.IdempotencyKeyReusedException;
+import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.InvalidIdempotencyKeyException;
+import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.problem.Problem;
 import dev.viewstamped.internal.problem.SessionFailures;
@@ -95,6 +96,9 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 				? failure.getCause() : failure;
 		if (thrown instanceof RemoteStatusException remote) {
 			return remote;
+		}
+		if (thrown instanceof InvalidCursorException) {
+			return Problem.INVALID_CURSOR.toResponse(thrown);
 		}
 		if (thrown instanceof UniqueIndexViolationException) {
 			return Problem.DUPLICATE.toResponse(thrown);

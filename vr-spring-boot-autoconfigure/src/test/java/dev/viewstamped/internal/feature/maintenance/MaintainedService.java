@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.service.execution.LocalOperations;
@@ -52,8 +53,10 @@ final class MaintainedService {
 		long timeNanos = nowNanos();
 		this.replica = ServiceReplica.withBeans((created) -> {
 			declared.set(release.apply(created.maps()));
-			return List.of(this.lambdas, new MaintenanceCommands(created.maps(), TimeUnit.SECONDS.toNanos(1),
-					() -> nanoTime.addAndGet(this.nanosPerEntry)));
+			MaintenanceCommands commands = new MaintenanceCommands(created.maps(), TimeUnit.SECONDS.toNanos(1),
+					() -> nanoTime.addAndGet(this.nanosPerEntry));
+			return List.of(this.lambdas, commands, new DropCommands(created.maps(), commands),
+					new MapQueries(created.maps()));
 		});
 		this.replica.protocol = Versions.NEWEST_PROTOCOL;
 		this.replica.service().restore(0, state);
@@ -67,6 +70,10 @@ final class MaintainedService {
 
 	ServiceReplica replica() {
 		return this.replica;
+	}
+
+	VrOperations operations() {
+		return this.operations;
 	}
 
 	private long nowNanos() {

@@ -204,9 +204,9 @@ class ParkedWorkTests {
 			.run((client) -> {
 				VrEndpoint endpoint = client.getBean(VrEndpoint.class);
 				await(() -> {
-					assertThat(endpoint.item("events", "parked", null).getBody().toString()).contains(MASK)
+					assertThat(endpoint.item(null, null, "events", "parked").getBody().toString()).contains(MASK)
 						.doesNotContain("remote");
-					assertThat(endpoint.item("timers", "parked", null).getBody().toString()).contains(MASK)
+					assertThat(endpoint.item(null, null, "timers", "parked").getBody().toString()).contains(MASK)
 						.doesNotContain("remote");
 				});
 				String key = get("events/parked", null).at("/events/0/key").asString();

@@ -23,7 +23,7 @@ import static org.mockito.Mockito.mock;
 class VrHealthIndicatorTests {
 
 	private static Health health(NodeReport report) {
-		return new VrHealthIndicator(() -> report, List.of(), Map::of).health();
+		return new VrHealthIndicator(() -> report, List.of(), List.of()).health();
 	}
 
 	@Test
@@ -76,7 +76,7 @@ class VrHealthIndicatorTests {
 	@Test
 	void healthOfNewGroupIsOutOfServiceUntilBootstrapIsRecorded() {
 		BootstrapGuard guard = mock();
-		VrHealthIndicator indicator = new VrHealthIndicator(Reports::primary, List.of(guard), Map::of);
+		VrHealthIndicator indicator = new VrHealthIndicator(Reports::primary, List.of(guard), List.of());
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(indicator.health().getDetails()).containsKey("reason");
 		given(guard.admitsTraffic(any())).willReturn(true);
