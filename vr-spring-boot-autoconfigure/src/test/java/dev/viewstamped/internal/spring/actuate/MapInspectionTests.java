@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+
 import dev.viewstamped.Command;
 import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.ReplicatedCommand;
@@ -39,6 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.jmx.JmxEndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
@@ -263,9 +269,11 @@ class MapInspectionTests {
 	@Test
 	void clientSeesTheDeclarationsOfTheReplicas() {
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrEndpointAutoConfiguration.class))
+			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrEndpointAutoConfiguration.class,
+					EndpointAutoConfiguration.class, JmxEndpointAutoConfiguration.class))
+			.withBean(MBeanServer.class, MBeanServerFactory::newMBeanServer)
 			.withPropertyValues("vr.mode=client", "vr.group=inspection", "vr.client.secret=" + SECRET,
-					"management.endpoints.web.exposure.include=vr",
+					"spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=vr",
 					"vr.members=" + URI.create(cluster.baseUrl(0)).getAuthority() + ","
 							+ URI.create(cluster.baseUrl(1)).getAuthority())
 			.run((client) -> {
@@ -275,7 +283,11 @@ class MapInspectionTests {
 				assertThat(endpoint.item(null, null, "maps", "orders").getBody()).asString()
 					.contains(MASK)
 					.doesNotContain("ada");
-				assertThat(endpoint.item(null, null, "maps", "none").getStatus()).isEqualTo(404);
+				assertThat(client.getBean(MBeanServer.class)
+					.invoke(new ObjectName("org.springframework.boot:type=Endpoint,name=Vr"), "item",
+							new Object[] { null, null, "maps,/no//map" }, null))
+					.asString()
+					.contains("There is no map named '/no//map'");
 				assertThat(endpoint.deleteItem("maps", "orders").getBody()).asString()
 					.contains("the primary declares it");
 			});
