@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  * Tests for {@link ErrorHandlingConfiguration}. See also the tests of the guide.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("NullAway")
 class ErrorHandlingConfigurationTests {
 
 	private static final String TRACE_ID = "4bf92f3577b34da6";

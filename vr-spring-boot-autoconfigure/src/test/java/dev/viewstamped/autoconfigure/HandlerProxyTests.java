@@ -2,6 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -196,7 +197,8 @@ class HandlerProxyTests {
 
 	private void assertRefused(Class<?> bean, String message) {
 		this.runner.withUserConfiguration(bean)
-			.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
+			.run((context) -> assertThat(
+					NestedExceptionUtils.getMostSpecificCause(Objects.requireNonNull(context.getStartupFailure())))
 				.isInstanceOf(StartupException.class)
 				.hasMessageContaining(message));
 	}

@@ -53,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Tests for {@link VrJsonMapperCustomizer}.
  */
+@SuppressWarnings("NullAway")
 class VrJsonMapperCustomizerTests {
 
 	private static final VrJsonMapperCustomizer ENCRYPTING = (builder) -> builder.addMixIn(Patient.class, Secret.class)

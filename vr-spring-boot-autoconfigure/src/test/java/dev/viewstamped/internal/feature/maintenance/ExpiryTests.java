@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,7 +59,7 @@ class ExpiryTests {
 		this.service.command(() -> {
 			this.map.put("put", List.of(1));
 			this.map.put("longer", List.of(1), Duration.ofDays(365_000));
-			this.map.get("in place").add(2);
+			Objects.requireNonNull(this.map.get("in place")).add(2);
 			this.map.compute("compute", (key, value) -> List.of(2));
 			this.map.merge("merge", List.of(2), (old, added) -> added);
 		});

@@ -117,7 +117,8 @@ class IndexTests {
 		Seats seats = this.service.deploy((state) -> new Seats(state, true));
 		assertRefused(() -> seats.put("tom", "2A"), CommandRejectedException.Reason.INDEX_INCOMPLETE);
 		this.service.settle();
-		assertThat(this.service.status("m").indexes().get("vr.unique.m/seat").failure()).contains("'ann' and 'eve'");
+		assertThat(Objects.requireNonNull(this.service.status("m").indexes().get("vr.unique.m/seat")).failure())
+			.contains("'ann' and 'eve'");
 		assertRefused(() -> seats.put("tom", "2A"), CommandRejectedException.Reason.INDEX_INCOMPLETE);
 		assertRefused(() -> seats.put("eve", "2A"), CommandRejectedException.Reason.INDEX_INCOMPLETE);
 		assertRefused(() -> seats.index().get("1B"), CommandRejectedException.Reason.INDEX_INCOMPLETE);

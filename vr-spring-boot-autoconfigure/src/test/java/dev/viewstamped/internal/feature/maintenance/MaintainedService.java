@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.maintenance;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -65,7 +66,7 @@ final class MaintainedService {
 		this.operations.advance(Duration.ofNanos(timeNanos));
 		command(() -> {
 		});
-		return declared.get();
+		return Objects.requireNonNull(declared.get());
 	}
 
 	ServiceReplica replica() {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.maintenance;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -29,6 +30,10 @@ class MigrationTests {
 	private void fill(int entries) {
 		ReplicatedMap<Integer, String> map = this.service.deploy(MigrationTests::declare);
 		this.service.command(() -> IntStream.range(0, entries).forEach((key) -> map.put(key, "")));
+	}
+
+	private MapStatus.MigrationStatus status() {
+		return Objects.requireNonNull(this.service.status("m").migrations().get("a"));
 	}
 
 	private List<String> distinctValues(ReplicatedMap<Integer, String> map) {
@@ -71,13 +76,13 @@ class MigrationTests {
 		this.service.settle();
 		this.service.advance(Duration.ofHours(1));
 		assertThat(this.service.settle()).isZero();
-		assertThat(this.service.status("m").migrations().get("a").failure()).contains("'20'", "by zero");
+		assertThat(status().failure()).contains("'20'", "by zero");
 		assertThat(this.service.query(() -> broken.values().filter("a"::equals).count())).isEqualTo(16);
 		ReplicatedMap<Integer, String> fixed = this.service
 			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value + "a"));
 		this.service.settle();
 		assertThat(distinctValues(fixed)).containsExactly("a");
-		assertThat(this.service.status("m").migrations().get("a").failure()).isNull();
+		assertThat(status().failure()).isNull();
 	}
 
 	@Test
@@ -94,7 +99,7 @@ class MigrationTests {
 		String large = "x".repeat(1_100_000);
 		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> large));
 		this.service.settle();
-		assertThat(this.service.status("m").migrations().get("a").completedAt()).isNotNull();
+		assertThat(status().completedAt()).isNotNull();
 	}
 
 	@Test

@@ -42,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for timers that fail or cannot be served yet.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("NullAway")
 class FailedTimersTests {
 
 	private static final Duration DAY = Duration.ofDays(1);

@@ -48,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link IdempotencyStore}.
  */
+@SuppressWarnings("NullAway")
 class IdempotencyStoreTests {
 
 	private static final CallerPrincipal ANN = user(Kind.FULL, "ann");

@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * Tests for {@link FailureTranslator}, which carries exceptions from one process to
  * another.
  */
-@SuppressWarnings("serial")
+@SuppressWarnings({ "serial", "NullAway" })
 class FailureTranslatorTests {
 
 	private static final Failure.Origin ORIGIN = new Failure.Origin("command 'book'", 2, "4bf9");

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.CallerPrincipal;
@@ -85,7 +86,8 @@ class CallEnvelopeTests {
 		for (int length = 2; length < envelope.length; length++) {
 			byte[] truncated = Arrays.copyOf(envelope, length);
 			byte[] objection = CallEnvelope.in(truncated, AGREED).objection(this.mapper, HandlerKind.COMMAND);
-			assertThat(this.mapper.failureIn(objection).getCode()).isEqualTo("unreadable-command");
+			assertThat(Objects.requireNonNull(this.mapper.failureIn(Objects.requireNonNull(objection))).getCode())
+				.isEqualTo("unreadable-command");
 			assertThat(this.mapper.nameIn(truncated)).isNull();
 		}
 	}

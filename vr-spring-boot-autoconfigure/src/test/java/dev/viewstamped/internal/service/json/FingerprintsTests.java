@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Fingerprints}.
  */
+@SuppressWarnings("NullAway")
 class FingerprintsTests {
 
 	private final JsonMapper mapper = ExactJson.mapper();

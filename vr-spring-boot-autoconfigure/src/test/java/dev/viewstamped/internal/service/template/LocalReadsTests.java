@@ -43,6 +43,7 @@ import static org.assertj.core.api.Assertions.fail;
 /**
  * Tests for {@link LocalReads}. The test plays the role of the protocol.
  */
+@SuppressWarnings("NullAway")
 class LocalReadsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

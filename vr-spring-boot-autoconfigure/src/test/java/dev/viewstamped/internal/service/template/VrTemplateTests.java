@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +92,8 @@ class VrTemplateTests {
 			this.client.queryReplies
 				.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(FakeVrClient.GROUP, 9, result("1"))));
 		}
-		this.template.invoke(this.registry.query("stale.count").signature(), bean, new Object[0]);
+		this.template.invoke(Objects.requireNonNull(this.registry.query("stale.count")).signature(), bean,
+				new Object[0]);
 		this.template.query(new Estimate());
 		this.template.query(new Estimate(), ReadOptions.linearizable());
 		assertThat(this.client.queries).extracting(FakeVrClient.RecordedQuery::consistency)

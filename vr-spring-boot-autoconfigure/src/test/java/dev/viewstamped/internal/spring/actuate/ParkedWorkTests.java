@@ -55,6 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @Timeout(180)
+@SuppressWarnings("NullAway")
 class ParkedWorkTests {
 
 	private static final String SECRET = "0123456789abcdef0123456789abcdef";

@@ -66,6 +66,7 @@ import static org.assertj.core.api.Assertions.fail;
 /**
  * Tests for the way of the principal and the headers from a caller to its handler.
  */
+@SuppressWarnings("NullAway")
 class CallerPropagationTests {
 
 	private static final Instant LOGIN = Instant.parse("2026-01-02T03:04:05.000000006Z");

@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests the auto-configured propagation between processes.
  */
+@SuppressWarnings("NullAway")
 class ContextPropagationClusterTests {
 
 	private static final List<FinishedSpan> spans = new CopyOnWriteArrayList<>();

@@ -42,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 /**
  * Tests for {@link MicrometerCallTracer}.
  */
+@SuppressWarnings("NullAway")
 class MicrometerCallTracerTests {
 
 	private final ObservationRegistry registry = ObservationRegistry.create();
