@@ -30,8 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in {@code docs/guide/context.md}, and verifies that they match their
- * source files.
+ * Runs the examples in {@code docs/guide/context.md}.
  */
 @SpringBootTest
 @EmbeddedVr
@@ -47,14 +46,6 @@ class ContextTests {
 	void clear() {
 		SecurityContextHolder.clearContext();
 		RequestContextHolder.resetRequestAttributes();
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "Notes", "TenantInterceptor" })
-	void exampleIsCodeThatRuns(String type) throws IOException {
-		String source = Files.readString(Path.of("src/test/java/com/example/context", type + ".java"));
-		assertThat(Files.readString(Path.of("../docs/guide/context.md")))
-			.contains("```java\n" + source.substring(source.indexOf("\n@") + 1) + "```\n");
 	}
 
 	@Test

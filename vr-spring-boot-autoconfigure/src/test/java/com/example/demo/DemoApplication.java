@@ -3,9 +3,6 @@ package com.example.demo;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/**
- * The application in which the examples of the README run.
- */
 @SpringBootApplication
 class DemoApplication {
 

@@ -1,24 +1,19 @@
 package com.example.demo;
 
-import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVr;
+import dev.viewstamped.embedded.VrTest;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@SpringBootTest
-@EmbeddedVr
+@VrTest(Entries.class)
 class EntriesTests {
 
-	@Autowired
-	private VrOperations vr;
-
 	@Test
-	void entryIsFoundOnceItWasPut() {
-		this.vr.execute(new PutEntry("colour", "blue"));
-		assertThat(this.vr.query(new FindEntry("colour"))).contains("blue");
+	void entryIsFoundOnceItWasPut(@Autowired Entries entries) {
+		entries.put("colour", "blue");
+		assertThat(entries.find("colour")).contains("blue");
 	}
 
 }

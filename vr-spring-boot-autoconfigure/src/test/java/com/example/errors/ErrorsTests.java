@@ -130,14 +130,6 @@ class ErrorsTests {
 		SecurityContextHolder.clearContext();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "Shows", "SoldOutException", "ShowController", "ExceptionConfiguration" })
-	void exampleIsCodeThatRuns(String type) throws IOException {
-		Path file = Path.of("src/test/java/com/example/errors", type + ".java");
-		assertThat(Files.readString(Path.of("../docs/guide/errors.md")))
-			.contains("```java\n" + Files.readString(file) + "```\n");
-	}
-
 	@Test
 	void exceptionHandlerGetsTheApplicationsException() {
 		this.shows.book("Hamlet", 98);

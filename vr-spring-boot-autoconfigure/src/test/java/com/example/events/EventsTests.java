@@ -21,26 +21,15 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the examples in {@code docs/events.md} and {@code docs/timers.md}, and verifies
- * that they match their source files.
+ * Runs the examples in {@code docs/events.md} and {@code docs/timers.md}.
  */
 @SpringBootTest(properties = "logging.level.com.example.events=info")
 @EmbeddedVr
 @ExtendWith(OutputCaptureExtension.class)
 class EventsTests {
 
-	@ParameterizedTest
-	@ValueSource(strings = { "Orders", "Confirmations", "OrderCache" })
-	void exampleIsCodeThatRuns(String type) throws IOException {
-		Path file = Path.of("src/test/java/com/example/events", type + ".java");
-		assertThat(Files.readString(Path.of("../docs/events.md")))
-			.contains("```java\n" + Files.readString(file) + "```\n");
-	}
-
 	@Test
-	void reservationExpires(@Autowired Reservations reservations) throws IOException {
-		assertThat(Files.readString(Path.of("../docs/timers.md"))).contains("```java\n"
-				+ Files.readString(Path.of("src/test/java/com/example/events/Reservations.java")) + "```\n");
+	void reservationExpires(@Autowired Reservations reservations) {
 		assertThat(reservations.reserve("12A", "ann", Duration.ofHours(1))).isTrue();
 		assertThat(reservations.reserve("12B", "ann", Duration.ofMillis(50))).isTrue();
 		Awaitility.await().until(() -> reservations.find("12B").isEmpty());

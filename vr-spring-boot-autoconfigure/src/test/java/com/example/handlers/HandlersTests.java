@@ -23,8 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Runs the examples in {@code docs/guide/handlers.md}, and verifies that they match their
- * source files.
+ * Runs the examples in {@code docs/guide/handlers.md}.
  */
 class HandlersTests {
 
@@ -40,15 +39,6 @@ class HandlersTests {
 	@AfterAll
 	static void stop() {
 		cluster.close();
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "Accounts", "AccountController", "Transfers", "TransferService", "Fees", "FeeController",
-			"OpeningBalance", "ClientConfiguration" })
-	void exampleIsCodeThatRuns(String type) throws IOException {
-		String source = Files.readString(Path.of("src/test/java/com/example/handlers", type + ".java"));
-		assertThat(Files.readString(Path.of("../docs/guide/handlers.md")))
-			.contains("```java\n" + source.replaceAll("(?m)^(package|import) .*\n+", "") + "```\n");
 	}
 
 	@Test

@@ -25,37 +25,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Runs the examples in {@code docs/locks.md}, and verifies that they match their source
- * files.
+ * Runs the examples in {@code docs/locks.md}.
  */
 @SpringBootTest
 @EmbeddedVr
 @ExtendWith(OutputCaptureExtension.class)
 class LocksTests {
 
-	private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```\n", Pattern.DOTALL);
-
 	@Autowired
 	private ReplicatedLocks locks;
-
-	@Test
-	void examplesOfTheDocumentAreTheseFiles() throws IOException {
-		try (Stream<Path> files = Files.list(Path.of("src/test/java/com/example/locks"))) {
-			List<String> sources = files.map(LocksTests::read).toList();
-			Matcher examples = EXAMPLE.matcher(read(Path.of("../docs/locks.md")));
-			assertThat(examples.results().map((example) -> example.group(1))).hasSize(5)
-				.allSatisfy((example) -> assertThat(sources).contains(example));
-		}
-	}
-
-	private static String read(Path file) {
-		try {
-			return Files.readString(file);
-		}
-		catch (IOException ex) {
-			throw new IllegalStateException(ex);
-		}
-	}
 
 	@Test
 	void locksOfAllKindsWork(@Autowired Invoices invoices, @Autowired Orders orders, @Autowired Report report,

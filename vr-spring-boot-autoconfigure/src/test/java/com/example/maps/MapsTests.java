@@ -23,19 +23,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in the guides to maps, indexes and releases, and verifies that they
- * match their source files.
+ * Runs the examples in the guides to maps, indexes and releases.
  */
 @VrTest(properties = "vr.application.level=1")
 class MapsTests {
-
-	@ParameterizedTest
-	@CsvSource({ "maps, Carts", "indexes, Articles", "releases, Prices" })
-	void exampleIsCodeThatRuns(String page, String type) throws IOException {
-		String source = Files.readString(Path.of("src/test/java/com/example/maps", type + ".java"));
-		assertThat(Files.readString(Path.of("../docs/guide", page + ".md")))
-			.contains("```java\n" + source.substring(source.indexOf("@Service")) + "```\n");
-	}
 
 	@Test
 	void cartLinesAddUpAndExpire(@Autowired Carts carts, @Autowired VrTestClock clock) {

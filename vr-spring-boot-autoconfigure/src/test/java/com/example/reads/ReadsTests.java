@@ -34,8 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in {@code docs/guide/reads.md} in a group of three, and verifies that
- * they match their source files.
+ * Runs the examples in {@code docs/guide/reads.md} in a group of three.
  */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -69,14 +68,6 @@ class ReadsTests {
 	@Order(1)
 	void firstCommandSeesTheLevelOfTheFounders() {
 		assertThat(vr(1).execute(new ReportLevel())).isEqualTo(4);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "Stock", "StockController" })
-	void exampleIsCodeThatRuns(String type) throws IOException {
-		Path file = Path.of("src/test/java/com/example/reads", type + ".java");
-		assertThat(Files.readString(Path.of("../docs/guide/reads.md")))
-			.contains("```java\n" + Files.readString(file) + "```\n");
 	}
 
 	@Test

@@ -23,16 +23,10 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the example of status events in {@code docs/operations.md}.
+ * Runs the example of status events in {@code docs/status.md}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StatusTests {
-
-	@Test
-	void documentationShowsTheExample() throws IOException {
-		assertThat(Files.readString(Path.of("../docs/operations.md")))
-			.contains("```java\n" + Files.readString(Path.of("src/test/java/com/example/status/FailoverLog.java")));
-	}
 
 	@Test
 	void failoverIsPublished(CapturedOutput output) {

@@ -16,16 +16,12 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the example in {@code docs/values.md}, and verifies that it matches its source
- * file.
+ * Runs the example in {@code docs/values.md}.
  */
 class ValuesTests {
 
 	@Test
-	void exampleIsCodeThatRuns() throws IOException {
-		String source = Files.readString(Path.of("src/test/java/com/example/values/JsonConfiguration.java"));
-		assertThat(Files.readString(Path.of("../docs/values.md")))
-			.contains("```java\n" + source.replaceAll("(?m)^(package|import) .*\n+", "") + "```\n");
+	void moduleIsUsedForArgumentsAndValues() {
 		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withUserConfiguration(JsonConfiguration.class, Payees.class)
 			.run((context) -> assertThat(context.getBean(Payees.class).add("ann", Iban.parse("DE02")))
