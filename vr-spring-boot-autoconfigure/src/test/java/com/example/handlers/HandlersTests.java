@@ -1,9 +1,6 @@
 package com.example.handlers;
 
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 import com.example.handlers.Fees.ChargeFee;
 import dev.viewstamped.VrOperations;
@@ -12,8 +9,6 @@ import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;

@@ -1,12 +1,9 @@
 package com.example.idempotency;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +29,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -47,8 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in {@code docs/guide/idempotency.md} on three replicas, and verifies
- * that they match their source files.
+ * Runs the examples in {@code docs/guide/idempotency.md} on three replicas.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IdempotencyTests {
@@ -80,14 +74,6 @@ class IdempotencyTests {
 	void clear() {
 		headers = Map.of();
 		SecurityContextHolder.clearContext();
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "Wallets", "WalletController", "IssueVoucher" })
-	void exampleIsCodeThatRuns(String type) throws IOException {
-		String source = Files.readString(Path.of("src/test/java/com/example/idempotency", type + ".java"));
-		assertThat(Files.readString(Path.of("../docs/guide/idempotency.md")))
-			.contains("```java\n" + source.replaceAll("(?m)^(package|import) .*\n+", "") + "```\n");
 	}
 
 	@Test

@@ -1,9 +1,6 @@
 package com.example.maps;
 
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,8 +11,6 @@ import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.embedded.VrTest;
 import dev.viewstamped.embedded.VrTestClock;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 

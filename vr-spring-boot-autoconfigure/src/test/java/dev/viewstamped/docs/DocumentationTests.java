@@ -21,7 +21,8 @@ class DocumentationTests {
 	private static final Pattern CLASS_NAME = Pattern.compile("`(?:[a-z]+\\.)*([A-Z][a-z]\\w+)[`.(]");
 
 	/** The part of a source file that an example may leave out. */
-	private static final Pattern PREAMBLE = Pattern.compile("(?s)\\A((package|import) [^;]+;\\s+)*(/\\*\\*.*?\\*/\\s+)?");
+	private static final Pattern PREAMBLE = Pattern
+		.compile("(?s)\\A((package|import) [^;]+;\\s+)*(/\\*\\*.*?\\*/\\s+)?");
 
 	private final List<Page> pages = Page.all();
 
@@ -41,10 +42,10 @@ class DocumentationTests {
 			.flatMap((source) -> Stream.of(source, PREAMBLE.matcher(source).replaceFirst("")))
 			.toList();
 		assertThat(Page.of("README.md").javaBlocks()).isNotEmpty();
-		assertThat(this.pages).allSatisfy((page) -> assertThat(page.javaBlocks())
-			.as("Examples that differ from all files in %s", directory)
-			.filteredOn((block) -> !sources.contains(block))
-			.isEmpty());
+		assertThat(this.pages).allSatisfy(
+				(page) -> assertThat(page.javaBlocks()).as("Examples that differ from all files in %s", directory)
+					.filteredOn((block) -> !sources.contains(block))
+					.isEmpty());
 	}
 
 	@Test

@@ -43,8 +43,8 @@ class PropertyReferenceTests {
 	@Test
 	void referenceMatchesTheMetadata() throws IOException {
 		Path file = Page.ROOT.resolve("docs/properties.md");
-		String reference = generate(
-				new JsonMapper().readTree(Page.read(Path.of("target/classes/META-INF/spring-configuration-metadata.json"))));
+		String reference = generate(new JsonMapper()
+			.readTree(Page.read(Path.of("target/classes/META-INF/spring-configuration-metadata.json"))));
 		if (Boolean.getBoolean("docs.update")) {
 			Files.writeString(file, reference);
 		}
