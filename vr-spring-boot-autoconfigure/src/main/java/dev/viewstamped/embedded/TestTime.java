@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 
 /**
  * The time that the handlers of a test see, shared by all members of its group. It runs
- * with the wall clock at an offset, or stands still while a {@link VrTestClock} advances.
+ * with the wall clock at an offset, or is paused while a {@link VrTestClock} advances.
  * Log entries keep their real timestamps, so the protocol notices nothing, and the time
  * can be set back between tests. All times are in nanoseconds since the Unix epoch.
  */

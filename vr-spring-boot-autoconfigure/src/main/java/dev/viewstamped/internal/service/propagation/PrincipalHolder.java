@@ -20,7 +20,7 @@ public interface PrincipalHolder {
 	void set(CallEnvelope envelope);
 
 	/**
-	 * Remove the user from this thread, whoever has set it.
+	 * Remove the user from this thread, even if a handler has set it.
 	 */
 	void clear();
 
