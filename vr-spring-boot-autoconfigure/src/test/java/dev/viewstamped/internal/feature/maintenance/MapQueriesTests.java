@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link MapQueries}. The group of {@link ServiceReplica} has agreed on level
  * 3.
  */
+@SuppressWarnings("NullAway")
 class MapQueriesTests {
 
 	private final MaintainedService service = new MaintainedService();
