@@ -1,6 +1,5 @@
 package dev.viewstamped.embedded;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,6 +83,10 @@ final class EmbeddedContexts {
 		return this.contexts.get(memberId);
 	}
 
+	List<Integer> runningMembers() {
+		return List.copyOf(this.contexts.keySet());
+	}
+
 	List<ConfigurableApplicationContext> running() {
 		return List.copyOf(this.contexts.values());
 	}
@@ -103,7 +106,7 @@ final class EmbeddedContexts {
 	 * members can still complete the in-flight requests of the one that is closing.
 	 */
 	void close() {
-		List<Integer> memberIds = new ArrayList<>(this.contexts.keySet());
+		List<Integer> memberIds = runningMembers();
 		for (int i = memberIds.size() - 1; i >= 0; i--) {
 			close(memberIds.get(i));
 		}

@@ -135,6 +135,29 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
+	 * Return the lowest ID of a running member that is not the primary, waiting if
+	 * necessary until there is a primary.
+	 * @return the member ID of a backup
+	 * @throws IllegalStateException if only the primary is running, or if the cluster's
+	 * timeout elapses first
+	 */
+	public int backup() {
+		int primary = primary();
+		return runningMembers().stream()
+			.filter((memberId) -> memberId != primary)
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException("There is no backup, because only the primary is running"));
+	}
+
+	/**
+	 * Return the members that have been started, and not stopped or killed since.
+	 * @return their IDs, in ascending order
+	 */
+	public List<Integer> runningMembers() {
+		return this.contexts.runningMembers();
+	}
+
+	/**
 	 * Return the base URL of a member's application. The port changes each time the
 	 * member restarts.
 	 * @param memberId the member ID
