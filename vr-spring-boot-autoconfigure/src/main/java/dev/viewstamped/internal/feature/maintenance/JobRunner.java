@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Sends the batches of the pending jobs while the local replica is the primary. It adapts
  * the size of each job's batches, and decides when a job that failed is tried again: an
  * index periodically, because the application may fix the entry, and a migration only by
- * the next primary, which may run a fixed release. One thread at a time may use it.
+ * the next primary, which may run a fixed release. A job that the quota refuses is also
+ * recorded as failed, but is always tried again. One thread at a time may use it.
  */
 final class JobRunner {
 
@@ -32,6 +33,8 @@ final class JobRunner {
 	private static final int MAX_ENTRIES = 1024;
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long MAX_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	/**
 	 * The pause after a batch without entries, which means that the job was not due yet.
@@ -72,10 +75,14 @@ final class JobRunner {
 		if (known == null) {
 			return pending.dueNanos();
 		}
-		if (pending.failed()) {
-			return (pending.job().kind() == Job.Kind.MIGRATION) ? Long.MAX_VALUE : known.lastNanos + RETRY_NANOS;
+		if (pending.failed() && known.stopped) {
+			return Long.MAX_VALUE;
 		}
-		return Math.max(pending.dueNanos(), known.notBeforeNanos);
+		if (this.wallClockNanos.getAsLong() < known.lastNanos) {
+			// The clock was set back, which must not prolong the pause
+			return pending.dueNanos();
+		}
+		return Math.max(pending.failed() ? known.lastNanos + RETRY_NANOS : pending.dueNanos(), known.notBeforeNanos);
 	}
 
 	/**
@@ -86,20 +93,21 @@ final class JobRunner {
 		boolean any = false;
 		for (PendingJob pending : jobs) {
 			if (dueNanos(pending) <= this.wallClockNanos.getAsLong()) {
-				run(pending.job(), this.attempts.computeIfAbsent(pending.job(), (job) -> new Attempts()));
+				run(pending, this.attempts.computeIfAbsent(pending.job(), (job) -> new Attempts()));
 				any = true;
 			}
 		}
 		return any;
 	}
 
-	private void run(Job job, Attempts known) {
+	private void run(PendingJob pending, Attempts known) {
+		known.stopped = false;
 		long pauseNanos = RETRY_NANOS;
 		try {
-			pauseNanos = runBatch(job, known);
+			pauseNanos = runBatch(pending, known);
 		}
 		catch (VrException ex) {
-			logger.debug("The %s is retried, because the group did not complete a batch".formatted(job), ex);
+			logger.debug("The %s is retried, because the group did not complete a batch".formatted(pending.job()), ex);
 		}
 		known.lastNanos = this.wallClockNanos.getAsLong();
 		known.notBeforeNanos = (pauseNanos > 0) ? known.lastNanos + pauseNanos : 0;
@@ -109,11 +117,13 @@ final class JobRunner {
 	 * Run a batch.
 	 * @return the time to wait before the next one
 	 */
-	private long runBatch(Job job, Attempts known) {
+	private long runBatch(PendingJob pending, Attempts known) {
+		Job job = pending.job();
 		try {
 			int entries = this.operations.execute(new RunBatch(job, known.maxEntries));
 			known.maxEntries = Math.min(MAX_ENTRIES, Math.max(known.maxEntries, 2 * entries));
 			known.problem = null;
+			known.backoffNanos = 0;
 			return (entries == 0 && job.kind() == Job.Kind.EXPIRY) ? IDLE_NANOS : 0;
 		}
 		catch (CommandFailedException ex) {
@@ -125,14 +135,26 @@ final class JobRunner {
 				logger.error(
 						"The %s has stopped, and its last batch changed nothing. %s".formatted(job, ex.getMessage()));
 			}
-			this.operations.execute(new RecordFailure(job, String.valueOf(ex.getMessage())));
+			recordFailure(job, ex);
+			known.stopped = job.kind() == Job.Kind.MIGRATION;
+			// Each attempt is logged, and may hold up other commands until it times out
+			known.backoffNanos = Math.min(MAX_RETRY_NANOS, Math.max(RETRY_NANOS, 2 * known.backoffNanos));
+			return known.stopped ? RETRY_NANOS : known.backoffNanos;
 		}
 		catch (CommandRejectedException ex) {
-			if (ex.getReason() != CommandRejectedException.Reason.BUSY && known.isNewProblem(ex)) {
+			boolean isNew = ex.getReason() != CommandRejectedException.Reason.BUSY && known.isNewProblem(ex);
+			if (isNew) {
 				logger.warn("The %s is delayed. %s".formatted(job, ex.getMessage()));
 			}
+			if (ex.getReason() == CommandRejectedException.Reason.STATE_FULL && (isNew || !pending.failed())) {
+				recordFailure(job, ex);
+			}
+			return RETRY_NANOS;
 		}
-		return RETRY_NANOS;
+	}
+
+	private void recordFailure(Job job, VrException failure) {
+		this.operations.execute(new RecordFailure(job, String.valueOf(failure.getMessage())));
 	}
 
 	/**
@@ -145,6 +167,11 @@ final class JobRunner {
 		private long lastNanos;
 
 		private long notBeforeNanos;
+
+		private long backoffNanos;
+
+		/** Whether the last attempt has stopped a migration. */
+		private boolean stopped;
 
 		/** The kind of the last failure, which was logged. */
 		private @Nullable Object problem;

@@ -11,6 +11,7 @@ import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 import dev.viewstamped.internal.service.key.KeyRange;
@@ -70,7 +71,7 @@ public final class MaintenanceCommands {
 		Batch batch = startBatch(command.maxEntries());
 		switch (job.kind()) {
 			case EXPIRY -> removeExpired(work, map, batch);
-			case INDEX -> advanceIndex(work, map, job, batch);
+			case INDEX -> advanceIndex(work, map, job, batch, context);
 			case MIGRATION -> migrate(work, job, batch, context.time());
 		}
 		return batch.entries();
@@ -81,8 +82,11 @@ public final class MaintenanceCommands {
 	}
 
 	private static void removeExpired(UnitOfWork work, TypedMap<?, ?> map, Batch batch) {
+		PageTree entries = work.tree(map.name());
 		work.expiry(map).forEachExpired((key) -> {
-			boolean added = batch.tryAdd(key.length);
+			// Indexes are updated after the batch, at a cost that grows with the value
+			byte[] indexed = map.indexes().isEmpty() ? null : entries.get(key);
+			boolean added = batch.tryAdd(key.length + ((indexed != null) ? indexed.length : 0));
 			if (added) {
 				work.remove(map, key);
 			}
@@ -90,10 +94,13 @@ public final class MaintenanceCommands {
 		});
 	}
 
-	private static void advanceIndex(UnitOfWork work, TypedMap<?, ?> map, Job job, Batch batch) {
+	private static void advanceIndex(UnitOfWork work, TypedMap<?, ?> map, Job job, Batch batch,
+			CommandContext context) {
 		MapIndex<?, ?, ?> index = map.indexStoredIn(job.name());
 		IndexStatus status = map.status(work).indexes().get(job.name());
 		if (status == null || status.phase() == Phase.STALE) {
+			// Only a build that has started can report that the quota is full
+			InternalCommandContext.of(context).useQuotaReserve();
 			if (removeAll(work, job.name(), batch)) {
 				setStatus(work, job, (index != null)
 						? IndexStatus.of((work.tree(job.map()).size() > 0) ? Phase.BUILDING : Phase.COMPLETE) : null);
