@@ -43,31 +43,35 @@ public final class KeyCodec<K> {
 	 */
 	public byte[] encode(K key) {
 		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string)
-				: encodeDelimited(key);
+				: write(key, new KeyOutput(true));
 	}
 
 	/**
-	 * Encode a key so that no encoding is a prefix of another, and more bytes can follow.
+	 * Encode a value for an index, so that no encoding is a prefix of another, and more
+	 * bytes can follow. It is never decoded, so 1.0 and 1.00 have the same encoding.
 	 * @throws IllegalArgumentException in the same cases as {@link #encode}
 	 */
-	public byte[] encodeDelimited(K key) {
+	public byte[] encodeIndexed(K value) {
+		return write(value, new KeyOutput(false));
+	}
+
+	private byte[] write(K key, KeyOutput out) {
 		if (!this.type.isInstance(key)) {
 			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
 				.formatted(key, key.getClass().getName(), this.type.getName()));
 		}
-		KeyOutput out = new KeyOutput();
 		this.format.write(key, out);
 		return out.toByteArray();
 	}
 
 	/**
 	 * Encode the leading components of a record key, or the start of a string key.
-	 * @param delimited whether the prefix is for keys from {@link #encodeDelimited}
+	 * @param indexed whether the prefix is for values from {@link #encodeIndexed}
 	 * @return the bytes with which all matching keys start, and no others
 	 * @throws IllegalArgumentException if the components do not match the key type
 	 */
-	public byte[] encodePrefix(@Nullable Object[] components, boolean delimited) {
-		KeyOutput out = new KeyOutput();
+	public byte[] encodePrefix(@Nullable Object[] components, boolean indexed) {
+		KeyOutput out = new KeyOutput(!indexed);
 		if (this.format instanceof KeyRecord record) {
 			record.writePrefix(this.type.getRecordComponents(), components, out);
 			return out.toByteArray();
@@ -77,7 +81,7 @@ public final class KeyCodec<K> {
 					+ "or the start of a string")
 				.formatted(Arrays.toString(components), this.type.getName()));
 		}
-		if (!delimited) {
+		if (!indexed) {
 			return KeyOutput.utf8(string);
 		}
 		out.writeString(string);

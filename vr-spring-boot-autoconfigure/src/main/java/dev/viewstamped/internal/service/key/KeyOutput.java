@@ -32,6 +32,17 @@ final class KeyOutput {
 
 	private final ByteWriter out = new ByteWriter(EXPECTED_BYTES);
 
+	private final boolean scales;
+
+	/**
+	 * Create an output.
+	 * @param scales whether to write the scales of decimal numbers, without which they
+	 * cannot be read
+	 */
+	KeyOutput(boolean scales) {
+		this.scales = scales;
+	}
+
 	/**
 	 * Encode a string as UTF-8, which sorts by code point.
 	 * @throws IllegalArgumentException if the string has an unpaired surrogate, which
@@ -125,7 +136,9 @@ final class KeyOutput {
 			}
 			writeByte(sign * END_OF_DIGITS);
 		}
-		writeNumber(value.scale());
+		if (this.scales) {
+			writeNumber(value.scale());
+		}
 	}
 
 	byte[] toByteArray() {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.map;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class IndexOverlay<V> {
 	 * The entries that were accessed since the last scan, or that can be modified in
 	 * place.
 	 */
-	private final Map<byte[], ManagedValue<V>> unsettled = new TreeMap<>(Arrays::compareUnsigned);
+	private final Map<byte[], Unsettled<V>> unsettled = new TreeMap<>(Arrays::compareUnsigned);
 
 	IndexOverlay(MapIndex<?, ?, V> index, PageTree stored) {
 		this.index = index;
@@ -42,21 +43,35 @@ final class IndexOverlay<V> {
 	}
 
 	void accessed(byte[] key, ManagedValue<V> value) {
-		this.unsettled.put(key, value);
+		this.unsettled.put(key, new Unsettled<>(value, null));
 	}
 
 	/**
 	 * Return a snapshot of the pending positions in a range.
 	 */
 	NavigableMap<byte[], @Nullable PendingEntry<V>> snapshot(KeyRange range) {
-		this.unsettled.entrySet().removeIf((entry) -> {
-			V value = entry.getValue().value();
+		this.unsettled.entrySet().removeIf(this::settle);
+		return new TreeMap<>(new KeyRange(range.from(), range.to(), false).select(this.positions));
+	}
+
+	/**
+	 * Bring the positions of an entry up to date. Every scan does this for every mutable
+	 * value, so nothing is encoded unless the indexed values have changed.
+	 * @return whether the positions stay valid until the entry is accessed again
+	 */
+	private boolean settle(Map.Entry<byte[], Unsettled<V>> entry) {
+		Unsettled<V> known = entry.getValue();
+		V value = known.managed().value();
+		if (value == null || this.index.map().valueCodec().isImmutable(value)) {
 			update(entry.getKey(), value);
-			return value == null || this.index.map().valueCodec().isImmutable(value);
-		});
-		TreeMap<byte[], @Nullable PendingEntry<V>> snapshot = new TreeMap<>(Arrays::compareUnsigned);
-		snapshot.putAll(range.select(this.positions));
-		return snapshot;
+			return true;
+		}
+		List<?> indexed = new ArrayList<>(this.index.indexedValues(value));
+		if (!indexed.equals(known.indexed())) {
+			update(entry.getKey(), value);
+			entry.setValue(new Unsettled<>(known.managed(), indexed));
+		}
+		return false;
 	}
 
 	private void update(byte[] key, @Nullable V value) {
@@ -69,6 +84,16 @@ final class IndexOverlay<V> {
 			after.forEach((indexKey) -> this.positions.put(IndexTree.position(indexKey, key),
 					new PendingEntry<>(key, value)));
 		}
+	}
+
+	/**
+	 * An entry whose positions may be out of date.
+	 *
+	 * @param managed the entry
+	 * @param indexed the indexed values at the last scan, or {@code null} if the entry
+	 * was accessed since
+	 */
+	private record Unsettled<V>(ManagedValue<V> managed, @Nullable List<?> indexed) {
 	}
 
 }

@@ -144,16 +144,21 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	/**
+	 * Apply the function.
+	 * @param value the value, or {@code null} for a removed entry
+	 */
+	Collection<? extends @Nullable I> indexedValues(@Nullable V value) {
+		Collection<? extends @Nullable I> indexed = (value != null) ? this.function.apply(value) : null;
+		return (indexed != null) ? indexed : List.of();
+	}
+
+	/**
 	 * Compute the distinct index keys of a value, in ascending order.
 	 * @param value the value, or {@code null} for a removed entry
 	 */
 	List<byte[]> indexKeys(@Nullable V value) {
-		Collection<? extends @Nullable I> indexed = (value != null) ? this.function.apply(value) : null;
-		if (indexed == null) {
-			return List.of();
-		}
 		TreeSet<byte[]> indexKeys = new TreeSet<>(Arrays::compareUnsigned);
-		for (I each : indexed) {
+		for (I each : indexedValues(value)) {
 			if (each != null) {
 				indexKeys.add(encode(each));
 			}
@@ -194,7 +199,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
 	private byte[] encode(I value) {
 		try {
-			return this.codec.encodeDelimited(value);
+			return this.codec.encodeIndexed(value);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("Invalid value for the %s: %s".formatted(this, ex.getMessage()), ex);

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
@@ -141,6 +143,63 @@ class IndexTests {
 		Seats seats = this.service.deploy((state) -> new Seats(state, true));
 		this.service.settle();
 		assertThat(this.service.query(() -> seats.index().all().keys().toList())).containsExactly("bob", "ann");
+	}
+
+	@Test
+	void fullQuotaIsReportedUntilTheBuildContinues() {
+		Seats old = this.service.deploy((state) -> new Seats(state, false));
+		this.service.command(() -> IntStream.range(0, 40).forEach((i) -> old.put("guest" + i, i + "A")));
+		Seats seats = this.service.deploy((state) -> new Seats(state, true));
+		this.service.replica().quotaBytes = 1;
+		this.service.settle();
+		assertThat(this.service.status("m").indexes().values()).singleElement()
+			.satisfies((status) -> assertThat(status.failure()).contains("state is full"));
+		this.service.replica().quotaBytes = Long.MAX_VALUE;
+		this.service.advance(Duration.ofSeconds(2));
+		this.service.settle();
+		assertThat(this.service.query(seats.index()::isComplete)).isTrue();
+	}
+
+	@Test
+	void batchThatKeepsFailingIsRetriedLessOften() {
+		Seats old = this.service.deploy((state) -> new Seats(state, false));
+		this.service.command(() -> old.put("ann", "1A"));
+		AtomicInteger attempts = new AtomicInteger();
+		this.service.deploy((state) -> new Seats(state, false).map.index("broken", String.class, (value) -> {
+			attempts.incrementAndGet();
+			throw new NoClassDefFoundError();
+		}));
+		for (int second = 0; second < 60; second++) {
+			this.service.settle();
+			this.service.advance(Duration.ofSeconds(1));
+		}
+		assertThat(attempts).hasValue(6);
+	}
+
+	@Test
+	void decimalsAreIndexedByValueWhateverTheirScale() {
+		ReplicatedMap<Integer, BigDecimal> map = this.service
+			.deploy((state) -> state.map("m", Integer.class, BigDecimal.class));
+		this.service.command(() -> Map.of(1, "10.00", 2, "10", 3, "20", 4, "0.0")
+			.forEach((key, price) -> map.put(key, new BigDecimal(price))));
+		ReplicatedIndex<BigDecimal, Integer, BigDecimal> index = this.service.deploy(
+				(state) -> state.map("m", Integer.class, BigDecimal.class).index("price", BigDecimal.class, (p) -> p));
+		this.service.settle();
+		assertThat(this.service.query(() -> index.equalTo(BigDecimal.TEN).keys().toList())).containsExactly(1, 2);
+		assertThat(this.service.query(() -> index.equalTo(BigDecimal.ZERO).keys().toList())).containsExactly(4);
+		assertThat(
+				this.service.query(() -> index.range(new BigDecimal("10.0"), new BigDecimal("20.0")).keys().toList()))
+			.containsExactly(1, 2);
+	}
+
+	@Test
+	void indexedValuesCountTowardsABatchOfExpiredEntries() {
+		Tagged tagged = this.service.deploy((state) -> new Tagged(state, true));
+		List<String> tags = IntStream.range(0, 100).mapToObj((i) -> i + "x".repeat(1000)).toList();
+		this.service.command(() -> IntStream.range(0, 6)
+			.forEach((key) -> tagged.map.put(key, new ArrayList<>(tags), Duration.ofSeconds(1))));
+		this.service.advance(Duration.ofSeconds(2));
+		assertThat(this.service.settle()).isEqualTo(3);
 	}
 
 	@Test
