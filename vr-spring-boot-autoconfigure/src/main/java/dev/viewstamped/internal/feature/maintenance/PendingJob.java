@@ -73,8 +73,7 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	 */
 	static @Nullable Migration<?, ?> nextMigration(StateView state, ReplicatedMaps maps) {
 		for (Migration<?, ?> migration : maps.migrations()) {
-			MigrationStatus status = migration.status(state);
-			if (status == null || status.completedAt() == null) {
+			if (!migration.isComplete(state)) {
 				return migration.mayRun(state.versions()) ? migration : null;
 			}
 		}

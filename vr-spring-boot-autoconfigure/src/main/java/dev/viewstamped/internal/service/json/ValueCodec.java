@@ -130,6 +130,28 @@ public final class ValueCodec<V> {
 		return Arrays.equals(after, before) ? before : after;
 	}
 
+	/**
+	 * Variant of {@link #replace} for a migration. The result can be read without the
+	 * aliases and defaults that were needed to read the old bytes.
+	 */
+	public byte[] rewrite(byte[] before, V value) {
+		V original = decode(before);
+		return this.type.translatingFailures(() -> {
+			byte[] known = this.type.write(NO_PREFIX, original);
+			if (isPermutation(known, before) || original.getClass() != value.getClass()) {
+				return replace(before, value);
+			}
+			byte[] json = encode(value);
+			Set<String> unknown = this.type.unknownProperties(before, 0);
+			if (unknown.isEmpty()) {
+				return json;
+			}
+			byte[] merged = merge(new UnknownProperties(unknown, false), before, known, json);
+			this.type.check(value, merged, 0, Purpose.STORE);
+			return merged;
+		});
+	}
+
 	private byte[] update(byte[] before, V value, boolean rewrite) {
 		if (decodePlain(before) != null) {
 			return updatePlain(before, value);

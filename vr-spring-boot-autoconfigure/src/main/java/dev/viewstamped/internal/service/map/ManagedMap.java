@@ -215,12 +215,18 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Record that the migrations of this map are complete, because it was empty.
+	 * Record that the migrations of this map are complete, because it was empty. That
+	 * must wait for earlier migrations that have work to do, because they may write the
+	 * old form to this map.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
 		Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
-		for (Migration<?, ?> migration : this.map.migrations()) {
-			if (migration.mayRun(this.view.versions()) && migration.status(this.view) == null) {
+		for (Migration<?, ?> migration : this.map.allMigrations()) {
+			if (!migration.isComplete(this.view) && this.view.tree(migration.map().name()).size() > 0) {
+				return;
+			}
+			if (migration.map() == this.map && migration.mayRun(this.view.versions())
+					&& migration.status(this.view) == null) {
 				trees.get()
 					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
 							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));

@@ -27,6 +27,8 @@ final class ManagedValue<V> {
 
 	private boolean set;
 
+	private boolean migrated;
+
 	/** The new expiry time, or {@link #SAME_EXPIRY} if the command has not set one. */
 	private long expiryNanos = SAME_EXPIRY;
 
@@ -95,6 +97,13 @@ final class ManagedValue<V> {
 		}
 	}
 
+	/**
+	 * Store the value in its current form, even if the old bytes still decode to it.
+	 */
+	void markMigrated() {
+		this.migrated = true;
+	}
+
 	long expiryNanos() {
 		return this.expiryNanos;
 	}
@@ -127,6 +136,9 @@ final class ManagedValue<V> {
 		}
 		if (!this.set && codec.isImmutable(current)) {
 			return this.stored;
+		}
+		if (this.migrated && !this.fullyKnown) {
+			return codec.rewrite(before, current);
 		}
 		byte[] after = this.fullyKnown ? codec.updatePlain(before, current)
 				: this.set ? codec.replace(before, current) : codec.update(before, current);

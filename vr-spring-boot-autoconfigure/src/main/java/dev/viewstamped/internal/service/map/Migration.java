@@ -26,8 +26,11 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 		V value = work.get(this.map, key);
 		if (value != null) {
 			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
-			work.replace(this.map, key,
-					Objects.requireNonNull(migrated, "The migration returned null instead of a value"));
+			// The function may have removed the entry, for example to change its key
+			if (work.contains(this.map, key)) {
+				Objects.requireNonNull(migrated, "The migration returned null instead of a value");
+				work.replace(this.map, key, migrated).markMigrated();
+			}
 		}
 	}
 
@@ -36,6 +39,11 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	 */
 	public MapStatus.@Nullable MigrationStatus status(StateView view) {
 		return this.map.status(view).migrations().get(this.name);
+	}
+
+	public boolean isComplete(StateView view) {
+		MapStatus.MigrationStatus status = status(view);
+		return status != null && status.completedAt() != null;
 	}
 
 	/**

@@ -95,8 +95,11 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 		return null;
 	}
 
-	List<Migration<?, ?>> migrations() {
-		return this.declarations.migrations().stream().filter((migration) -> migration.map() == this).toList();
+	/**
+	 * Return the migrations of all maps, in the order in which they run.
+	 */
+	List<Migration<?, ?>> allMigrations() {
+		return this.declarations.migrations();
 	}
 
 	String expiryTreeName() {

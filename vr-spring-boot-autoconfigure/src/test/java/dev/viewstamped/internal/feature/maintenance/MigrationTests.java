@@ -4,13 +4,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.map.MapStatus;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,6 +91,85 @@ class MigrationTests {
 	}
 
 	@Test
+	void nextPrimaryResumesEvenIfItsFirstAttemptIsRejected() {
+		fill(3);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value.substring(1)));
+		this.service.settle();
+		assertThat(status().failure()).isNotNull();
+		AtomicBoolean busy = new AtomicBoolean(true);
+		ReplicatedMap<Integer, String> fixed = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> {
+				if (busy.getAndSet(false)) {
+					throw new HandlerRefusal("Busy", CommandRejectedException.Reason.BUSY);
+				}
+				return "a";
+			}));
+		this.service.settle();
+		this.service.advance(Duration.ofSeconds(2));
+		this.service.settle();
+		assertThat(distinctValues(fixed)).containsExactly("a");
+	}
+
+	@Test
+	void emptyMapIsMigratedIfAnEarlierMigrationFillsIt() {
+		fill(40);
+		ReplicatedMap<Integer, String> copies = this.service.deploy((state) -> {
+			ReplicatedMap<Integer, String> target = state.map("copies", Integer.class, String.class)
+				.migrate("rewrite", 2, (key, value) -> "new");
+			declare(state).migrate("a", 1, (key, value) -> {
+				target.put(key, "old");
+				return value;
+			});
+			return target;
+		});
+		this.service.settle();
+		assertThat(distinctValues(copies)).containsExactly("new");
+	}
+
+	@Test
+	void entryThatTheFunctionRemovesStaysRemoved() {
+		fill(3);
+		ReplicatedMap<Integer, String> map = this.service.deploy((state) -> {
+			ReplicatedMap<Integer, String> created = declare(state);
+			return created.migrate("a", 1, (key, value) -> {
+				created.remove(key);
+				created.put(-1 - key, value);
+				return value;
+			});
+		});
+		this.service.settle();
+		assertThat(this.service.query(() -> map.keys().toList())).containsExactly(-3, -2, -1);
+	}
+
+	@Test
+	void aliasesAndDefaultsAreNotNeededAfterTheMigration() {
+		ReplicatedMap<Integer, Original> old = this.service
+			.deploy((state) -> state.map("m", Integer.class, Original.class));
+		this.service.command(() -> old.put(1, new Original("ann@example.com", "unknown to the migration")));
+		this.service
+			.deploy((state) -> state.map("m", Integer.class, Tolerant.class).migrate("a", 1, (key, value) -> value));
+		this.service.settle();
+		ReplicatedMap<Integer, Strict> strict = this.service
+			.deploy((state) -> state.map("m", Integer.class, Strict.class));
+		assertThat(this.service.query(() -> strict.values().toList()))
+			.containsExactly(new Strict("ann@example.com", "en", "unknown to the migration"));
+	}
+
+	@Test
+	void fullQuotaIsReportedUntilTheMigrationContinues() {
+		fill(40);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "x".repeat(100)));
+		this.service.replica().quotaBytes = 1;
+		this.service.settle();
+		assertThat(this.service.jobs()).singleElement().matches(PendingJob::failed);
+		assertThat(status().failure()).contains("state is full");
+		this.service.replica().quotaBytes = Long.MAX_VALUE;
+		this.service.advance(Duration.ofSeconds(2));
+		this.service.settle();
+		assertThat(status().completedAt()).isNotNull();
+	}
+
+	@Test
 	void slowEntriesMakeSmallBatches() {
 		fill(40);
 		this.service.nanosPerEntry = TimeUnit.MILLISECONDS.toNanos(5);
@@ -115,6 +199,20 @@ class MigrationTests {
 		this.service.advance(Duration.ofHours(1));
 		this.service.settle();
 		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
+	}
+
+	record Original(String mail, String note) {
+	}
+
+	record Tolerant(@JsonAlias("mail") String email, @Nullable String language) {
+
+		Tolerant {
+			language = Objects.requireNonNullElse(language, "en");
+		}
+
+	}
+
+	record Strict(String email, String language, String note) {
 	}
 
 }
