@@ -307,6 +307,14 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- Runs only the tests of idempotency keys, indexes and migrations in a group whose processes are killed and
+				replaced. See CONTRIBUTING.md. -->
+			<id>deployment</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
 			<!-- Runs only the test that starts and stops a group's processes as a StatefulSet would. Requires root and network
 				namespaces. -->
 			<id>emulator</id>

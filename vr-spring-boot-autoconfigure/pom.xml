@@ -322,6 +322,36 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>deployment</id>
+			<properties>
+				<group.port>31000</group.port>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-test</id>
+								<configuration>
+									<skipTests>false</skipTests>
+									<forkCount>1</forkCount>
+									<includes combine.self="override">
+										<include>**/faults/IdempotencyVerification.java</include>
+										<include>**/faults/DeploymentVerification.java</include>
+									</includes>
+									<systemPropertyVariables>
+										<group.port>${group.port}</group.port>
+									</systemPropertyVariables>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 
 </project>

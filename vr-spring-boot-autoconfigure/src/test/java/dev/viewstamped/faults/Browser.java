@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +41,10 @@ final class Browser {
 	}
 
 	Response send(int replica, String method, String path, @Nullable String body) {
+		return send(replica, method, path, body, Map.of());
+	}
+
+	Response send(int replica, String method, String path, @Nullable String body, Map<String, String> headers) {
 		try {
 			HttpURLConnection connection = (HttpURLConnection) LocalGroup.uri(replica, path).toURL().openConnection();
 			connection.setRequestMethod(method);
@@ -47,6 +52,7 @@ final class Browser {
 			connection.setConnectTimeout(TIMEOUT_MILLIS);
 			connection.setReadTimeout(TIMEOUT_MILLIS);
 			connection.setRequestProperty("Accept", "*/*");
+			headers.forEach(connection::setRequestProperty);
 			if (this.cookie != null) {
 				connection.setRequestProperty("Cookie", this.cookie);
 			}

@@ -49,12 +49,12 @@ final class LocalGroup implements AutoCloseable {
 		Runtime.getRuntime().addShutdownHook(this.shutdownHook);
 		this.relay = new TcpRelay(size, IntStream.range(0, MEMBERS).mapToObj((id) -> PORT + id).toList());
 		for (int id = 0; id < size; id++) {
-			this.processes.add(launch(id));
+			this.processes.add(launch(id, this.arguments));
 		}
 	}
 
-	private LocalProcess launch(int id) throws IOException {
-		List<String> all = new ArrayList<>(this.arguments);
+	private LocalProcess launch(int id, List<String> arguments) throws IOException {
+		List<String> all = new ArrayList<>(arguments);
 		all.add("--name=" + id);
 		all.add("--folder=" + this.folder);
 		all.add("--vr.members=" + members());
@@ -106,7 +106,14 @@ final class LocalGroup implements AutoCloseable {
 	 * Start a new process to replace one that has exited.
 	 */
 	void restart(int id) throws IOException {
-		this.processes.set(id, launch(id));
+		this.processes.set(id, launch(id, this.arguments));
+	}
+
+	/**
+	 * Start a new process with other application properties than the group started with.
+	 */
+	void restart(int id, String[] arguments) throws IOException {
+		this.processes.set(id, launch(id, List.of(arguments)));
 	}
 
 	private void kill() {

@@ -37,7 +37,8 @@ final class LocalProcess {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.addAll(program.jvmOptions());
-		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Djdk.net.hosts.file=" + hosts, "-cp",
+		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
+				"-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts, "-cp",
 				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
 				Program.class.getName(), program.application().getName()));
 		command.addAll(arguments);

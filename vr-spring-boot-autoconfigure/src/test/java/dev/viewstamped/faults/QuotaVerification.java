@@ -10,11 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,10 +23,9 @@ import dev.viewstamped.faults.Browser.Response;
 import dev.viewstamped.faults.ValueWriter.Shape;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
+
+import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,18 +59,12 @@ class QuotaVerification {
 
 	private static final int USERS = 5;
 
-	private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
 	/** Leaves some CPU time for a replica that is restarting. */
 	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
 	private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(3);
 
 	private static final Pattern FULL_COLLECTION = Pattern.compile("Pause Full .*->(\\d+)M");
-
-	private final ExecutorService threads = Executors.newCachedThreadPool();
-
-	private final List<Future<?>> loops = new ArrayList<>();
 
 	/** The number of responses by request type and status. */
 	private final Map<String, Long> responses = new ConcurrentSkipListMap<>();
@@ -87,8 +76,6 @@ class QuotaVerification {
 	private final List<ValueWriter> writers = IntStream.range(0, WRITERS)
 		.mapToObj((i) -> new ValueWriter("w" + i, SHAPE, new Random(i)))
 		.toList();
-
-	private volatile boolean flooding = true;
 
 	private static int bytes(String property, String defaultSize) {
 		return Math.toIntExact(DataSize.parse(System.getProperty(property, defaultSize)).toBytes());
@@ -103,66 +90,62 @@ class QuotaVerification {
 				"-Xlog:gc:file=target/quota/gc-%p.log");
 		try (LocalGroup group = new LocalGroup(new Program(FloodedApplication.class, jvmOptions), "quota",
 				LocalGroup.MEMBERS, "--vr.storage.mode=" + STORAGE, "--listener=" + LISTENER,
-				"--management.endpoints.web.exposure.include=vr")) {
+				"--management.endpoints.web.exposure.include=vr"); GroupDriver driver = new GroupDriver(group)) {
 			try {
-				prepare(group);
-				flood(group);
-				verifyAfterFlood(group);
+				prepare(driver);
+				flood(group, driver);
+				verifyAfterFlood(driver);
 				group.processes().forEach(LocalProcess::checkAlive);
 			}
 			finally {
-				this.flooding = false;
-				this.threads.shutdownNow();
 				report(group.folder());
 			}
 		}
 	}
 
-	private void prepare(LocalGroup group) throws Exception {
-		await(group, "the group has formed",
-				() -> IntStream.range(0, LocalGroup.MEMBERS).allMatch(QuotaVerification::isNormal));
+	private void prepare(GroupDriver driver) throws Exception {
+		driver.awaitAllNormal();
 		for (int i = 0; i < USERS; i++) {
-			this.users.add(logIn(group, "user" + i));
+			this.users.add(logIn(driver, "user" + i));
 			assertThat(retry(() -> this.earlyData.add(anyReplica())).status()).isEqualTo(200);
 		}
 	}
 
-	private void flood(LocalGroup group) throws Exception {
+	private void flood(LocalGroup group, GroupDriver driver) throws Exception {
 		long start = System.nanoTime();
-		repeat(Duration.ofMillis(500), () -> verifyUsersAndEarlyData(anyReplica()));
-		repeat(COLLECTION_INTERVAL.dividedBy(LocalGroup.MEMBERS), () -> new Browser().get(anyReplica(), "/collect"));
+		driver.repeat(Duration.ofMillis(500), () -> verifyUsersAndEarlyData(anyReplica()));
+		driver.repeat(COLLECTION_INTERVAL.dividedBy(LocalGroup.MEMBERS),
+				() -> new Browser().get(anyReplica(), "/collect"));
 		for (int i = 0; i < VISITORS; i++) {
-			repeat(Duration.ZERO, () -> count("visit", (id) -> new Browser().get(id, "/visit?bytes=" + SESSION_BYTES)));
+			driver.repeat(Duration.ZERO,
+					() -> count("visit", (id) -> new Browser().get(id, "/visit?bytes=" + SESSION_BYTES)));
 		}
-		awaitSixths(group, start, 2);
-		logIn(group, "during-visitors");
+		awaitSixths(driver, start, 2);
+		logIn(driver, "during-visitors");
 		print("after the visitors");
 		for (ValueWriter writer : this.writers) {
-			repeat(Duration.ZERO, () -> {
+			driver.repeat(Duration.ZERO, () -> {
 				count("add", writer::add);
 				for (int i = 0; i < 3; i++) {
 					count("overwrite", writer::overwrite);
 				}
 			});
 		}
-		await(group, "the quota refuses a command", () -> this.responses.containsKey("add " + ValueWriter.STATE_FULL));
-		awaitSixths(group, start, 3);
+		driver.await("the quota refuses a command", () -> this.responses.containsKey("add " + ValueWriter.STATE_FULL));
+		awaitSixths(driver, start, 3);
 		print("at the quota");
-		killAndRecover(group, "backup", (primary(group) + 1) % LocalGroup.MEMBERS);
-		awaitSixths(group, start, 4);
-		killAndRecover(group, "primary", primary(group));
-		logIn(group, "during-commands");
-		awaitSixths(group, start, 6);
-		this.flooding = false;
-		for (Future<?> loop : this.loops) {
-			loop.get();
-		}
+		killAndRecover(group, driver, "backup", (driver.awaitPrimary() + 1) % LocalGroup.MEMBERS);
+		awaitSixths(driver, start, 4);
+		killAndRecover(group, driver, "primary", driver.awaitPrimary());
+		logIn(driver, "during-commands");
+		awaitSixths(driver, start, 6);
+		driver.finishLoad();
 		System.out.printf("The flood took %d s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
 	}
 
-	private void verifyAfterFlood(LocalGroup group) throws Exception {
+	private void verifyAfterFlood(GroupDriver driver) throws Exception {
 		print("after the flood");
-		assertThat(describe(primary(group)).at("/state/areas/application/sizeBytes").asLong())
+		assertThat(GroupDriver.describe(driver.awaitPrimary(), "").at("/state/areas/application/sizeBytes").asLong())
 			.as("bytes of application data")
 			.isGreaterThanOrEqualTo(MIN_APPLICATION_BYTES);
 		for (int id = 0; id < LocalGroup.MEMBERS; id++) {
@@ -173,7 +156,7 @@ class QuotaVerification {
 		}
 		ValueWriter late = new ValueWriter("late",
 				new Shape(SHAPE.maxBytes(), SHAPE.maxBytes(), SHAPE.entries(), false), new Random(0));
-		await(group, "the state is full", () -> late.add(anyReplica()).status() == ValueWriter.STATE_FULL);
+		driver.await("the state is full", () -> late.add(anyReplica()).status() == ValueWriter.STATE_FULL);
 		this.writers.forEach((writer) -> writer.removeAll(anyReplica()));
 		assertThat(retry(() -> late.add(anyReplica())).status()).as("status of a write after removals").isEqualTo(200);
 		late.verify(anyReplica());
@@ -188,9 +171,9 @@ class QuotaVerification {
 		this.earlyData.verify(replica);
 	}
 
-	private Browser logIn(LocalGroup group, String user) throws Exception {
+	private Browser logIn(GroupDriver driver, String user) throws Exception {
 		Browser browser = new Browser();
-		await(group, user + " has logged in", () -> {
+		driver.await(user + " has logged in", () -> {
 			boolean loggedIn = browser.logIn(anyReplica(), user);
 			this.responses.merge(loggedIn ? "login succeeded" : "login failed", 1L, Long::sum);
 			return loggedIn;
@@ -198,24 +181,14 @@ class QuotaVerification {
 		return browser;
 	}
 
-	private void killAndRecover(LocalGroup group, String role, int id) throws Exception {
+	private void killAndRecover(LocalGroup group, GroupDriver driver, String role, int id) throws Exception {
 		group.process(id).checkAlive();
 		group.process(id).kill();
 		long start = System.nanoTime();
 		group.restart(id);
-		await(group, "replica " + id + " has recovered", () -> isNormal(id));
+		driver.awaitAllNormal();
 		print("%s %d restarted and recovered in %d s".formatted(role, id,
 				TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)));
-	}
-
-	private void repeat(Duration pause, Runnable action) {
-		this.loops.add(this.threads.submit(() -> {
-			while (this.flooding) {
-				action.run();
-				Thread.sleep(pause.toMillis());
-			}
-			return null;
-		}));
 	}
 
 	private void count(String kind, IntFunction<Response> request) {
@@ -226,31 +199,10 @@ class QuotaVerification {
 		}
 	}
 
-	private void awaitSixths(LocalGroup group, long startNanos, int sixths) throws Exception {
+	private void awaitSixths(GroupDriver driver, long startNanos, int sixths) throws Exception {
 		while (System.nanoTime() - startNanos < TIME.toNanos() / 6 * sixths) {
-			checkAndPause(group);
+			driver.checkAndPause();
 		}
-	}
-
-	private void await(LocalGroup group, String what, Callable<Boolean> condition) throws Exception {
-		long start = System.nanoTime();
-		while (!condition.call()) {
-			assertThat(Duration.ofNanos(System.nanoTime() - start)).as("time until " + what).isLessThan(TIMEOUT);
-			checkAndPause(group);
-		}
-	}
-
-	/**
-	 * Fail as soon as a replica has died or a background check has failed.
-	 */
-	private void checkAndPause(LocalGroup group) throws Exception {
-		group.processes().forEach(LocalProcess::checkAlive);
-		for (Future<?> loop : this.loops) {
-			if (loop.isDone()) {
-				loop.get();
-			}
-		}
-		Thread.sleep(200);
 	}
 
 	/**
@@ -258,7 +210,7 @@ class QuotaVerification {
 	 */
 	static Response retry(Supplier<Response> request) {
 		return Awaitility.await()
-			.atMost(TIMEOUT)
+			.atMost(GroupDriver.TIMEOUT)
 			.pollInSameThread()
 			.pollDelay(Duration.ZERO)
 			.until(request::get, (response) -> !response.isTransientFailure());
@@ -268,26 +220,8 @@ class QuotaVerification {
 		return ThreadLocalRandom.current().nextInt(LocalGroup.MEMBERS);
 	}
 
-	private int primary(LocalGroup group) throws Exception {
-		int[] primary = new int[1];
-		await(group, "there is a primary", () -> {
-			primary[0] = anyReplica();
-			return describe(primary[0]).path("role").asString("").equals("primary");
-		});
-		return primary[0];
-	}
-
-	private static boolean isNormal(int id) {
-		return describe(id).path("status").asString("").equals("normal");
-	}
-
-	private static JsonNode describe(int id) {
-		Response response = new Browser().get(id, "/actuator/vr");
-		return (response.status() == 200) ? JsonMapper.shared().readTree(response.body()) : MissingNode.getInstance();
-	}
-
 	private static void print(String when) {
-		JsonNode replica = describe(anyReplica());
+		JsonNode replica = GroupDriver.describe(anyReplica(), "");
 		System.out.printf("%s: view %s, quota %s, application %s, sessions %s, log %s%n", when, replica.path("view"),
 				replica.at("/state/quotaBytes"), replica.at("/state/areas/application/sizeBytes"),
 				replica.at("/state/areas/sessions/sizeBytes"), replica.at("/log/bytes"));
