@@ -117,8 +117,14 @@ public final class AllowedExceptions implements ExceptionTypes {
 	 */
 	@Nullable Class<?> find(String name) {
 		String packageName = ClassUtils.getPackageName(name);
-		if (COMMON.contains(name) || isInApplication(packageName) || isWithin(packageName, SECURITY_PACKAGE)) {
+		if (COMMON.contains(name) || isInApplication(packageName)) {
 			return load(name, this.classLoader);
+		}
+		if (Denial.SECURITY_PRESENT && isWithin(packageName, SECURITY_PACKAGE)) {
+			Class<?> type = load(name, this.classLoader);
+			if (type != null && SecurityErrors.isDenial(type)) {
+				return type;
+			}
 		}
 		if (packageName.equals(LIBRARY_PACKAGE)) {
 			Class<?> type = load(name, VrException.class.getClassLoader());

@@ -31,6 +31,11 @@ final class SecurityErrors {
 		return (type == AuthorizationResult.class) ? RESULT : null;
 	}
 
+	static boolean isDenial(Class<?> type) {
+		return AuthenticationException.class.isAssignableFrom(type)
+				|| AccessDeniedException.class.isAssignableFrom(type);
+	}
+
 	static @Nullable Denial denialOf(Throwable failure) {
 		if (failure instanceof AuthenticationException) {
 			return Denial.AUTHENTICATION;

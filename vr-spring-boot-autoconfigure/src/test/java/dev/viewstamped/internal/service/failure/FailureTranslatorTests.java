@@ -38,6 +38,7 @@ import org.springframework.security.authorization.AuthorizationDeniedException;
 import org.springframework.security.authorization.FactorAuthorizationDecision;
 import org.springframework.security.authorization.RequiredFactor;
 import org.springframework.security.authorization.RequiredFactorError;
+import org.springframework.security.config.annotation.AlreadyBuiltException;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.server.ResponseStatusException;
@@ -224,6 +225,13 @@ class FailureTranslatorTests {
 		bad.setAuthenticationRequest(new TestingAuthenticationToken("ann", "secret"));
 		assertThat(text(encode(bad))).doesNotContain("secret");
 		assertThat(send(bad).getCause()).isInstanceOf(BadCredentialsException.class);
+	}
+
+	@Test
+	void otherExceptionOfSpringSecurityIsRebuiltOnlyIfListed() {
+		assertThat(send(new AlreadyBuiltException("no")).getCause()).isExactlyInstanceOf(IllegalStateException.class);
+		this.caller.allowed().add(AlreadyBuiltException.class);
+		assertThat(send(new AlreadyBuiltException("no"))).hasCauseExactlyInstanceOf(AlreadyBuiltException.class);
 	}
 
 	@Test
