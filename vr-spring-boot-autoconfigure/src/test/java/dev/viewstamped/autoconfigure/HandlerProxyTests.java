@@ -158,9 +158,10 @@ class HandlerProxyTests {
 	}
 
 	@Test
-	void finalClassOrMethodFailsTheStartWithTheFix() {
+	void beanThatCannotBeSubclassedFailsTheStartWithTheFix() {
 		assertRefused(FinalClass.class, "its class is final or sealed. Remove 'final'");
 		assertRefused(FinalMethod.class, "but it is final. Remove 'final' from the method");
+		assertRefused(PrivateConstructor.class, "its class has only private constructors. Remove 'private'");
 	}
 
 	@Test
@@ -428,6 +429,17 @@ class HandlerProxyTests {
 
 		@ReplicatedCommand("final")
 		final void run() {
+		}
+
+	}
+
+	static class PrivateConstructor {
+
+		private PrivateConstructor() {
+		}
+
+		@ReplicatedCommand("private")
+		void run() {
 		}
 
 	}

@@ -76,6 +76,9 @@ public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostPro
 			return new Obstacle("its class is final or sealed", Objects.requireNonNullElse(open,
 					"Remove 'final' or 'sealed' from the class, or declare its handlers in an interface"));
 		}
+		if (Stream.of(type.getDeclaredConstructors()).allMatch((each) -> Modifier.isPrivate(each.getModifiers()))) {
+			return new Obstacle("its class has only private constructors", "Remove 'private' from a constructor");
+		}
 		if (Modifier.isFinal(modifiers)) {
 			return new Obstacle("it is final", Objects.requireNonNullElse(open, "Remove 'final' from the method"));
 		}
