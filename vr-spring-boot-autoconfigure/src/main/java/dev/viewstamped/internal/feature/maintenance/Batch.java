@@ -15,7 +15,9 @@ final class Batch {
 
 	private final LongSupplier nanoTime;
 
-	private final long deadlineNanos;
+	private final long startNanos;
+
+	private final long maxNanos;
 
 	private int entries;
 
@@ -24,7 +26,8 @@ final class Batch {
 	Batch(int maxEntries, long maxNanos, LongSupplier nanoTime) {
 		this.maxEntries = maxEntries;
 		this.nanoTime = nanoTime;
-		this.deadlineNanos = nanoTime.getAsLong() + maxNanos;
+		this.startNanos = nanoTime.getAsLong();
+		this.maxNanos = maxNanos;
 	}
 
 	/**
@@ -32,12 +35,24 @@ final class Batch {
 	 */
 	boolean tryAdd(int entryBytes) {
 		if (this.entries > 0 && (this.entries >= this.maxEntries || this.bytes + entryBytes > MAX_BYTES
-				|| this.nanoTime.getAsLong() - this.deadlineNanos >= 0)) {
+				|| elapsedNanos() >= this.maxNanos)) {
 			return false;
 		}
 		this.entries++;
 		this.bytes += entryBytes;
 		return true;
+	}
+
+	/**
+	 * Return how many entries would take the given time, at the pace of this batch so
+	 * far.
+	 */
+	int entriesWithin(long nanos) {
+		return (int) ((double) this.entries * nanos / Math.max(1, elapsedNanos()));
+	}
+
+	private long elapsedNanos() {
+		return this.nanoTime.getAsLong() - this.startNanos;
 	}
 
 	int entries() {

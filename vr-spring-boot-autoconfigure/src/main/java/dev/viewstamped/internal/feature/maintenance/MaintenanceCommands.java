@@ -2,6 +2,8 @@ package dev.viewstamped.internal.feature.maintenance;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.Command;
@@ -41,6 +43,12 @@ public final class MaintenanceCommands {
 	/** Leaves most of the command time limit for serializing the changes. */
 	private static final int BATCHES_PER_TIME_LIMIT = 10;
 
+	/**
+	 * How many times its own budget a batch may take, including the serialization of its
+	 * changes.
+	 */
+	private static final int TOTAL_TIME_FACTOR = 5;
+
 	private static final int MAX_FAILURE_LENGTH = 1000;
 
 	private final ReplicatedMaps maps;
@@ -48,6 +56,12 @@ public final class MaintenanceCommands {
 	private final long maxBatchNanos;
 
 	private final LongSupplier nanoTime;
+
+	/**
+	 * The number of entries that each job can afford, judging by its last batch. A batch
+	 * cannot stop by itself in time, because index functions run after it has ended.
+	 */
+	private final transient Map<Job, Integer> affordableEntries = new ConcurrentHashMap<>();
 
 	/**
 	 * Create the handlers.
@@ -68,11 +82,16 @@ public final class MaintenanceCommands {
 		if (map == null || work.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
 			return 0;
 		}
-		Batch batch = startBatch(command.maxEntries());
+		Batch batch = startBatch(
+				Math.min(command.maxEntries(), this.affordableEntries.getOrDefault(job, Integer.MAX_VALUE)));
 		switch (job.kind()) {
 			case EXPIRY -> removeExpired(work, map, batch);
 			case INDEX -> advanceIndex(work, map, job, batch, context);
 			case MIGRATION -> migrate(work, job, batch, context.time());
+		}
+		if (batch.entries() > 0) {
+			work.onWritten(
+					() -> this.affordableEntries.put(job, batch.entriesWithin(TOTAL_TIME_FACTOR * this.maxBatchNanos)));
 		}
 		return batch.entries();
 	}

@@ -36,6 +36,8 @@ public final class UnitOfWork extends StateView {
 
 	private @Nullable PendingTrees trees;
 
+	private @Nullable Runnable onWritten;
+
 	private volatile boolean aborted;
 
 	/**
@@ -78,6 +80,14 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
+	 * Register a callback for when the values have been serialized and the indexes have
+	 * been updated, which happens after the handler has returned.
+	 */
+	public void onWritten(Runnable callback) {
+		this.onWritten = callback;
+	}
+
+	/**
 	 * Add the command's changes to the write set. May be called more than once.
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 * @throws UniqueIndexViolationException if the changes violate a unique index
@@ -89,6 +99,9 @@ public final class UnitOfWork extends StateView {
 			this.maps.forEach((map) -> map.addTo(record, this::trees));
 			if (this.trees != null) {
 				this.trees.addTo(record);
+			}
+			if (this.onWritten != null) {
+				this.onWritten.run();
 			}
 		}
 		finally {

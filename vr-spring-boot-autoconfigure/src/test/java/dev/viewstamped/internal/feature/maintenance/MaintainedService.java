@@ -42,6 +42,9 @@ final class MaintainedService {
 	/** The time that each entry of a batch appears to take. */
 	long nanosPerEntry;
 
+	/** The clock that measures batches. */
+	final AtomicLong nanoTime = new AtomicLong();
+
 	/**
 	 * Replace the replica with one that has the same state and runs the given release.
 	 * @param release declares the maps
@@ -49,13 +52,13 @@ final class MaintainedService {
 	 */
 	<T> T deploy(Function<ReplicatedState, T> release) {
 		AtomicReference<T> declared = new AtomicReference<>();
-		AtomicLong nanoTime = new AtomicLong();
+
 		Snapshot state = this.replica.service().snapshot();
 		long timeNanos = nowNanos();
 		this.replica = ServiceReplica.withBeans((created) -> {
 			declared.set(release.apply(created.maps()));
 			MaintenanceCommands commands = new MaintenanceCommands(created.maps(), TimeUnit.SECONDS.toNanos(1),
-					() -> nanoTime.addAndGet(this.nanosPerEntry));
+					() -> this.nanoTime.addAndGet(this.nanosPerEntry));
 			return List.of(this.lambdas, commands, new DropCommands(created.maps(), commands),
 					new MapQueries(created.maps()));
 		});

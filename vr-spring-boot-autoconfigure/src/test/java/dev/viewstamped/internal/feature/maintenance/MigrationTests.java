@@ -178,6 +178,21 @@ class MigrationTests {
 	}
 
 	@Test
+	void slowIndexFunctionMakesSmallBatches() {
+		ReplicatedMap<Integer, String> old = this.service.deploy(this::slowlyIndexed);
+		this.service.command(() -> IntStream.range(0, 116).forEach((key) -> old.put(key, "")));
+		this.service.deploy((state) -> slowlyIndexed(state).migrate("a", 1, (key, value) -> "a"));
+		// The first batch has 16 entries, and each further one has 10
+		assertThat(this.service.settle()).isEqualTo(11);
+	}
+
+	private ReplicatedMap<Integer, String> slowlyIndexed(ReplicatedState state) {
+		ReplicatedMap<Integer, String> map = declare(state);
+		map.index("slow", Long.class, (value) -> this.service.nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(5)));
+		return map;
+	}
+
+	@Test
 	void batchThatIsTooLargeIsSplit() {
 		fill(16);
 		String large = "x".repeat(1_100_000);
