@@ -59,6 +59,8 @@ public final class Cluster {
 
 	private final Releases releases;
 
+	private final MapRun maps = new MapRun(this);
+
 	private final Map<Integer, String> addresses = new TreeMap<>();
 
 	private long recoveries;
@@ -342,6 +344,10 @@ public final class Cluster {
 	/**
 	 * Return the counters for the housekeeping that a long-running group needs.
 	 */
+	MapRun maps() {
+		return this.maps;
+	}
+
 	Progress progress() {
 		return this.progress;
 	}

@@ -28,14 +28,14 @@ final class MixedStateMachine implements StateMachine {
 
 	private final RecordingStateMachine recorder;
 
-	private final ServiceProcess process;
+	private final HostedService process;
 
 	private final StateMachine service;
 
 	/** The service whose command is running off the event loop. */
 	private @Nullable StateMachine running;
 
-	private MixedStateMachine(RecordingStateMachine recorder, ServiceProcess process) {
+	private MixedStateMachine(RecordingStateMachine recorder, HostedService process) {
 		this.recorder = recorder;
 		this.process = process;
 		this.service = process.service();
@@ -46,6 +46,9 @@ final class MixedStateMachine implements StateMachine {
 	 * @param recorder the recording service, which is the only service in most runs
 	 */
 	static StateMachine of(SimulatedReplica process, RecordingStateMachine recorder, Cluster cluster) {
+		if (cluster.options().runsMaps()) {
+			return new MixedStateMachine(recorder, new MapProcess(process, cluster));
+		}
 		return cluster.options().runsService() ? new MixedStateMachine(recorder, new ServiceProcess(process, cluster))
 				: recorder;
 	}
@@ -86,6 +89,9 @@ final class MixedStateMachine implements StateMachine {
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		this.running = of(command);
+		if (this.running == this.service) {
+			this.process.executing(invocation, command);
+		}
 		return this.running.execute(invocation, command);
 	}
 
@@ -109,7 +115,7 @@ final class MixedStateMachine implements StateMachine {
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		byte[] reply = serviceForEntry(payload).apply(viewstamp, timestampNanos, payload);
 		if (!isRecorded(payload)) {
-			this.process.applied(viewstamp.opNumber(), WriteSet.decode(payload));
+			this.process.applied(viewstamp, WriteSet.decode(payload));
 		}
 		return reply;
 	}
@@ -138,6 +144,7 @@ final class MixedStateMachine implements StateMachine {
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.recorder.restore(opNumber, SnapshotParts.part(snapshot, RECORDED::contains));
 		this.service.restore(opNumber, SnapshotParts.part(snapshot, (name) -> !RECORDED.contains(name)));
+		this.process.restored();
 	}
 
 }

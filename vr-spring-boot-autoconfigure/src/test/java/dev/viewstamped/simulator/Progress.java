@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the housekeeping that a long-running group needs: checkpoints, log truncations,
- * state transfers and restarts from disk.
+ * state transfers and restarts from disk. It also counts the situations that the
+ * workloads must reach.
  */
 final class Progress {
 
@@ -63,7 +64,10 @@ final class Progress {
 
 		CHECKPOINT_TAKEN, LOG_TRUNCATED, TRANSFER_STARTED, TRANSFER_MOVED, PAGE_FETCHED, TRANSFER_FINISHED,
 		RESUMED_FROM_DISK, DISK_NOT_TRUSTED, JOINED, EPOCH_STARTED, RELOCATED, RETIRED, COMMAND_OFF_THE_LOOP,
-		COMMAND_ABORTED, COMMAND_OVER_QUOTA, UPGRADE_STARTED, ALARM_OBSERVED, LOCK_TAKEN;
+		COMMAND_ABORTED, COMMAND_OVER_QUOTA, UPGRADE_STARTED, ALARM_OBSERVED, LOCK_TAKEN, INDEX_READ,
+		WRITE_WITHOUT_INDEX, ENTRY_REINDEXED, INDEX_REBUILT, REFUSED_WHILE_INDEXING, DUPLICATE_REFUSED,
+		EXPIRED_ENTRY_HIDDEN, EXPIRED_ENTRY_REMOVED, RESTORED_MAP_READ, ENTRY_MIGRATED, CALL_REPLAYED, RETRY_REPLAYED,
+		EXPIRED_KEY_REUSED, REFUSED_BEFORE_UPGRADE;
 
 		String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

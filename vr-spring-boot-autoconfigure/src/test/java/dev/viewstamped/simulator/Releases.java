@@ -85,7 +85,9 @@ public final class Releases {
 			return Versions.FIRST;
 		}
 		return this.byMember.computeIfAbsent(memberId, (id) -> {
-			Versions any = ALL.get(this.cluster.options().mixesReleases() ? this.random.nextInt(ALL.size()) : 0);
+			int oldest = this.cluster.options().startsWithNewestProtocol() ? 1 : 0;
+			Versions any = ALL
+				.get(this.cluster.options().mixesReleases() ? oldest + this.random.nextInt(ALL.size() - oldest) : 0);
 			return any.cover(this.checker.raised()) ? any : NEWEST;
 		});
 	}

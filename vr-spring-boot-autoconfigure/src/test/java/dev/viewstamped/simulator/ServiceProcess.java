@@ -5,23 +5,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.VrException;
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.LeaseWatch;
 import dev.viewstamped.internal.feature.lock.LockTable;
 import dev.viewstamped.internal.feature.lock.LockUser;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
-import dev.viewstamped.internal.protocol.client.Completion;
-import dev.viewstamped.internal.protocol.client.VrClient;
-import dev.viewstamped.internal.protocol.message.QueryReply;
-import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
@@ -38,9 +30,7 @@ import org.jspecify.annotations.Nullable;
  * its handlers, and the components that submit commands and listen for changes off the
  * event loop.
  */
-final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
-
-	private static final long TICK_NANOS = 5_000_000;
+final class ServiceProcess implements HostedService, ChangeListener<Long, Alarm> {
 
 	private static final int TICKS_PER_ALARM = 20;
 
@@ -49,8 +39,6 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	private final SimulatedReplica process;
 
 	private final Cluster cluster;
-
-	private final int incarnation;
 
 	private final RandomGenerator random;
 
@@ -75,23 +63,22 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 	ServiceProcess(SimulatedReplica process, Cluster cluster) {
 		this.process = process;
 		this.cluster = cluster;
-		this.incarnation = process.incarnation();
-		this.random = new SplittableRandom(
-				cluster.options().seed() * 53 + process.memberId() * 1000L + this.incarnation);
+		int incarnation = process.incarnation();
+		ProcessClient client = new ProcessClient(process, cluster.events());
+		this.random = new SplittableRandom(cluster.options().seed() * 53 + process.memberId() * 1000L + incarnation);
 		this.service = ServiceReplica.of(this::beans);
 		Duration timeout = Duration.ofNanos(cluster.options().requestTimeoutNanos());
-		this.operations = this.service.template(this, timeout);
-		this.dispatcher = new TimerDispatcher(this, timeout, this::isPrimary,
-				() -> process.clock().wallClockNanos() + process.cachedReport().statistics().clockCorrectionNanos());
+		this.operations = this.service.template(client, timeout);
+		this.dispatcher = new TimerDispatcher(client, timeout, client::isPrimary, client::wallClockNanos);
 		this.service.service().onTimersChanged(this.dispatcher);
 		this.service.service().changes().listen(Objects.requireNonNull(this.alarms).map(), this);
-		new LeaseWatch(this.operations, this::isPrimary, process.clock(),
+		new LeaseWatch(this.operations, client::isPrimary, process.clock(),
 				new SimulatedExecutor(process, cluster.events()))
 			.listen(this.service.service().changes(), Objects.requireNonNull(this.locks));
-		this.holder = new LockChecker.Holder(process, this.incarnation,
+		this.holder = new LockChecker.Holder(process, incarnation,
 				new LockUser(this.operations, process.clock(), this.random, this::granted));
 		cluster.checker().locks().add(this.holder);
-		tickLater();
+		client.onEachTick(this::tick);
 	}
 
 	private List<Object> beans(ReplicatedState state) {
@@ -102,23 +89,9 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 		return List.of(created, table);
 	}
 
-	ServiceStateMachine service() {
+	@Override
+	public ServiceStateMachine service() {
 		return this.service.service();
-	}
-
-	private boolean isPrimary() {
-		return this.process.cachedReport().role() == Role.PRIMARY;
-	}
-
-	private void tickLater() {
-		this.cluster.events().after(TICK_NANOS, () -> {
-			if (this.process.isUp() && this.process.incarnation() == this.incarnation) {
-				if (!this.process.isPaused()) {
-					tick();
-				}
-				tickLater();
-			}
-		});
 	}
 
 	private void granted(String lock, long fencingToken) {
@@ -155,12 +128,10 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 		this.lastObserved = 0;
 	}
 
-	/**
-	 * Record that an entry was applied.
-	 */
-	void applied(long opNumber, WriteSet call) {
+	@Override
+	public void applied(Viewstamp viewstamp, WriteSet call) {
 		if (call.command().equals(GoOff.class.getSimpleName()) && call.reply()[0] != 0) {
-			observe(new Observation(opNumber, 0, null));
+			observe(new Observation(viewstamp.opNumber(), 0, null));
 		}
 	}
 
@@ -170,43 +141,6 @@ final class ServiceProcess implements VrClient, ChangeListener<Long, Alarm> {
 		}
 		this.cluster.checker().alarms().of(groupId()).observe(this.lastObserved, now);
 		this.lastObserved = now.opNumber();
-	}
-
-	@Override
-	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
-		Outcome<Reply> outcome = new Outcome<>();
-		SimulatedClient client = this.process.localClient();
-		if (client == null) {
-			outcome.failed(new ReplicaUnavailableException("The process has just started"));
-		}
-		else {
-			client.session().submit(command, timeout.toNanos(), outcome);
-		}
-		return outcome;
-	}
-
-	@Override
-	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
-			Duration timeout) {
-		Outcome<QueryReply> outcome = new Outcome<>();
-		Objects.requireNonNull(this.process.localClient())
-			.session()
-			.query(query, consistency, afterOpNumber, timeout.toNanos(), outcome);
-		return outcome;
-	}
-
-	private static final class Outcome<T> extends CompletableFuture<T> implements Completion<T> {
-
-		@Override
-		public void succeeded(T reply) {
-			complete(reply);
-		}
-
-		@Override
-		public void failed(VrException ex) {
-			completeExceptionally(ex);
-		}
-
 	}
 
 }

@@ -118,6 +118,9 @@ final class Simulator {
 						timeouts(CONVERGENCE_TIMEOUTS));
 				until("L9-LIVENESS-LOCKS", "every lock request was granted", this.cluster.checker().locks()::areFree,
 						timeouts(CONVERGENCE_TIMEOUTS));
+				if (this.options.runsMaps()) {
+					awaitBackgroundWork();
+				}
 				serve();
 				if (this.options.seed() % SEEDS_PER_TRUNCATION_CHECK == 0) {
 					awaitLogTruncation();
@@ -159,12 +162,19 @@ final class Simulator {
 
 	private void awaitConvergence() {
 		long view = this.cluster.maxView();
+		this.cluster.maps().stop();
 		runFor(timeouts(2));
 		this.workload.stop();
 		this.cluster.checker().alarms().stop();
+
 		if (reaches(this.convergence::shortfall)) {
 			this.convergence.checkViews(this.cluster.maxView() - view);
 		}
+	}
+
+	private void awaitBackgroundWork() {
+		InvariantViolation.check(reaches(this.cluster.maps()::shortfall), "LIVENESS",
+				"the group has lost its state: %s", this.excuse);
 	}
 
 	/**

@@ -91,6 +91,14 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	private static final int FIRST_SERVICE_SEED = 6;
 
 	/**
+	 * A prime, so that these runs combine with the other options that follow from the
+	 * seed.
+	 */
+	private static final int SEEDS_PER_MAPS = 13;
+
+	private static final int FIRST_MAPS_SEED = 11;
+
+	/**
 	 * The minimum session limit. Every member's process has a session, and with a lower
 	 * limit the sessions would evict each other forever.
 	 */
@@ -118,14 +126,14 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		// Small batches force logs to be transferred in many chunks
 		SplittableRandom batchRandom = random.split();
 		int maxBatchBytes = (batchRandom.nextInt(4) == 0) ? batchRandom.nextInt(50, 500) : MAX_BATCH_BYTES;
-		return new SimulatorOptions(seed, replicas, random.nextInt(1, 4), random.nextBoolean() || runsService(seed),
+		return new SimulatorOptions(seed, replicas, random.nextInt(1, 4), random.nextBoolean() || hostsService(seed),
 				packets, (random.nextLong(2000, 6000) + (isChanging(seed) ? CHANGING_MILLIS : 0)) * MILLI,
 				faultsDuringBootstrap, rate(random, timeout, 6 * timeout), rate(random, timeout, 6 * timeout),
 				rate(random, 2 * timeout, 10 * timeout), rate(random, timeout, 6 * timeout),
 				rate(random, 2 * timeout, 10 * timeout), timeout, random.nextInt(1, 20), maxBatchBytes,
 				random.nextInt(1, 16), random.nextInt(4, 64),
 				Math.max((random.nextInt(4) == 0) ? random.nextInt(1, 4) : random.nextInt(3, 12),
-						runsService(seed) ? SERVICE_SESSIONS : 0),
+						hostsService(seed) ? SERVICE_SESSIONS : 0),
 				(random.nextInt(4) == 0) ? random.nextLong(300, 3000) : MAX_REPLY_BYTES,
 				random.nextLong(timeout / 4, 2 * timeout), random.nextDouble(0.05, 0.4), random.nextLong(1000) * MILLI,
 				(random.nextInt(4) == 0) ? 20_000 : 200, checkpoints(seed, timeout), ballast(seed),
@@ -281,7 +289,14 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return whether members run different releases and are upgraded and rolled back.
 	 */
 	boolean mixesReleases() {
-		return this.faultNanos > 0 && random(this.seed, 13).nextInt(3) == 0;
+		return runsMaps() || (this.faultNanos > 0 && random(this.seed, 13).nextInt(3) == 0);
+	}
+
+	/**
+	 * Return whether the first release of each member has the newest protocol version.
+	 */
+	boolean startsWithNewestProtocol() {
+		return runsMaps() && random(this.seed, 14).nextInt(4) != 0;
 	}
 
 	/**
@@ -301,6 +316,24 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	private static boolean runsService(long seed) {
 		return seed % SEEDS_PER_SERVICE == FIRST_SERVICE_SEED;
+	}
+
+	/**
+	 * Return whether members run the production service, with indexes, expiry, a
+	 * migration and idempotency keys, alongside the recording service. These runs have no
+	 * quota, which would keep an index from being built.
+	 */
+	boolean runsMaps() {
+		return this.faultNanos > 0 && runsMaps(this.seed);
+	}
+
+	private static boolean runsMaps(long seed) {
+		return seed % SEEDS_PER_MAPS == FIRST_MAPS_SEED && seed % SEEDS_PER_QUOTA != FIRST_QUOTA_SEED
+				&& !runsService(seed);
+	}
+
+	private static boolean hostsService(long seed) {
+		return runsService(seed) || runsMaps(seed);
 	}
 
 	private static long operatorNanos(long seed, long timeoutNanos) {

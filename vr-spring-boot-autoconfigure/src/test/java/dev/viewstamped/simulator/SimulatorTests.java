@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator;
 
+import java.util.Set;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,11 @@ class SimulatorTests {
 
 	/** Requires each kind of fault to occur at least 1,000 times in 20,000 runs. */
 	private static final int RUNS_PER_FAULT = 20;
+
+	/** Events that need a rare order of releases, in the few runs that have maps. */
+	private static final Set<Progress.Kind> RARE = Set.of(Progress.Kind.INDEX_REBUILT, Progress.Kind.ENTRY_MIGRATED);
+
+	private static final int RUNS_PER_RARE_EVENT = 100;
 
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
@@ -69,7 +75,8 @@ class SimulatorTests {
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	@Tag("slow")
 	void sameSeedProducesSameRun() {
-		for (long seed = 3; seed <= 5; seed++) {
+		// Seed 50 has maps
+		for (long seed : new long[] { 3, 4, 5, 50 }) {
 			assertThat(run(seed)).isEqualTo(run(seed));
 		}
 	}
@@ -84,7 +91,8 @@ class SimulatorTests {
 			assertThat(total.faults(kind)).as("%s", kind).isGreaterThanOrEqualTo(total.runs() / RUNS_PER_FAULT);
 		}
 		for (Progress.Kind kind : Progress.Kind.values()) {
-			assertThat(total.progress(kind)).as("%s", kind).isGreaterThanOrEqualTo(total.runs() / RUNS_PER_FAULT);
+			int runsPerEvent = RARE.contains(kind) ? RUNS_PER_RARE_EVENT : RUNS_PER_FAULT;
+			assertThat(total.progress(kind)).as("%s", kind).isGreaterThanOrEqualTo(total.runs() / runsPerEvent);
 		}
 		assertThat(total.views()).isPositive();
 		assertThat(total.recoveries()).isPositive();

@@ -82,6 +82,13 @@ final class StateChecker {
 	}
 
 	/**
+	 * Return the timestamp of a committed entry.
+	 */
+	long timestampNanos(UUID groupId, long opNumber) {
+		return this.commits.canon(groupId).get((int) opNumber - 1).entry().timestampNanos();
+	}
+
+	/**
 	 * Return the internal state of a member's process.
 	 * @param memberId the member ID
 	 * @return the internal state, or {@code null} if the member is not running

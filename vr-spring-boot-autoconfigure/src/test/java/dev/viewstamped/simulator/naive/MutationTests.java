@@ -175,7 +175,68 @@ class MutationTests {
 				.from(7),
 			Mutation.of("forgets the waiters of a lock",
 					NaiveRule.replace("if (next != null) { grant(next,", "if (false) { grant(next,"), "LIVENESS-LOCKS")
-				.from(6));
+				.from(6),
+			Mutation
+				.of("does not mark an index as stale that its release lacks",
+						NaiveRule.replace("setPhase(tree, Phase.STALE);", ""), "S21-INDEX", "S21-UNIQUE",
+						"An index refers to a missing entry")
+				.from(50),
+			Mutation
+				.of("does not maintain an index while it is being built",
+						NaiveRule.replace("if (phase != Phase.STALE) { update(index, phase); }",
+								"if (phase == Phase.COMPLETE) { update(index, phase); }"),
+						"S21-INDEX", "S21-UNIQUE")
+				.from(128),
+			Mutation
+				.of("accepts new values while a unique index is incomplete",
+						NaiveRule.replace("throw index.refusal(this.view);", ""), "S21-UNIQUE", "S21-INDEX")
+				.from(50),
+			Mutation
+				.of("never rebuilds a stale index",
+						NaiveRule.replace("if (status == null || status.phase() != Phase.COMPLETE) {",
+								"if (status == null || status.phase() == Phase.BUILDING) {"),
+						"L10-LIVENESS-INDEX")
+				.from(128),
+			Mutation
+				.of("does not take the time from a checkpoint",
+						NaiveRule.replace("this.stateMachine.reached(section.timestampNanos(),",
+								"this.stateMachine.reached(0,"),
+						"S22-EXPIRY")
+				.from(50),
+			Mutation
+				.of("shows an entry at its expiry time",
+						NaiveRule.replace("return timeOf(key) <= this.nowNanos;",
+								"return timeOf(key) < this.nowNanos;"),
+						"S22-EXPIRY")
+				.from(271),
+			Mutation
+				.of("never removes expired entries",
+						NaiveRule.replace("if (expiryNanos != ExpiryTimes.NEVER) { jobs.add(",
+								"if (false) { jobs.add("),
+						"L10-LIVENESS-EXPIRY")
+				.from(50),
+			Mutation.of("accepts a time to live before the group has upgraded", NaiveRule
+				.replace("timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL", "false"),
+					"S17-FEATURE-AGREED")
+				.from(11),
+			Mutation
+				.of("looks up an idempotency key in the applied state",
+						NaiveRule
+							.replace("RememberedCall first = this.calls.get(id);",
+									"""
+											RememberedCall first = this.applied.entries(MAP).contains(this.calls.keyCodec().encode(id))
+													? this.calls.get(id) : null;""")
+							.and("void measure(ChangeFeed changes, StateMaps applied) {", """
+									private StateMaps applied;
+									void measure(ChangeFeed changes, StateMaps applied) {
+										this.applied = applied;"""),
+						"S23-ONCE-PER-KEY")
+				.from(76),
+			Mutation.of("resumes a migration at the start of the map",
+					NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",
+							"KeyRange.ALL.cursor(work.tree(job.map()))"),
+					"S24-MIGRATED-ONCE")
+				.from(128));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

@@ -85,15 +85,15 @@ public final class ServiceReplica {
 	 * @param nanoTime the clock that measures handler duration
 	 */
 	ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
-		this(true, nanoTime, (replica) -> List.of(release.apply(replica.maps)));
+		this(true, nanoTime, IdempotencySettings.DEFAULT, (replica) -> List.of(release.apply(replica.maps)));
 	}
 
-	private ServiceReplica(boolean inlineHandlers, LongSupplier nanoTime,
+	private ServiceReplica(boolean inlineHandlers, LongSupplier nanoTime, IdempotencySettings idempotency,
 			Function<ServiceReplica, List<Object>> release) {
 
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
-				MAX_PARKED, IdempotencySettings.DEFAULT, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
+				MAX_PARKED, idempotency, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
 		List<CandidateBean> beans = new ArrayList<>();
 		for (Object bean : release.apply(this)) {
 			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));
@@ -114,7 +114,16 @@ public final class ServiceReplica {
 	 * @param release a factory for the handler beans
 	 */
 	public static ServiceReplica withBeans(Function<ServiceReplica, List<Object>> release) {
-		return new ServiceReplica(true, new AtomicLong()::incrementAndGet, release);
+		return withRetention(IdempotencySettings.DEFAULT.retention(), release);
+	}
+
+	/**
+	 * Create a replica that remembers idempotency keys for the given time.
+	 * @param release a factory for the handler beans
+	 */
+	public static ServiceReplica withRetention(Duration retention, Function<ServiceReplica, List<Object>> release) {
+		return new ServiceReplica(true, new AtomicLong()::incrementAndGet,
+				new IdempotencySettings(retention, null, List.of()), release);
 	}
 
 	/**
@@ -122,7 +131,8 @@ public final class ServiceReplica {
 	 * @param release creates the bean with the handlers
 	 */
 	static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
-		return new ServiceReplica(false, () -> 0, (replica) -> List.of(release.apply(replica.maps)));
+		return new ServiceReplica(false, () -> 0, IdempotencySettings.DEFAULT,
+				(replica) -> List.of(release.apply(replica.maps)));
 	}
 
 	/**
@@ -145,6 +155,10 @@ public final class ServiceReplica {
 
 	public ServiceStateMachine service() {
 		return this.service;
+	}
+
+	public PayloadMapper mapper() {
+		return this.mapper;
 	}
 
 	public ReplicatedMaps maps() {
