@@ -23,7 +23,7 @@ class KotlinTests {
 			.flatMap((type) -> Arrays.stream(type.getDeclaredMethods()))
 			.filter((method) -> method.getGenericReturnType() instanceof TypeVariable)
 			.toList();
-		assertThat(methods).hasSize(5).allMatch((method) -> method.isAnnotationPresent(NullUnmarked.class));
+		assertThat(methods).hasSize(7).allMatch((method) -> method.isAnnotationPresent(NullUnmarked.class));
 	}
 
 	@Test

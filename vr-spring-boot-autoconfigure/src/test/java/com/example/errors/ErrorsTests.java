@@ -85,8 +85,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * Runs the examples in {@code docs/guide/errors.md}, and verifies what that page says
  * about both styles of calls.
  */
-@SpringBootTest(properties = { "spring.mvc.problemdetails.enabled=true",
-		"logging.level.dev.viewstamped.internal.service.handler=debug" })
+@SpringBootTest(properties = { "spring.mvc.problemdetails.enabled=true", "logging.level.dev.viewstamped=debug" })
 @ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings("serial")
 class ErrorsTests {
@@ -292,8 +291,8 @@ class ErrorsTests {
 		for (String access : List.of("map", "read", "method")) {
 			assertThatIllegalStateException().isThrownBy(() -> this.thrower.check(access))
 				.withMessageStartingWith("A validator cannot read 'names'");
-			assertThatIllegalStateException().isThrownBy(() -> this.strict.checkThrough(access))
-				.withMessageStartingWith("A validator cannot read 'names'");
+			assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.strict.checkThrough(access))
+				.withMessageContaining("A validator cannot read 'names'");
 		}
 		assertThatException().isThrownBy(() -> this.thrower.check("query"))
 			.withStackTraceContaining("A validator cannot send 'Ask'");

@@ -5,7 +5,9 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
+import org.springframework.web.server.ResponseStatusException;
 
 @Service
 class Accounts {
@@ -20,7 +22,7 @@ class Accounts {
 	public long add(String account, long cents) {
 		long balance = balance(account) + cents;
 		if (balance < 0) {
-			throw new IllegalStateException("The account " + account + " would be overdrawn");
+			throw new ResponseStatusException(HttpStatus.CONFLICT, "The account " + account + " would be overdrawn");
 		}
 		this.balances.put(account, balance);
 		return balance;

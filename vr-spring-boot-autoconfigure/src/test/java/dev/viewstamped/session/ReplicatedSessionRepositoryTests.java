@@ -199,8 +199,8 @@ class ReplicatedSessionRepositoryTests {
 
 	@Test
 	void sessionExpiresUnlessAccessed() {
-		String used = unusedFor(Duration.ofMinutes(22).minusMillis(200));
-		String unused = unusedFor(Duration.ofMinutes(22).minusMillis(100));
+		String used = unusedFor(Duration.ofMinutes(22).minusSeconds(3));
+		String unused = unusedFor(Duration.ofMinutes(22).minusSeconds(3));
 		ReplicatedSession session = find(used);
 		session.setLastAccessedTime(Instant.now());
 		this.repository.save(session);

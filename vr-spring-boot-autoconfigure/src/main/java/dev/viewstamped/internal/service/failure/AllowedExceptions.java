@@ -2,7 +2,6 @@ package dev.viewstamped.internal.service.failure;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -28,10 +27,8 @@ public final class AllowedExceptions implements ExceptionTypes {
 	private static final Pattern PACKAGE_NAME = Pattern
 		.compile("\\p{javaJavaIdentifierPart}+(\\.\\p{javaJavaIdentifierPart}+)*");
 
-	/** Rebuilt by default, although they may just as well indicate a bug. */
-	private static final Set<String> COMMON = Set.of(IllegalArgumentException.class.getName(),
-			IllegalStateException.class.getName(), NoSuchElementException.class.getName(),
-			"org.springframework.web.ErrorResponseException", "org.springframework.web.server.ResponseStatusException");
+	private static final Set<String> WEB_ERRORS = Set.of("org.springframework.web.ErrorResponseException",
+			"org.springframework.web.server.ResponseStatusException");
 
 	private static final String SECURITY_PACKAGE = "org.springframework.security";
 
@@ -117,7 +114,7 @@ public final class AllowedExceptions implements ExceptionTypes {
 	 */
 	@Nullable Class<?> find(String name) {
 		String packageName = ClassUtils.getPackageName(name);
-		if (COMMON.contains(name) || isInApplication(packageName)) {
+		if (WEB_ERRORS.contains(name) || isInApplication(packageName)) {
 			return load(name, this.classLoader);
 		}
 		if (Denial.SECURITY_PRESENT && isWithin(packageName, SECURITY_PACKAGE)) {

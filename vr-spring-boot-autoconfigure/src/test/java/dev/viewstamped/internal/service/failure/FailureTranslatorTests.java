@@ -158,12 +158,10 @@ class FailureTranslatorTests {
 	}
 
 	@Test
-	void commonJdkExceptionsAreRebuiltButUnexpected() {
+	void jdkExceptionsAreNotRebuiltUnlessListed() {
 		for (Exception thrown : List.of(new IllegalArgumentException("no"), new IllegalStateException("no"),
 				new NoSuchElementException("no"))) {
-			CommandFailedException failure = send(thrown);
-			assertThat(failure).hasMessageContaining("on member 2").cause().hasSameClassAs(thrown).hasMessage("no");
-			assertThat(failure.getCause().getSuppressed()[0]).hasMessageContaining("trace ID 4bf9");
+			assertThat(send(thrown)).hasMessageContainingAll("on member 2", "trace ID 4bf9").hasNoCause();
 		}
 	}
 
@@ -229,7 +227,7 @@ class FailureTranslatorTests {
 
 	@Test
 	void otherExceptionOfSpringSecurityIsRebuiltOnlyIfListed() {
-		assertThat(send(new AlreadyBuiltException("no")).getCause()).isExactlyInstanceOf(IllegalStateException.class);
+		assertThat(send(new AlreadyBuiltException("no"))).hasNoCause();
 		this.caller.allowed().add(AlreadyBuiltException.class);
 		assertThat(send(new AlreadyBuiltException("no"))).hasCauseExactlyInstanceOf(AlreadyBuiltException.class);
 	}
@@ -366,6 +364,7 @@ class FailureTranslatorTests {
 		public Throwable apply(Object ignored) {
 			FailureTranslator translator = new FailureTranslator(ExactJson.mapper());
 			Method method = ClassUtils.getMethod(Object.class, "toString");
+			translator.allowed().add(IllegalStateException.class);
 			Exception thrown = new IllegalStateException("no");
 			Failure failure = translator.toFailure(thrown, translator.isRefusal(thrown, method),
 					new Failure.Origin("query", 0, null));
