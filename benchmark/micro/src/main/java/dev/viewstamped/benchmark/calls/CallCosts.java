@@ -35,11 +35,11 @@ public class CallCosts {
 
 	private static final int CUSTOMERS = 9973;
 
-	private static final int COMMANDS_PER_TURN = 50_000;
+	private static final int COMMANDS_PER_TURN = 25_000;
 
 	private static final int WARM_UP_ROUNDS = 5;
 
-	private static final int ROUNDS = 15;
+	private static final int ROUNDS = Integer.getInteger("bench.rounds", 15);
 
 	/** A prime, so that keys are not accessed in order. */
 	private static final int STEP = 7919;
@@ -48,7 +48,7 @@ public class CallCosts {
 		ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CallCosts.class)
 			.size(3)
-			.property("logging.level.root", "warn")
+			.property("logging.level.root", "error")
 			.property("vr.limits.state-size", "1GB")
 			.build()) {
 			cluster.start();

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.IdempotencyKeyReusedException;
 import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.InvalidIdempotencyKeyException;
@@ -65,7 +66,7 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 		if (error.getStatusCode().is5xxServerError()) {
 			ServerHttpObservationFilter.findObservationContext(request)
 				.ifPresent((context) -> context.setError(failure));
-			logger.warn("Responding with %s: %s".formatted(error.getStatusCode().value(), failure));
+			log(error, failure);
 		}
 		try {
 			Problem.write(error, this.traceId.get(), response);
@@ -76,7 +77,18 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 		return new ModelAndView();
 	}
 
-	private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
+	private static void log(ErrorResponse error, Throwable failure) {
+String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
+// Every request is refused while an index is being built, and health reports that
+if (failure instanceof CommandRejectedException rejected && rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
+logger.debug(message);
+}
+else {
+logger.warn(message);
+}
+}
+
+private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
 		// Spring Security decides between 401, 403 and a login page
 		return Denial.of(failure) != Denial.NONE
 				|| (request.getAttribute(SessionFailures.ATTRIBUTE) instanceof SessionFailures session
