@@ -27,6 +27,7 @@
 	<properties>
 		<bench.calls.skip>true</bench.calls.skip>
 		<bench.callers>16</bench.callers>
+		<bench.keys>100000</bench.keys>
 		<bench.jmh.skip>true</bench.jmh.skip>
 		<bench.jmh.arguments>-f 1 -wi 3 -w 1 -i 5 -r 1</bench.jmh.arguments>
 	</properties>
@@ -88,7 +89,7 @@
 						<configuration>
 							<skip>${bench.calls.skip}</skip>
 							<executable>${java.home}/bin/java</executable>
-							<commandlineArgs>-Xmx3g -Dbench.callers=${bench.callers} -classpath %classpath dev.viewstamped.benchmark.calls.CallCosts</commandlineArgs>
+							<commandlineArgs>-Xms3g -Xmx3g -XX:+AlwaysPreTouch -Dbench.keys=${bench.keys} -Dbench.callers=${bench.callers} -classpath %classpath dev.viewstamped.benchmark.calls.CallCosts</commandlineArgs>
 						</configuration>
 					</execution>
 				</executions>

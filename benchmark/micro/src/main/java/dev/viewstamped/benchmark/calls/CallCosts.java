@@ -23,7 +23,8 @@ import org.springframework.context.annotation.Import;
  * Compares the CPU time of a command that is sent as a record, as a method call, and as a
  * method call on a map with an index. Three replicas and the callers share this JVM. The
  * styles take turns, and each round gives one ratio per style. Every command changes the
- * indexed value of an existing entry, which is the most work for an index.
+ * indexed value of an existing entry, which is the most work for an index. With more keys
+ * than commands, every command adds an entry instead.
  */
 @EnableAutoConfiguration
 @Import({ Orders.class, Orders.RecordHandler.class })
@@ -31,7 +32,7 @@ public class CallCosts {
 
 	private static final int CALLERS = Integer.getInteger("bench.callers", 16);
 
-	private static final int KEYS = 100_000;
+	private static final int KEYS = Integer.getInteger("bench.keys", 100_000);
 
 	private static final int CUSTOMERS = 9973;
 
@@ -39,7 +40,7 @@ public class CallCosts {
 
 	private static final int WARM_UP_ROUNDS = 5;
 
-	private static final int ROUNDS = Integer.getInteger("bench.rounds", 15);
+	private static final int ROUNDS = 11;
 
 	/** A prime, so that keys are not accessed in order. */
 	private static final int STEP = 7919;

@@ -145,7 +145,7 @@ public final class MaintenanceCommands {
 			if (!batch.tryAdd(key.length)) {
 				return false;
 			}
-			work.trees().tree(tree).remove(key);
+			work.trees().tree(tree).change(key, cursor.value(), null);
 		}
 		return true;
 	}

@@ -89,7 +89,12 @@ final class PageBytes {
 	private static int compare(byte[] page, int from, int to, byte[] key) {
 		int common = Math.min(to - from, key.length);
 		if (common < Long.BYTES) {
-			return Arrays.compareUnsigned(page, from, to, key, 0, key.length);
+			for (int at = 0; at < common; at++) {
+				if (page[from + at] != key[at]) {
+					return Byte.compareUnsigned(page[from + at], key[at]);
+				}
+			}
+			return to - from - key.length;
 		}
 		int last = common - Long.BYTES;
 		// The last word may overlap the previous one, which is known to be equal

@@ -48,15 +48,11 @@ final class IndexTree {
 		if (Arrays.equals(before, after)) {
 			return false;
 		}
-		decode(before).forEach((indexKey) -> this.tree.remove(position(indexKey, key)));
+
 		byte[] keyLength = ByteBuffer.allocate(Integer.BYTES).putInt(key.length).array();
-		indexKeys.forEach((indexKey) -> this.tree.put(position(indexKey, key), keyLength));
-		if (after != null) {
-			this.tree.put(recordKey, after);
-		}
-		else {
-			this.tree.remove(recordKey);
-		}
+		decode(before).forEach((indexKey) -> this.tree.change(position(indexKey, key), keyLength, null));
+		indexKeys.forEach((indexKey) -> this.tree.change(position(indexKey, key), null, keyLength));
+		this.tree.change(recordKey, before, after);
 		return true;
 	}
 

@@ -21,6 +21,9 @@ public final class PendingTree {
 	/** The new values, with {@code null} for removed entries. */
 	private final TreeMap<byte[], byte @Nullable []> changes = new TreeMap<>(Arrays::compareUnsigned);
 
+	/** The stored value of each changed key, with {@code null} for new entries. */
+	private final TreeMap<byte[], byte @Nullable []> replaced = new TreeMap<>(Arrays::compareUnsigned);
+
 	PendingTree(String name, PageTree stored) {
 		this.name = name;
 		this.stored = stored;
@@ -29,6 +32,7 @@ public final class PendingTree {
 	PendingTree copy() {
 		PendingTree copy = new PendingTree(this.name, this.stored);
 		copy.changes.putAll(this.changes);
+		copy.replaced.putAll(this.replaced);
 		return copy;
 	}
 
@@ -36,12 +40,17 @@ public final class PendingTree {
 		return this.changes.containsKey(key) ? this.changes.get(key) : this.stored.get(key);
 	}
 
-	void put(byte[] key, byte[] value) {
-		this.changes.put(key, value);
-	}
-
-	public void remove(byte[] key) {
-		this.changes.put(key, null);
+	/**
+	 * Set or remove a value. The caller provides the current value, because it usually
+	 * knows it, and a lookup in a large tree misses the processor's caches.
+	 * @param before what {@link #get} returns for the key
+	 * @param after the new value, or {@code null} to remove the entry
+	 */
+	public void change(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		if (!this.replaced.containsKey(key)) {
+			this.replaced.put(key, before);
+		}
+		this.changes.put(key, after);
 	}
 
 	MergedCursor<byte[]> cursor(KeyRange range) {
@@ -49,7 +58,7 @@ public final class PendingTree {
 	}
 
 	void addTo(WriteSetWriter record) {
-		this.changes.forEach((key, after) -> record.change(this.name, key, this.stored.get(key), after));
+		this.changes.forEach((key, after) -> record.change(this.name, key, this.replaced.get(key), after));
 	}
 
 }

@@ -37,13 +37,9 @@ public final class PendingTrees {
 	public void updateStatus(String map, UnaryOperator<MapStatus> update) {
 		PendingTree statuses = tree(MapStatus.MAP);
 		byte[] key = MapStatus.keyOf(map);
-		MapStatus updated = update.apply(MapStatus.decode(statuses.get(key)));
-		if (updated.equals(MapStatus.NONE)) {
-			statuses.remove(key);
-		}
-		else {
-			statuses.put(key, updated.encode());
-		}
+		byte[] before = statuses.get(key);
+		MapStatus updated = update.apply(MapStatus.decode(before));
+		statuses.change(key, before, updated.equals(MapStatus.NONE) ? null : updated.encode());
 	}
 
 	/**
@@ -51,7 +47,7 @@ public final class PendingTrees {
 	 * The indexes of the map must be stale.
 	 */
 	public void removeEntry(String map, byte[] key) {
-		tree(map).remove(key);
+		tree(map).change(key, tree(map).get(key), null);
 		new IndexTree(tree(ExpiryTimes.treeName(map))).set(key, List.of());
 	}
 

@@ -78,17 +78,18 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 	}
 
 	private static void log(ErrorResponse error, Throwable failure) {
-String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
-// Every request is refused while an index is being built, and health reports that
-if (failure instanceof CommandRejectedException rejected && rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
-logger.debug(message);
-}
-else {
-logger.warn(message);
-}
-}
+		String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
+		// Every request is refused while an index is being built, and health reports that
+		if (failure instanceof CommandRejectedException rejected
+				&& rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
+			logger.debug(message);
+		}
+		else {
+			logger.warn(message);
+		}
+	}
 
-private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
+	private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
 		// Spring Security decides between 401, 403 and a login page
 		return Denial.of(failure) != Denial.NONE
 				|| (request.getAttribute(SessionFailures.ATTRIBUTE) instanceof SessionFailures session
