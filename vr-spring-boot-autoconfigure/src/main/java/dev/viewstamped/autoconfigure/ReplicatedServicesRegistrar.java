@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.spring.proxy.ServiceProxyFactoryBean;
 
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -36,6 +37,9 @@ final class ReplicatedServicesRegistrar implements ImportBeanDefinitionRegistrar
 		if (!registry.containsBeanDefinition(name)) {
 			RootBeanDefinition definition = new RootBeanDefinition(ServiceProxyFactoryBean.class);
 			definition.setTargetType(ResolvableType.forClassWithGenerics(ServiceProxyFactoryBean.class, type));
+			// Without it, any lookup by type would create the factory, and with it the
+			// group
+			definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, type);
 			definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type);
 			definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
 			definition.setFallback(true);

@@ -176,6 +176,7 @@ class ErrorsTests {
 			.withMessage("The command 'thrower.fail' failed on member 0 (code concurrent-modification): oops")
 			.withNoCause();
 		assertThat(output.getAll()).containsPattern("WARN.*The command 'thrower.fail' failed in ")
+			.contains("If the exception is an intended refusal, declare it with 'throws'")
 			.contains("at com.example.errors.ErrorsTests.unexpectedException");
 	}
 

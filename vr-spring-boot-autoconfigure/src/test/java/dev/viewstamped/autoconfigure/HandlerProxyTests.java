@@ -1,6 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.common.StartupException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
@@ -188,6 +191,23 @@ class HandlerProxyTests {
 			assertThat(remote.remove(new Remove("b"))).isTrue();
 			assertThat(remote).asString().contains("RemoteNotes");
 		});
+	}
+
+	@Test
+	void importDoesNotCreateTheGroupBeforeThePostProcessors() {
+		List<Object> processed = new ArrayList<>();
+		BeanPostProcessor recorder = new BeanPostProcessor() {
+
+			@Override
+			public Object postProcessAfterInitialization(Object bean, String name) {
+				processed.add(bean);
+				return bean;
+			}
+
+		};
+		this.runner.withUserConfiguration(ImportsNotes.class)
+			.withBean(BeanPostProcessor.class, () -> recorder)
+			.run((context) -> assertThat(processed).contains(context.getBean(ReplicaGroup.class)));
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.service.execution;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.CallerPrincipal;
@@ -220,7 +221,7 @@ final class CallContext implements InternalCommandContext {
 
 	@Override
 	public boolean cancel(UUID scheduledTimer) {
-		return this.timers.cancel(scheduledTimer);
+		return this.timers.cancel(Objects.requireNonNull(scheduledTimer, "'timer' must not be null"));
 	}
 
 	/**

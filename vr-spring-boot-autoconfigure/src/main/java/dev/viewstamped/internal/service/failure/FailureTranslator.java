@@ -68,6 +68,13 @@ public final class FailureTranslator {
 				|| Violations.of(thrown) != null;
 	}
 
+	/**
+	 * Return whether a {@code throws} clause would make an exception a refusal.
+	 */
+	public static boolean canBeDeclaredAsRefusal(Throwable thrown) {
+		return AllowedExceptions.isSpecific(thrown.getClass()) && HttpError.of(thrown).status() == 0;
+	}
+
 	public static Failure toFailure(HandlerRefusal refusal) {
 		return new Failure(REFUSED + refusal.getReason(), String.valueOf(refusal.getMessage()));
 	}

@@ -22,6 +22,9 @@ public final class HandlerFailures {
 
 	private static final Log logger = LogFactory.getLog(HandlerFailures.class);
 
+	private static final String HOW_TO_REFUSE = ". If the exception is an intended refusal, declare it with 'throws', "
+			+ "so that it reaches the caller as itself";
+
 	private final FailureTranslator translator;
 
 	/** Preallocated, so that it is available when memory runs out. */
@@ -65,7 +68,9 @@ public final class HandlerFailures {
 			byte[] result = (own != null) ? encode(call, own)
 					: this.translator.toFailure(failure, refusal, originOf(call)).encode();
 			if (!refusal) {
-				logger.warn("The %s failed in %s".formatted(call, call.where()), failure);
+				boolean declarable = own == null && FailureTranslator.canBeDeclaredAsRefusal(failure);
+				logger.warn("The %s failed in %s%s".formatted(call, call.where(), declarable ? HOW_TO_REFUSE : ""),
+						failure);
 			}
 			else if (logger.isDebugEnabled()) {
 				logger.debug("The %s was refused in %s: %s%s".formatted(call, call.where(), failure,

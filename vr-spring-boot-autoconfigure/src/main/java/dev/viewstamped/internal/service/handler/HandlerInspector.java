@@ -2,7 +2,9 @@ package dev.viewstamped.internal.service.handler;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.security.Principal;
 import java.util.List;
+import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
@@ -209,8 +211,22 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		boolean unchecked = type.isPrimitive() || type.hasRawClass(Void.class) || type.hasRawClass(Object.class);
 		String problem = unchecked ? null : new JsonCheck(json).problemWith(type);
 		if (problem != null) {
-			throw invalid(place + problem, JsonCheck.REMEDY);
+			throw invalid(place + problem, remedyFor(type.getRawClass()));
 		}
+	}
+
+	private static String remedyFor(Class<?> type) {
+		if (BaseStream.class.isAssignableFrom(type)) {
+			return "Use a List, or a CursorPage if there can be many elements";
+		}
+		if (Principal.class.isAssignableFrom(type)) {
+			return "Use the user's name. A handler gets its caller from an injected CallerContext";
+		}
+		// By name, because Spring's web support is optional
+		if (type.getName().equals("org.springframework.http.ResponseEntity")) {
+			return "Use the type of the body, and leave HTTP to a controller that calls the handler";
+		}
+		return JsonCheck.REMEDY;
 	}
 
 	private static ResolvableType boxed(ResolvableType type) {

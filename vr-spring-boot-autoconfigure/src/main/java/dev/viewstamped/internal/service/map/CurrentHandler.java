@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CurrentHandler {
 
-	private static final String HOW_TO_CALL = "A handler that takes plain arguments instead of a record is called "
-			+ "directly, but from another bean: a call on 'this' bypasses the proxy";
+	private static final String HOW_TO_CALL = "If the method is a handler, call it from another bean, because "
+			+ "a call on 'this' bypasses the proxy. If it takes a record, send the record with VrOperations";
 
 	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
 

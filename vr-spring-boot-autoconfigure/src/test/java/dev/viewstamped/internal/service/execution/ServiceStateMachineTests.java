@@ -143,7 +143,9 @@ class ServiceStateMachineTests {
 		assertThatIllegalStateException().isThrownBy(() -> this.store.entries().get("a"))
 			.withMessageContaining("is not running one");
 		assertThatIllegalStateException().isThrownBy(() -> this.store.entries().put("a", "1"))
-			.withMessageContaining("is not running one");
+			.withMessageContaining("is not running one")
+			.withMessageContaining("a call on 'this' bypasses the proxy")
+			.withMessageContaining("send the record with VrOperations");
 	}
 
 	@Test

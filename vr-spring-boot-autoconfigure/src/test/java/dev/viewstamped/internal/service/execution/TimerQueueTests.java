@@ -59,6 +59,13 @@ class TimerQueueTests {
 	}
 
 	@Test
+	@SuppressWarnings("NullAway")
+	void cancelWithoutAnIdNamesItsParameter() {
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Cancel(null)))
+			.withMessageContaining("'timer' must not be null");
+	}
+
+	@Test
 	void commandThatFailsChangesNothingAndIsNotRepeated(CapturedOutput output) {
 		UUID timer = schedule(0, new Note("fail"));
 		assertThat(runTimers(2)).isEmpty();

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.service.handler;
 
+import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.http.ResponseEntity;
 import org.springframework.scheduling.annotation.Async;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -96,6 +99,19 @@ class HandlerInspectorTests {
 				PACKAGE + "Unreadable cannot be read from JSON because it has no usable constructor", action);
 		assertRefused(ReturnsAbstract.class, "put(PutAbstract)",
 				"at []: " + PACKAGE + "Shape is abstract and cannot be read from JSON", action);
+	}
+
+	@Test
+	void typesThatBelongToTheCallerAreRefusedWithTheirAlternative() {
+		assertRefused(ReturnsStream.class, "all()",
+				"its result: java.util.stream.Stream is abstract and cannot be read from JSON",
+				"Use a List, or a CursorPage if there can be many elements");
+		assertRefused(ReturnsResponse.class, "find()",
+				"its result: org.springframework.http.ResponseEntity cannot be read from JSON because it has no usable constructor",
+				"Use the type of the body, and leave HTTP to a controller that calls the handler");
+		assertRefused(TakesPrincipal.class, "put(Principal)",
+				"parameter 'user': java.security.Principal is abstract and cannot be read from JSON",
+				"Use the user's name. A handler gets its caller from an injected CallerContext");
 	}
 
 	private void assertRefused(Class<?> beanType, String method, String reason, String action) {
@@ -231,6 +247,32 @@ class HandlerInspectorTests {
 		@ReplicatedCommand
 		List<Shape> put(PutAbstract command) {
 			return List.of();
+		}
+
+	}
+
+	static class ReturnsStream {
+
+		@ReplicatedQuery("all")
+		Stream<String> all() {
+			return Stream.empty();
+		}
+
+	}
+
+	static class ReturnsResponse {
+
+		@ReplicatedQuery("find")
+		ResponseEntity<String> find() {
+			return ResponseEntity.ok("");
+		}
+
+	}
+
+	static class TakesPrincipal {
+
+		@ReplicatedCommand("put")
+		void put(Principal user) {
 		}
 
 	}
