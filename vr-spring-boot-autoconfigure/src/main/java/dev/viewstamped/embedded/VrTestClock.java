@@ -18,7 +18,7 @@ import org.springframework.util.Assert;
  * {@link EmbeddedVr @EmbeddedVr}, and {@link EmbeddedVrCluster#clock()} returns the one
  * that all members of a cluster share.
  * <p>
- * The clock moves {@link CommandContext#time()}, and with it timers, the expiry of
+ * The clock moves {@code CommandContext.time()}, and with it timers, the expiry of
  * entries and the expiry of HTTP sessions. It does not move {@code Instant.now()},
  * timeouts, or the leases of locks. Between calls of {@link #advance}, the time passes
  * normally.
