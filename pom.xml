@@ -32,7 +32,7 @@
 		<module>vr-spring-boot-autoconfigure</module>
 		<module>vr-spring-boot-starter</module>
 		<module>sample-config-service</module>
-		<module>vr-integration-tests</module>
+		<module>vr-spring-boot-starter/src/integration-tests</module>
 	</modules>
 
 	<properties>

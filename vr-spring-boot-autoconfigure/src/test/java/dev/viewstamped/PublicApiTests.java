@@ -59,7 +59,7 @@ class PublicApiTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "../sample-config-service/src", "../vr-spring-boot-starter/src",
-			"../vr-integration-tests/src", "src/test/java/com/example" })
+			"../vr-spring-boot-starter/src/integration-tests/src", "src/test/java/com/example" })
 	void sampleAndExamplesUseNoInternalType(String directory) throws IOException {
 		assertThat(filesIn(directory, ".java")).isNotEmpty()
 			.allSatisfy((file) -> assertThat(file).content(StandardCharsets.UTF_8).doesNotContain(INTERNAL));

@@ -7,6 +7,7 @@
 		<groupId>dev.viewstamped</groupId>
 		<artifactId>vr-spring-boot-parent</artifactId>
 		<version>0.2.0-SNAPSHOT</version>
+		<relativePath>../../../pom.xml</relativePath>
 	</parent>
 
 	<artifactId>vr-integration-tests</artifactId>
