@@ -183,6 +183,9 @@ public interface VrOperations {
 	 * @throws CommandRejectedException if the replica is busy; {@code read} did not run
 	 * @throws IllegalStateException if this process has no replica, or if called inside a
 	 * handler, whose state has no token
+	 * @throws UnsupportedOperationException only from an application's own implementation
+	 * of this interface that does not override this method. The default lets such
+	 * implementations compile unchanged
 	 */
 	default <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
 		throw new UnsupportedOperationException(getClass().getName() + " does not implement readForResult");

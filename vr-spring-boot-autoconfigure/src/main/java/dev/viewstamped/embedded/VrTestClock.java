@@ -31,7 +31,8 @@ public final class VrTestClock {
 	private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
 
 	/**
-	 * Due times are rounded up, so work that is scheduled for now is due a little later.
+	 * Due times are rounded up, so work that is scheduled for the current time is due a
+	 * little later.
 	 */
 	private static final long ROUNDING_NANOS = TimeUnit.MICROSECONDS.toNanos(10);
 

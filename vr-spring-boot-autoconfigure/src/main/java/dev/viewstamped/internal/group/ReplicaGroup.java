@@ -342,6 +342,14 @@ public final class ReplicaGroup implements AutoCloseable {
 		return this.time;
 	}
 
+	/**
+	 * Return the local replica's estimate of the time that the next command will see.
+	 * @return the time in nanoseconds since the Unix epoch
+	 */
+	public long groupTimeNanos() {
+		return this.timeShift.shift(this.time.wallClockNanos() + replica().report().clockCorrectionNanos());
+	}
+
 	public TimeShift timeShift() {
 		return this.timeShift;
 	}

@@ -51,10 +51,9 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 			TypedMap<?, ?> map = declared.find(name);
 			List<IndexSummary> own = indexesOf(state, name, map, status);
 			PageTree entries = state.tree(name);
-			PageTree expiry = state.tree(ExpiryTimes.treeName(name));
+			ExpiryTimes expiry = state.expiry(name);
 			maps.add(new MapSummary(name, MapKind.of(name, declared), entries.size(), entries.sizeBytes(),
-					new ExpiryTimes(expiry, state.timeNanos()).count(), expiry.sizeBytes(),
-					own.stream().mapToLong(IndexSummary::bytes).sum()));
+					expiry.count(), expiry.tree().sizeBytes(), own.stream().mapToLong(IndexSummary::bytes).sum()));
 			indexes.addAll(own);
 		});
 		return new Inventory(maps, indexes, migrationsOf(state, declared, statuses));

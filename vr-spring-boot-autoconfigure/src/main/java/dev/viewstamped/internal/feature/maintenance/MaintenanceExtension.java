@@ -54,7 +54,7 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	public MaintenanceExtension(ReplicaGroup group) {
 		this.group = group;
-		this.runner = new JobRunner(group.operations(), this::wallClockNanos);
+		this.runner = new JobRunner(group.operations(), group::groupTimeNanos);
 		GroupSettings.LocalReplica replica = group.settings().replica();
 		long timeoutNanos = (replica != null) ? replica.options().limits().commandTimeoutNanos() : Long.MAX_VALUE;
 		MaintenanceCommands commands = new MaintenanceCommands(group.maps(), timeoutNanos, System::nanoTime);
@@ -120,7 +120,7 @@ public final class MaintenanceExtension implements GroupExtension {
 			while (true) {
 				long startNanos = System.nanoTime();
 				if (!tryRunDue()) {
-					LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, nextDueNanos() - wallClockNanos()));
+					LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
 					startNanos = System.nanoTime();
 				}
 				// Also throttles this thread when expiry times change frequently
@@ -205,17 +205,12 @@ public final class MaintenanceExtension implements GroupExtension {
 	 * @return the time in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} if
 	 * no job is pending
 	 */
-	public synchronized long nextDueNanos() {
+	private synchronized long nextAttemptNanos() {
 		return earliest(this.jobs.stream());
 	}
 
 	private long earliest(Stream<PendingJob> pending) {
 		return pending.mapToLong(this.runner::dueNanos).min().orElse(Long.MAX_VALUE);
-	}
-
-	private long wallClockNanos() {
-		return this.group.timeShift()
-			.shift(this.group.time().wallClockNanos() + this.group.replica().report().clockCorrectionNanos());
 	}
 
 }

@@ -66,7 +66,7 @@ public final class MapQueries {
 		for (long skipped = 0; more && skipped < offset; skipped++) {
 			more = cursor.next();
 		}
-		ExpiryTimes expiry = new ExpiryTimes(state.tree(ExpiryTimes.treeName(query.map())), state.timeNanos());
+		ExpiryTimes expiry = state.expiry(query.map());
 		List<ListedEntry> entries = new ArrayList<>();
 		byte[] last = KeyRange.MIN_KEY;
 		for (long bytes = 0; more && entries.size() < query.size() && bytes < MAX_PAGE_BYTES; more = cursor.next()) {

@@ -34,8 +34,7 @@ public final class TimerExtension implements GroupExtension {
 	private Thread dispatcherThread(ReplicaGroup group) {
 		ReplicaRuntime replica = group.replica();
 		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
-				() -> group.monitor().status().isPrimary(),
-				() -> group.timeShift().shift(group.time().wallClockNanos() + replica.report().clockCorrectionNanos()));
+				() -> group.monitor().status().isPrimary(), group::groupTimeNanos);
 		group.service().onTimersChanged(dispatcher);
 		this.dispatcher = dispatcher;
 		return group.threads().newThread("timers", () -> dispatch(dispatcher));

@@ -76,9 +76,7 @@ final class IndexUpdate<V> {
 		for (Change<V> change : this.changes) {
 			List<byte[]> indexKeys = index.indexKeys(change.after());
 			if (index.isUnique() && phase == Phase.BUILDING) {
-				// The entry has no new index keys, and only the build may add its old
-				// ones,
-				// because they may be duplicates
+				// Only the build may add existing index keys, which may be duplicates
 				indexKeys = retained(indexKeys, IndexTree.indexKeys(this.view.tree(index.treeName()), change.key()));
 			}
 			List<byte[]> updated = indexKeys;

@@ -173,7 +173,10 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	 * @throws UniqueIndexViolationException if there is such an entry
 	 */
 	void checkUnique(IndexTree tree, byte[] key, List<byte[]> indexKeys, Predicate<byte[]> isLive) {
-		for (byte[] indexKey : this.unique ? indexKeys : List.<byte[]>of()) {
+		if (!this.unique) {
+			return;
+		}
+		for (byte[] indexKey : indexKeys) {
 			byte[] other = tree.find(indexKey, (owner) -> !Arrays.equals(owner, key) && isLive.test(owner));
 			if (other != null) {
 				throw new UniqueIndexViolationException(this.map.name(), this.name,

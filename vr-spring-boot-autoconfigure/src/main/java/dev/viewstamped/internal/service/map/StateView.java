@@ -91,6 +91,13 @@ public class StateView {
 		return new ExpiryTimes(tree(map.expiryTreeName()), this.timeNanos);
 	}
 
+	/**
+	 * Return the stored expiry times of a map that this release need not declare.
+	 */
+	public final ExpiryTimes expiry(String map) {
+		return new ExpiryTimes(tree(ExpiryTimes.treeName(map)), this.timeNanos);
+	}
+
 	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
 		byte[] value = tree(map.name()).get(key);
 		return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) : null;

@@ -65,8 +65,7 @@ public final class Backlog {
 	 * @return the duration, which is zero for a moment in the future or none
 	 */
 	Duration since(@Nullable Instant moment) {
-		Instant now = Instant.ofEpochSecond(0,
-				this.group.time().wallClockNanos() + this.group.replica().report().clockCorrectionNanos());
+		Instant now = Instant.ofEpochSecond(0, this.group.groupTimeNanos());
 		return (moment != null && moment.isBefore(now)) ? Duration.between(moment, now) : Duration.ZERO;
 	}
 
