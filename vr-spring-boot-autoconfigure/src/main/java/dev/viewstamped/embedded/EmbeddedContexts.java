@@ -1,5 +1,9 @@
 package dev.viewstamped.embedded;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +29,7 @@ final class EmbeddedContexts {
 	 * fails to start, all of them are closed.
 	 */
 	void start(Map<Integer, Supplier<ConfigurableApplicationContext>> starters) {
+		createTomcatHome();
 		Map<Integer, FutureTask<ConfigurableApplicationContext>> tasks = new TreeMap<>();
 		starters.forEach((memberId, start) -> {
 			FutureTask<ConfigurableApplicationContext> task = new FutureTask<>(() -> register(memberId, start.get()));
@@ -109,6 +114,22 @@ final class EmbeddedContexts {
 		List<Integer> memberIds = runningMembers();
 		for (int i = memberIds.size() - 1; i >= 0; i--) {
 			close(memberIds.get(i));
+		}
+	}
+
+	/**
+	 * All Tomcats in a JVM share the home directory of the first. If it no longer exists,
+	 * those that start concurrently race to create it, and the losers fail.
+	 */
+	private static void createTomcatHome() {
+		String home = System.getProperty("catalina.home");
+		try {
+			if (home != null) {
+				Files.createDirectories(Path.of(home));
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Failed to create Tomcat's home directory " + home, ex);
 		}
 	}
 
