@@ -23,7 +23,10 @@ enum DirectoryFormat {
 	FORMAT_5(5, 12, "0.2.0"),
 
 	/** Adds indexes, expiry times, idempotency keys and migrations to the state. */
-	FORMAT_6(6, 13, "0.2.0");
+	FORMAT_6(6, 13, "0.2.0"),
+
+	/** Adds logs that start after the founding checkpoint of a restored group. */
+	FORMAT_7(7, 14, "0.2.0");
 
 	private final int number;
 

@@ -16,13 +16,16 @@ public record Versions(int protocol, int level) {
 	public static final int OLDEST_PROTOCOL = 9;
 
 	/** The newest protocol version that this build supports. */
-	public static final int NEWEST_PROTOCOL = 13;
+	public static final int NEWEST_PROTOCOL = 14;
 
 	/**
 	 * The protocol version that introduced the caller's context, idempotency keys,
 	 * indexes, expiry and migrations.
 	 */
 	public static final int PROGRAMMING_MODEL_PROTOCOL = 13;
+
+	/** The protocol version that introduced restoring a group from a backup. */
+	public static final int RESTORE_PROTOCOL = 14;
 
 	/** The versions of an empty log. */
 	public static final Versions FIRST = new Versions(OLDEST_PROTOCOL, 0);
