@@ -333,7 +333,7 @@ export function router(app, show) {
 		const { signal } = leaving = new AbortController();
 		const [, path, query] = location.hash.match(/^#?\/?([^?]*)\??(.*)$/);
 		document.querySelectorAll('dialog[open]').forEach((open) => open.close());
-		app.content.replaceChildren(el('span'));
+		app.content.replaceChildren();
 		app.setNavigation();
 		if (event) {
 			scrollTo(0, 0);
@@ -529,6 +529,10 @@ export async function exchange(url, { json, headers, signal, timeoutMillis = 10_
 	catch {
 		signal?.throwIfAborted();
 		throw new RequestError(timeout.aborted ? `The server did not answer within ${formatDuration(timeoutMillis)}.` : 'The server cannot be reached.');
+	}
+	if (response.type === 'opaqueredirect') {
+		// With { redirect: 'manual' }. An API redirects only to a login page
+		throw new RequestError('The server asks you to sign in.', 401);
 	}
 	const body = (text && /json/.test(response.headers.get('Content-Type'))) ? parseJson(text) : text || undefined;
 	if (!response.ok) {

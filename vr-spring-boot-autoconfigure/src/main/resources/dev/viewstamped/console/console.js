@@ -1,0 +1,126 @@
+// The console's entry point: the navigation, and what every page shows above its content.
+
+import { read, settings } from './endpoint.js';
+import { Feed } from './feed.js';
+import { healthOf, membersOf, nameOf } from './group.js';
+import backups from './pages/backups.js';
+import indexes from './pages/indexes.js';
+import locks from './pages/locks.js';
+import maps from './pages/maps.js';
+import members from './pages/members.js';
+import migrations from './pages/migrations.js';
+import outbox from './pages/outbox.js';
+import overview from './pages/overview.js';
+import timers from './pages/timers.js';
+import upgrades from './pages/upgrades.js';
+import { onStatus, status } from './status.js';
+import { announce, banner, el, formatNumber, formatRelative, icon, pageHeader, patch, router, shell } from './ui.js';
+
+/**
+ * A page is a function that is called when the user opens it, and returns a function that builds its content. It
+ * receives { path, query, signal } of the router, and
+ *   poll(path or function, { intervalMillis, query }), which returns a Feed and redraws the page on each update,
+ *   followStatus(), which redraws the page on each update of the status, and
+ *   redraw().
+ */
+const PAGES = [
+	{ section: 'Group' },
+	{ href: '#/overview', label: 'Overview', icon: 'activity', open: overview },
+	{ href: '#/members', label: 'Members', icon: 'server', open: members },
+	{ href: '#/upgrades', label: 'Upgrades', icon: 'upgrade', open: upgrades },
+	{ href: '#/backups', label: 'Backups', icon: 'archive', open: backups },
+	{ section: 'State' },
+	{ href: '#/maps', label: 'Maps', icon: 'database', open: maps },
+	{ href: '#/indexes', label: 'Indexes', icon: 'list', open: indexes },
+	{ href: '#/migrations', label: 'Migrations', icon: 'swap', open: migrations },
+	{ section: 'Work' },
+	{ href: '#/locks', label: 'Locks', icon: 'lock', open: locks },
+	{ href: '#/timers', label: 'Timers', icon: 'clock', open: timers },
+	{ href: '#/outbox', label: 'Outbox', icon: 'send', open: outbox },
+];
+
+const NOT_FOUND = { label: 'Not found', open: () => () => pageHeader('There is no such page', 'Choose one from the navigation.') };
+
+const app = shell({ title: 'Replication console', href: '#/overview', navigation: PAGES });
+
+let currentPage;
+
+let announced;
+
+function openPage({ path: [name = 'overview', ...path], query, signal }) {
+	const page = PAGES.find((it) => it.href === `#/${name}`) ?? NOT_FOUND;
+	let build;
+	const redraw = () => {
+		if (build && status.data && !signal.aborted) {
+			const hadFocus = app.content.contains(document.activeElement);
+			patch(app.content, build(status.data));
+			if (hadFocus && document.activeElement === document.body) {
+				// The row that had the focus is gone
+				app.content.focus({ preventScroll: true });
+			}
+		}
+	};
+	const poll = (source, { intervalMillis = 2000, query: parameters } = {}) => new Feed({
+		load: (typeof source === 'string') ? () => read(source, { query: parameters, signal }) : source,
+		intervalMillis, signal, onupdate: redraw,
+	});
+	currentPage = page;
+	build = page.open({ path, query, signal, poll, redraw, followStatus: () => onStatus(redraw, signal) });
+	redraw();
+	drawFrame();
+}
+
+function drawFrame() {
+	const node = status.data;
+	const health = node && !status.error && healthOf(node);
+	document.title = [currentPage?.label, node?.group, 'Replication console'].filter(Boolean).join(' · ');
+	app.setNavigation([...PAGES, settings.home && { href: settings.home, label: 'Back to the application', icon: 'back', end: true }]);
+	app.content.classList.toggle('outdated', !health);
+	patch(app.status, node && [
+		el('span.badge.group-name', node.group),
+		el('span.answering', { title: health ? health.sentence : null },
+			el('span.dot', { class: health ? health.tone : 'danger' }), el('strong', nameOf(node)),
+			node.commitNumber !== undefined && el('span.num', ` at op ${formatNumber(node.commitNumber)}`)),
+	]);
+	patch(app.banners,
+		status.error && el('div', { key: 'connection' }, connectionBanner(node, status.error)),
+		health && health.tone === 'danger' && currentPage?.open !== overview && banner('danger', el('strong', `${health.sentence}. `), health.explanation),
+		settings.notice && el('p.notice', icon('info'), settings.notice));
+	const message = health ? [health.sentence, node.primary && `member ${node.primary.memberId} is the primary`].filter(Boolean).join('; ')
+		: 'The replica does not answer';
+	if (announced && message !== announced) {
+		announce(message);
+	}
+	announced = message;
+}
+
+function connectionBanner(node, error) {
+	if (error.status === 401 || error.status === 403) {
+		const signIn = error.status === 401;
+		return banner('warn', el('strong', signIn ? 'You are not signed in. ' : 'Your account may not see this group. '),
+			'The console has the same access rules as the Actuator endpoint.',
+			el('.row', el('button.small', { onclick: () => location.reload() }, signIn ? 'Sign in' : 'Try again')));
+	}
+	const others = node ? membersOf(node).filter((member) => !member.self) : [];
+	return banner('danger', el('strong', `${node ? nameOf(node) : 'The replica'} does not answer. `),
+		node ? `Last update ${formatRelative(Math.min(status.updatedAt, Date.now() - 1000))}. ` : '', error.status ? `${error.message} ` : '',
+		'This page reconnects by itself.', others.length > 0 && [' The group may still be serving:',
+			el('.row', others.map(({ memberId, address, consoleUrl }) => consoleUrl
+				? el('a.button.small', { href: consoleUrl + location.hash }, `Open member ${memberId}`, icon('forward'))
+				: el('span.badge', `Member ${memberId} at ${address}`)))]);
+}
+
+if (!location.hash.slice(2)) {
+	history.replaceState(null, '', `${location.href.split('#')[0]}#/overview`);
+}
+
+let started = false;
+
+onStatus(() => {
+	if (status.data && !started) {
+		started = true;
+		router(app, openPage);
+	}
+	app.content.hidden = !status.data;
+	drawFrame();
+});

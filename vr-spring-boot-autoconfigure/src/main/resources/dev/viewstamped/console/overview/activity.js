@@ -1,0 +1,67 @@
+// Commands per second and latency, as charts and as a table.
+
+import { read } from '../endpoint.js';
+import { loaded } from '../parts.js';
+import { card, dialog, el, formatDuration, formatNumber, table, time } from '../ui.js';
+import { Chart } from './chart.js';
+
+const HISTORY_MILLIS = 600_000;
+
+const RANGES_IN_MINUTES = [1, 10];
+
+const COMMANDS = [{ label: 'in the group', color: '--accent', filled: true, value: (sample) => sample.commands }];
+
+const LATENCY = [
+	{ label: 'p50', color: '--accent', value: (sample) => sample.latencyMillis?.p50 },
+	{ label: 'p99', color: '--warn', dashed: true, value: (sample) => sample.latencyMillis?.p99 },
+];
+
+/** Starts polling, and returns a function that builds the card. */
+export function activityCard(page, timeline) {
+	const feed = page.poll(loadSamples, { intervalMillis: 1000 });
+	const charts = [
+		new Chart({ title: 'Commands per second', series: COMMANDS, format: formatNumber, signal: page.signal }),
+		new Chart({ title: 'Latency of calls on this instance', series: LATENCY, format: formatDuration, signal: page.signal,
+			emptyText: 'No commands were called on this instance' }),
+	];
+	let minutes = RANGES_IN_MINUTES[0];
+	const choose = (range) => {
+		minutes = range;
+		page.redraw();
+	};
+	return () => feed.error?.status !== 404 && card({
+		title: 'Activity',
+		actions: [
+			el('button.small.quiet', { onclick: () => showTable(feed.data ?? []) }, 'Show as table'),
+			el('.segmented', RANGES_IN_MINUTES.map((range) => el('button', { 'aria-pressed': range === minutes, onclick: () => choose(range) }, `${range} min`))),
+		],
+	}, loaded(feed, (samples) => {
+		const marks = (timeline.data?.events ?? []).filter((event) => event.type === 'view-change')
+			.map((event) => ({ time: Date.parse(event.time), label: `View ${event.view}` }));
+		return el('.card-body.stack.tight', charts.map((chart) => chart.show(samples, marks, minutes * 60_000)));
+	}));
+}
+
+/** Asks only for the samples that are new. */
+async function loadSamples(known = []) {
+	const { samples } = await read('activity', { query: { from: known.at(-1)?.time } });
+	const all = [...known.filter((sample) => !(sample.time >= samples[0]?.time)), ...samples];
+	return all.filter((sample) => sample.time > all.at(-1).time - HISTORY_MILLIS);
+}
+
+function showTable(samples) {
+	const minutes = [...Map.groupBy(samples, (sample) => Math.floor(sample.time / 60_000)).values()].reverse();
+	const highest = (minute, { value }, format) => {
+		const values = minute.map(value).filter((it) => it !== undefined);
+		return (values.length > 0) ? format(Math.max(...values)) : 'None';
+	};
+	dialog({ title: 'Activity by minute', wide: true, body: card({}, table({
+		caption: 'Activity by minute', rows: minutes,
+		columns: [
+			{ label: 'From', cell: (minute) => time(minute[0].time) },
+			{ label: 'Commands per second', class: 'num', cell: (minute) => formatNumber(minute.reduce((sum, it) => sum + it.commands, 0) / minute.length) },
+			{ label: 'Peak', class: 'num', cell: (minute) => highest(minute, COMMANDS[0], formatNumber) },
+			...LATENCY.map((series) => ({ label: `Highest ${series.label}`, class: 'num', cell: (minute) => highest(minute, series, formatDuration) })),
+		],
+	})) });
+}

@@ -1,0 +1,33 @@
+import { loaded } from '../parts.js';
+import { badge, card, dialog, el, emptyState, formatDuration, icon, time } from '../ui.js';
+
+const SHOWN = 4;
+
+const TYPES = {
+	'view-change': { iconName: 'swap', tone: 'info' },
+	reconfiguration: { iconName: 'server', tone: 'info' },
+	upgrade: { iconName: 'upgrade', tone: 'info' },
+	'member-down': { iconName: 'close', tone: 'danger' },
+	'member-up': { iconName: 'check', tone: 'ok' },
+	started: { iconName: 'play', tone: 'neutral' },
+};
+
+export function timelineCard(feed) {
+	const all = feed.data?.events ?? [];
+	const showAll = () => dialog({ title: 'Timeline', body: [el('p.muted', { tabindex: -1, autofocus: true }, 'What this instance has seen since it started, newest first.'), list(all)] });
+	return feed.error?.status !== 404 && card({
+		title: 'Timeline',
+		actions: all.length > SHOWN && el('button.small.quiet', { onclick: showAll }, 'Show all'),
+	}, loaded(feed, ({ events }) => (events.length === 0) ? emptyState('history', 'Nothing has happened yet', 'Failovers appear here with their reasons.')
+		: el('.card-body', list(events.slice(0, SHOWN)))));
+}
+
+function list(events) {
+	return el('ol.timeline', events.map((event) => {
+		const { iconName, tone } = TYPES[event.type] ?? { iconName: 'info', tone: 'neutral' };
+		return el('li', { key: `${event.time} ${event.type}` }, el('span.marker', { class: tone }, icon(iconName)), el('div',
+			el('p', event.message),
+			el('.row.muted.small', time(event.time), event.type === 'view-change' && `View ${event.view}`,
+				event.pauseMillis !== undefined && badge(`Writes paused ${formatDuration(event.pauseMillis)}`, 'warn'))));
+	}));
+}

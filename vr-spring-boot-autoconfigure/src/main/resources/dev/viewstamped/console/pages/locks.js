@@ -1,0 +1,35 @@
+import { write } from '../endpoint.js';
+import { actionButton, confirmAndPerform, loaded, pager, readOnlyNote, stateBadge, twoLines } from '../parts.js';
+import { card, el, emptyState, facts, formatDuration, formatNumber, pageHeader, table } from '../ui.js';
+
+export default function locks(page) {
+	const feed = page.poll('locks', { query: { from: page.query.get('from') } });
+	return () => [
+		pageHeader('Locks', 'Who holds which lock, as this replica knows it. A process may keep a released lock cached until another asks for it.'),
+		loaded(feed, ({ locks: rows, next }) => [
+			rows.length > 0 && readOnlyNote(),
+			card({ key: 'locks', footer: pager(['locks'], page.query, next) }, table({
+				caption: 'Locks', rows, key: (lock) => lock.name,
+				empty: emptyState('lock', 'No lock is held', ['Locks of ', el('code', 'ReplicatedLocks'), ', scheduled jobs and leader election appear here.']),
+				columns: [
+					{ label: 'Lock', cell: (lock) => twoLines(el('span.name', lock.name), `Fencing token ${lock.fencingToken}`) },
+					{ label: 'State', cell: (lock) => stateBadge(lock.inUse ? { label: 'In use', tone: 'info' } : { label: 'Cached' }) },
+					{ label: 'Holder', cell: (lock) => twoLines(lock.process, lock.owner) },
+					{ label: 'Held for', class: 'num', cell: (lock) => twoLines(formatDuration(lock.ageMillis), `lease ${formatDuration(lock.leaseMillis)}`) },
+					{ label: 'Waiting', class: 'num', cell: (lock) => formatNumber(lock.waiting) },
+					{ label: 'Actions', class: 'actions', cell: (lock) => actionButton('Release', () => release(lock), { style: 'small danger', name: `Release ${lock.name}` }) },
+				],
+			})),
+		]),
+	];
+}
+
+function release({ name, process, fencingToken }) {
+	confirmAndPerform({
+		title: 'Release this lock by force?', confirm: 'Release', danger: true, action: () => write('DELETE', 'locks', { query: { name, fencingToken } }),
+		body: [
+			facts({ Lock: name, Holder: process, 'Fencing token': String(fencingToken) }),
+			el('p', 'The holder is notified, and the next waiter gets the lock. The holder may keep working for a moment. A later holder is not affected.'),
+		],
+	});
+}

@@ -1,0 +1,29 @@
+import { twoLines, valuePreview } from '../parts.js';
+import { badge, card, el, formatNumber, pageHeader, table, time } from '../ui.js';
+import { workLists } from './work.js';
+
+export default function outbox(page) {
+	const counts = page.poll('events');
+	const lists = workLists(page, {
+		part: 'events', route: 'outbox', noun: 'event', iconName: 'send', consequence: 'will never be delivered to its listener.',
+		id: (event) => event.key, name: (event) => `${event.type} for ${event.listener}`,
+		columns: [
+			{ label: 'Event', class: 'wide', cell: (event) => twoLines([el('span.name', { title: event.id }, event.type), ` for ${event.listener}`], valuePreview(event.value)) },
+			{ label: 'Published', class: 'nowrap', cell: (event) => twoLines(event.published && time(event.published), `at op ${formatNumber(event.opNumber)}`) },
+		],
+	});
+	return () => [
+		pageHeader('Outbox', 'Events that wait for their listener, which gets them at least once and in order. An event that keeps failing is parked.'),
+		counts.data?.listeners.length > 0 && card({ key: 'listeners' }, table({
+			caption: 'Listeners', rows: counts.data.listeners, key: (listener) => listener.id,
+			columns: [
+				{ label: 'Listener', cell: (listener) => el('span.name', listener.id) },
+				{ label: 'Parked', class: 'num', cell: ({ parked }) => (parked > 0) ? badge(formatNumber(parked), 'danger') : 0 },
+				{ label: 'Pending', class: 'num', cell: (listener) => formatNumber(listener.pending) },
+				{ label: 'Oldest pending', class: 'num', cell: ({ oldest }) => oldest ? time(oldest, { relative: true }) : el('span.muted', 'None') },
+				{ label: 'Its failed attempts', class: 'num', cell: (listener) => formatNumber(listener.attempts) },
+			],
+		})),
+		lists(),
+	];
+}
