@@ -46,6 +46,7 @@
 		<error-prone.version>2.42.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
+		<uplot.version>1.6.30</uplot.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- Test JVMs are short-lived and load many classes. Reserve enough space for classes, symbols and compiled code to avoid recompilation and extra garbage collections, and use large pages if available. -->
 		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>

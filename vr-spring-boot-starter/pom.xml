@@ -30,6 +30,11 @@
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>org.webjars.npm</groupId>
+			<artifactId>uplot</artifactId>
+			<version>${uplot.version}</version>
+		</dependency>
 	</dependencies>
 
 	<build>

@@ -26,3 +26,5 @@ management:
 vr:
   embedded:
     replicas: 3
+  console:
+    enabled: true

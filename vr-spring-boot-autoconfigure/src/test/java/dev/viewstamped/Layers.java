@@ -26,7 +26,8 @@ public final class Layers {
 				below("internal.", "group problem"),
 				below("internal.feature.", "event timer maintenance", "lock", "leader kubernetes session"),
 				below("", "integration shedlock"),
-				below("internal.spring.", "actuate config diagnostics validation propagation proxy", "web", "context"),
+				below("internal.spring.", "actuate config diagnostics validation propagation proxy", "web console",
+						"context"),
 				below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();

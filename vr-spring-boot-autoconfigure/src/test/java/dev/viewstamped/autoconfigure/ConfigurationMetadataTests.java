@@ -21,8 +21,8 @@ class ConfigurationMetadataTests {
 	 */
 	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.group", "vr.members", "vr.address", "vr.member-id",
 			"vr.join", "vr.client.secret", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
-			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size",
-			"vr.idempotency.scope-headers");
+			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
+			"vr.console.home-url", "vr.console.notice");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.member-id", "vr.join", "vr.bootstrap", "vr.embedded.replicas", "vr.storage.mode",
@@ -34,8 +34,9 @@ class ConfigurationMetadataTests {
 			"vr.limits.state-shares.timers", "vr.limits.parked", "vr.handlers.inline", "vr.reads.lease",
 			"vr.transport.path", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.transport.customize-tomcat",
 			"vr.drain.timeout", "vr.upgrade.soak", "vr.application.release", "vr.application.level", "vr.locks.lease",
-			"vr.idempotency.retention", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
-			"vr.kubernetes.enabled", "vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker");
+			"vr.console.enabled", "vr.console.home-url", "vr.console.notice", "vr.idempotency.retention",
+			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.kubernetes.enabled",
+			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

@@ -1,0 +1,41 @@
+package dev.viewstamped.autoconfigure;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for the console.
+ *
+ * @since 0.2.0
+ */
+@AutoConfiguration(after = VrEndpointAutoConfiguration.class)
+@ConditionalOnBooleanProperty("vr.console.enabled")
+@ConditionalOnBean(ReplicaGroup.class)
+@EnableConfigurationProperties(VrConsoleProperties.class)
+public final class VrConsoleAutoConfiguration {
+
+	private static final Log logger = LogFactory.getLog(VrConsoleAutoConfiguration.class);
+
+	VrConsoleAutoConfiguration(ApplicationContext context) {
+		if (!context.containsBean("vrEndpointWebExtension")
+				|| ManagementPortType.get(context.getEnvironment()) == ManagementPortType.DISABLED) {
+			logger
+				.warn("'vr.console.enabled' is true, but the console is not served because the Actuator endpoint 'vr' is not "
+						+ "available over the web. Add 'vr' to 'management.endpoints.web.exposure.include', and check that "
+						+ "'management.endpoint.vr.access' is not 'none' and 'management.server.port' is not -1");
+		}
+		else if (!context.containsBean("dispatcherServlet")) {
+			logger.warn("'vr.console.enabled' is true, but the console is not served because it requires Spring MVC. "
+					+ "Use the console of a replica instead");
+		}
+	}
+
+}

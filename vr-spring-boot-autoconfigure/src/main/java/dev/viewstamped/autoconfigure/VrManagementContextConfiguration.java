@@ -1,0 +1,72 @@
+package dev.viewstamped.autoconfigure;
+
+import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
+import dev.viewstamped.internal.spring.console.ConsoleFiles;
+import dev.viewstamped.internal.spring.console.ConsoleHandlerMapping;
+import dev.viewstamped.internal.spring.console.ConsoleSettings;
+import dev.viewstamped.internal.spring.console.CrossSiteWriteInterceptor;
+import dev.viewstamped.internal.spring.console.ExposedEndpoint;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
+import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.handler.MappedInterceptor;
+
+/**
+ * {@link ManagementContextConfiguration @ManagementContextConfiguration} for what
+ * accompanies the {@code vr} endpoint on the Actuator's web server, which may not be the
+ * application's.
+ */
+@ManagementContextConfiguration(proxyBeanMethods = false)
+@ConditionalOnWebApplication(type = Type.SERVLET)
+@ConditionalOnClass(DispatcherServlet.class)
+@ConditionalOnBean({ VrEndpointWebExtension.class, WebEndpointsSupplier.class })
+@EnableConfigurationProperties(CorsEndpointProperties.class)
+class VrManagementContextConfiguration {
+
+	/** Before the Actuator's mapping, which takes every path below the endpoint. */
+	private static final int ORDER = -101;
+
+	@Bean
+	ExposedEndpoint vrExposedEndpoint(ObjectProvider<WebEndpointsSupplier> endpoints,
+			WebEndpointProperties properties) {
+		return new ExposedEndpoint(() -> endpoints.getObject().getEndpoints(), properties.getBasePath());
+	}
+
+	@Bean
+	MappedInterceptor vrCrossSiteWriteInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
+		return new MappedInterceptor(null, new CrossSiteWriteInterceptor(endpoint, cors.toCorsConfiguration()));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBooleanProperty("vr.console.enabled")
+	@EnableConfigurationProperties(VrConsoleProperties.class)
+	@ImportRuntimeHints(ConsoleFiles.Hints.class)
+	static class ConsoleConfiguration {
+
+		@Bean
+		ConsoleFiles vrConsoleFiles() {
+			return new ConsoleFiles();
+		}
+
+		@Bean
+		ConsoleHandlerMapping vrConsoleHandlerMapping(ConsoleFiles files, ExposedEndpoint endpoint,
+				VrConsoleProperties properties) {
+			return new ConsoleHandlerMapping(files, new ConsoleSettings(endpoint, properties), ORDER);
+		}
+
+	}
+
+}
