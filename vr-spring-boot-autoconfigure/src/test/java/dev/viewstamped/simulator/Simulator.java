@@ -62,6 +62,8 @@ final class Simulator {
 
 	private final Rollout rollout;
 
+	private final BackupTaker backups;
+
 	private final HistorySample sample = new HistorySample();
 
 	private final Convergence convergence;
@@ -85,6 +87,7 @@ final class Simulator {
 		this.faults = new FaultInjector(this.cluster, this.workload, random.split());
 		this.operator = new Operator(this.cluster, new SplittableRandom(options.seed() * 47));
 		this.rollout = new Rollout(this.cluster, this.faults);
+		this.backups = new BackupTaker(this.cluster);
 		this.convergence = new Convergence(this.cluster, this.history);
 	}
 
@@ -108,6 +111,7 @@ final class Simulator {
 				this.operator.start(this.options.operatorNanos());
 			}
 			this.rollout.start();
+			this.backups.start();
 			runFor(this.options.faultNanos());
 			this.operator.stop();
 			this.rollout.stop();

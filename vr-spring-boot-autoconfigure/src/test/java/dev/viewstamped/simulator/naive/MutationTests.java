@@ -87,6 +87,19 @@ class MutationTests {
 					NaiveRule.replace("current = new StateMaps(); current.restore(this.applied.snapshot());",
 							"current = this.applied;"),
 					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD", "STATE-SIZE"),
+			Mutation.of("takes a backup of the head",
+					NaiveRule.replace("Snapshot applied = this.stateMachine.snapshot();",
+							"""
+									var head = new dev.viewstamped.internal.protocol.state.StateMaps();
+									head.restore(this.stateMachine.snapshot());
+									for (long op = this.applier.appliedNumber() + 1; op <= this.state.log().opNumber(); op++) {
+										Entry entry = this.state.log().get(op);
+										if (entry.operation() == dev.viewstamped.internal.protocol.model.Operation.COMMAND) {
+											dev.viewstamped.internal.protocol.state.WriteSet.decode(entry.payload()).applyTo(head);
+										}
+									}
+									Snapshot applied = head.snapshot();"""),
+					"BACKUP-COMMITTED"),
 			Mutation.of("appends a request that is already in the log",
 					NaiveRule.replace(
 							"if (this.applier.inFlight().isKnown(request.session(), request.requestNumber())) {",

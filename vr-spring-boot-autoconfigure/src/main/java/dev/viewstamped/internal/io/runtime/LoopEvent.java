@@ -1,9 +1,17 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
@@ -11,13 +19,8 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.HeapSize;
-import java.util.List;
-import java.util.function.Consumer;
-
-import dev.viewstamped.internal.protocol.client.ClientSession;
-import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 
 /**
  * An input to the event loop of a replica or client, such as a received message, an
@@ -202,6 +205,28 @@ sealed interface LoopEvent {
 	 * @param reason a description of what was detected
 	 */
 	record Superseded(String reason) implements LoopEvent {
+
+	}
+
+	/**
+	 * A request for the applied state.
+	 *
+	 * @param minOpNumber the op-number that the state must include
+	 * @param result receives the state, or nothing if the replica cannot supply it
+	 */
+	record Capture(long minOpNumber, CompletableFuture<Optional<CapturedState>> result) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			if (!this.result.isDone()) {
+				this.result.complete(Optional.ofNullable(replica.captureState(this.minOpNumber)));
+			}
+		}
+
+		@Override
+		public void reject(String reason) {
+			this.result.complete(Optional.empty());
+		}
 
 	}
 

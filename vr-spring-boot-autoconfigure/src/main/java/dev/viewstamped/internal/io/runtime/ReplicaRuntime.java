@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -175,6 +177,19 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		return node + " stopped with condition '" + condition.code().label() + "', which a repair cannot fix. "
 				+ condition.message();
+	}
+
+	/**
+	 * Capture the applied state for a backup. Never blocks.
+	 * @param minOpNumber the op-number that the state must include
+	 * @return a future that the loop completes, with nothing if the replica does not have
+	 * such a state. It never completes if the loop has ended
+	 * @see Replica#captureState(long)
+	 */
+	public CompletableFuture<Optional<CapturedState>> captureState(long minOpNumber) {
+		CompletableFuture<Optional<CapturedState>> result = new CompletableFuture<>();
+		this.mailbox.put(new LoopEvent.Capture(minOpNumber, result));
+		return result;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -330,6 +331,20 @@ public final class Replica {
 	 */
 	public void stop(Condition condition) {
 		this.state.stop(condition);
+	}
+
+	/**
+	 * Capture the applied state for a backup. This needs no quorum, and costs constant
+	 * time for each map and session.
+	 * @param minOpNumber the op-number that the state must include
+	 * @return the state, or {@code null} if the replica has none, has stopped, or has yet
+	 * to apply that op-number or the entries that it knew to be committed when it started
+	 */
+	public @Nullable CapturedState captureState(long minOpNumber) {
+		boolean hasState = this.state.status() != Status.RECOVERING && this.state.status() != Status.STOPPED;
+		boolean current = this.protocols.applier.hasCaughtUp()
+				&& this.protocols.applier.appliedNumber() >= Math.max(1, minOpNumber);
+		return (hasState && current) ? this.protocols.checkpoints.capture() : null;
 	}
 
 	/**

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Digest;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +57,22 @@ public final class Checkpoint {
 	 * @return the checkpoint
 	 */
 	public static Checkpoint take(Viewstamp viewstamp, Snapshot snapshot) {
+		return take(viewstamp, snapshot, new Digester());
+	}
+
+	/**
+	 * Take a checkpoint at a pace that the caller controls.
+	 * @param viewstamp the viewstamp of the last entry that the snapshot includes
+	 * @param snapshot the state
+	 * @param onPage receives the length of each page that is encoded. It may block, or
+	 * throw to abandon the checkpoint
+	 * @return the checkpoint
+	 */
+	public static Checkpoint take(Viewstamp viewstamp, Snapshot snapshot, IntConsumer onPage) {
+		return take(viewstamp, snapshot, new Digester(onPage));
+	}
+
+	private static Checkpoint take(Viewstamp viewstamp, Snapshot snapshot, Digester digester) {
 		int width = 1 + snapshot.trees().size();
 		byte[][] names = new byte[width][];
 		Page[] pages = new Page[width];
@@ -69,7 +85,6 @@ public final class Checkpoint {
 			index++;
 		}
 		Branch root = new Branch(PageBytes.of(ROOT_HEIGHT, names, Branch.noDigests(width)), null, pages, null);
-		Digester digester = new Digester();
 		root.seal(digester);
 		return new Checkpoint(viewstamp, snapshot, root, digester.bytes());
 	}

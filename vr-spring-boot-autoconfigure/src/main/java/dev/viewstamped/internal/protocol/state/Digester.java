@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.function.IntConsumer;
 
 import dev.viewstamped.internal.protocol.model.Digest;
 
@@ -17,9 +18,21 @@ final class Digester {
 
 	private final MessageDigest sha256;
 
+	private final IntConsumer onPage;
+
 	private long bytes;
 
 	Digester() {
+		this((length) -> {
+		});
+	}
+
+	/**
+	 * Create a digester that reports its progress.
+	 * @param onPage receives the length of each page
+	 */
+	Digester(IntConsumer onPage) {
+		this.onPage = onPage;
 		try {
 			this.sha256 = MessageDigest.getInstance("SHA-256");
 		}
@@ -30,6 +43,7 @@ final class Digester {
 
 	Digest digest(byte[] bytes) {
 		this.bytes += bytes.length;
+		this.onPage.accept(bytes.length);
 		return read(this.sha256.digest(bytes));
 	}
 

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -17,7 +18,6 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,6 +187,17 @@ public final class Checkpoints {
 		this.divergence.onCheckpoint(message.header().from(), message.checkpoint());
 	}
 
+	/**
+	 * Capture the applied state for a backup. The checkpoint that is built from it never
+	 * becomes the latest one, because the members compare those at agreed op-numbers.
+	 */
+	public CapturedState capture() {
+		ProtocolSection section = appliedSection();
+		Snapshot applied = this.stateMachine.snapshot();
+		return new CapturedState(this.state.groupId(), section.base().viewstamp(), section.timestampNanos(),
+				section.membership().versions(), () -> applied.with(ProtocolSection.NAME, section.encode()));
+	}
+
 	public CheckpointReport report() {
 		Checkpoint last = this.latest;
 		if (last == null) {
@@ -207,9 +218,7 @@ public final class Checkpoints {
 			failed(entry, ex);
 			return;
 		}
-		ProtocolSection section = new ProtocolSection(entry.timestampNanos(), this.schedule.payloadBytes(),
-				history(entry.opNumber()), this.state.participants().appliedMembership(),
-				this.applier.clientTable().snapshot());
+		ProtocolSection section = appliedSection();
 		recordPause(startedNanos);
 		this.throttle.started(startedNanos);
 		this.inProgress = true;
@@ -225,6 +234,13 @@ public final class Checkpoints {
 						failed(entry, ex);
 					}
 				});
+	}
+
+	private ProtocolSection appliedSection() {
+		long opNumber = this.applier.appliedNumber();
+		return new ProtocolSection(this.state.log().timestampNanos(opNumber), this.schedule.payloadBytes(),
+				history(opNumber), this.state.participants().appliedMembership(),
+				this.applier.clientTable().snapshot());
 	}
 
 	private void completed(Checkpoint checkpoint) {
