@@ -41,6 +41,8 @@ public final class Browser {
 
 	private static final int MAX_TAB_STOPS = 100;
 
+	private static final List<String> COLOR_RULES = List.of("color-contrast", "link-in-text-block");
+
 	private static final String FIND_CONTROL = """
 			const [selector, name] = arguments;
 			const scope = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
@@ -187,7 +189,7 @@ public final class Browser {
 				screenshot(name + "-" + look.name().toLowerCase(Locale.ROOT));
 			}
 			// The dark look differs from the light one only in its colours
-			Map<String, Object> options = (look == Look.DARK) ? Map.of("runOnly", List.of("cat.color")) : Map.of();
+			Map<String, Object> options = (look == Look.DARK) ? Map.of("runOnly", COLOR_RULES) : Map.of();
 			assertThat((List<?>) this.driver.executeAsyncScript(FIND_VIOLATIONS, options))
 				.as("accessibility violations of %s (%s)", name, look)
 				.isEmpty();
