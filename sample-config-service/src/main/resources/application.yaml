@@ -24,6 +24,8 @@ management:
         enabled: true
 
 vr:
+  application:
+    level: 1
   embedded:
     replicas: 3
   console:

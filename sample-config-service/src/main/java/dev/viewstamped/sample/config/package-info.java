@@ -1,6 +1,6 @@
 /**
- * A replicated configuration service: the REST API, the endpoint for Spring Cloud Config
- * clients, and the replicated store behind them.
+ * A replicated configuration service. Start reading at
+ * {@link dev.viewstamped.sample.config.store.ConfigStore}.
  */
 @NullMarked
 package dev.viewstamped.sample.config;

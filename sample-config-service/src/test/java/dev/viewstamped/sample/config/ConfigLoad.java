@@ -10,6 +10,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.sample.config.store.Precondition;
+import dev.viewstamped.sample.config.store.PutEntry;
+import dev.viewstamped.sample.config.store.PutResult;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.SpringApplication;
@@ -125,7 +128,7 @@ final class ConfigLoad {
 		this.permits.acquire();
 		String value = String.format(Locale.ROOT, "%0" + this.valueBytes + "d", this.done.sum());
 		PutEntry command = new PutEntry("load", "p", String.format(Locale.ROOT, "k%08d", index), value, null,
-				Precondition.NONE);
+				Precondition.NONE, null, null, null);
 		long startNanos = System.nanoTime();
 		this.vr.submit(command).whenComplete((result, ex) -> onComplete(startNanos, result, ex));
 		progress.report();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.sample.config.store.AuditLog;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +61,7 @@ class ExecutableJarVerification {
 			process.waitFor();
 		}
 		assertThat(Files.readAllLines(this.directory.resolve("classes-" + process.pid() + ".log")))
-			.anyMatch((line) -> line.contains(ConfigStore.class.getName() + " source: shared objects file"));
+			.anyMatch((line) -> line.contains(AuditLog.class.getName() + " source: shared objects file"));
 	}
 
 	/**

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * An HTTP client for the service at a given base URL.
  */
-class Http {
+public class Http {
 
 	private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
@@ -24,27 +24,27 @@ class Http {
 
 	private final String baseUrl;
 
-	Http(String baseUrl) {
+	public Http(String baseUrl) {
 		this.baseUrl = baseUrl;
 	}
 
-	HttpResponse<String> get(String path, String... headers) {
+	public HttpResponse<String> get(String path, String... headers) {
 		return send("GET", path, null, headers);
 	}
 
-	HttpResponse<String> put(String path, String value, String... headers) {
+	public HttpResponse<String> put(String path, String value, String... headers) {
 		return putBody(path, MAPPER.writeValueAsString(MAPPER.createObjectNode().put("value", value)), headers);
 	}
 
-	HttpResponse<String> putBody(String path, String body, String... headers) {
+	public HttpResponse<String> putBody(String path, String body, String... headers) {
 		return send("PUT", path, body, headers);
 	}
 
-	HttpResponse<String> delete(String path, String... headers) {
+	public HttpResponse<String> delete(String path, String... headers) {
 		return send("DELETE", path, null, headers);
 	}
 
-	HttpResponse<String> send(String method, String path, @Nullable String body, String... headers) {
+	public HttpResponse<String> send(String method, String path, @Nullable String body, String... headers) {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.baseUrl + path))
 			.timeout(Duration.ofSeconds(30))
 			.method(method, (body != null) ? BodyPublishers.ofString(body) : BodyPublishers.noBody());
@@ -66,15 +66,15 @@ class Http {
 		}
 	}
 
-	static JsonNode json(HttpResponse<String> response) {
+	public static JsonNode json(HttpResponse<String> response) {
 		return MAPPER.readTree(response.body());
 	}
 
-	static @Nullable String header(HttpResponse<?> response, String name) {
+	public static @Nullable String header(HttpResponse<?> response, String name) {
 		return response.headers().firstValue(name).orElse(null);
 	}
 
-	static String requiredHeader(HttpResponse<?> response, String name) {
+	public static String requiredHeader(HttpResponse<?> response, String name) {
 		return response.headers().firstValue(name).orElseThrow();
 	}
 

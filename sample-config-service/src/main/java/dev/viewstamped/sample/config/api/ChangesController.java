@@ -1,0 +1,96 @@
+package dev.viewstamped.sample.config.api;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.sample.config.secret.Secrets;
+import dev.viewstamped.sample.config.security.Permissions;
+import dev.viewstamped.sample.config.security.Role;
+import dev.viewstamped.sample.config.store.ApplyChanges;
+import dev.viewstamped.sample.config.store.Change;
+import dev.viewstamped.sample.config.store.Scope;
+import dev.viewstamped.sample.config.store.Versions.FindUndo;
+import dev.viewstamped.sample.config.store.Versions.Undo;
+import dev.viewstamped.sample.config.web.ApiException;
+import dev.viewstamped.sample.config.web.HttpOperations;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * REST controller that changes several entries under one revision.
+ */
+@RestController
+@RequestMapping(path = "/api/v1/changes", produces = MediaType.APPLICATION_JSON_VALUE)
+@Tag(name = "Entries")
+class ChangesController {
+
+	private final HttpOperations operations;
+
+	private final Permissions permissions;
+
+	private final Secrets secrets;
+
+	ChangesController(HttpOperations operations, Permissions permissions, Secrets secrets) {
+		this.operations = operations;
+		this.permissions = permissions;
+		this.secrets = secrets;
+	}
+
+	@PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
+	@Operation(summary = "Change several entries atomically",
+			description = "If a condition fails, nothing is changed, and the 412 response lists the conflicts.")
+	Applied apply(@RequestBody ChangesBody body,
+			@RequestHeader(name = ConfigController.IDEMPOTENCY_KEY, required = false) @Nullable String idempotencyKey,
+			HttpServletResponse response) {
+		this.permissions.requireForAny(Role.EDITOR);
+		List<ChangesBody.Item> items = body.items();
+		items.forEach(
+				(item) -> this.permissions.require(item.writes() ? Role.EDITOR : Role.READER, item.id().application()));
+		return Applied.of(this.secrets.encrypting(idempotencyKey, (encryptor) -> {
+			List<Change> changes = items.stream().map((item) -> item.toChange(encryptor)).toList();
+			return this.operations.apply(new ApplyChanges("change", changes, List.of(), body.comment(),
+					this.permissions.user(), idempotencyKey), response);
+		}));
+	}
+
+	@PostMapping("/{revision}/rollback")
+	@Operation(summary = "Undo all changes of a revision, as a new revision",
+			description = "Responds with 412 if one of the entries has changed again since.")
+	Applied rollBack(@PathVariable long revision, @RequestParam(required = false) @Nullable String comment,
+			@RequestHeader(name = ConfigController.IDEMPOTENCY_KEY, required = false) @Nullable String idempotencyKey,
+			HttpServletRequest request, HttpServletResponse response) {
+		Scope editable = this.permissions.requireForAny(Role.EDITOR);
+		Undo undo = this.operations.query(new FindUndo(revision), ReadOptions.linearizable(), request, response)
+			.orElseThrow(() -> ApiException.of(HttpStatus.NOT_FOUND,
+					"The audit log has no change with the revision " + revision));
+		if (!Stream.concat(undo.changes().stream().map(Change::id), undo.lost().stream())
+			.allMatch((id) -> editable.includes(id.application()))) {
+			throw new AccessDeniedException(
+					"This request requires the role 'editor' for every application that the revision changed");
+		}
+		if (!undo.lost().isEmpty()) {
+			throw ApiException.of(HttpStatus.CONFLICT,
+					"The previous version of '%s' is no longer in the history. Roll back the other entries one by one"
+						.formatted(undo.lost().get(0).path()));
+		}
+		return Applied.of(this.operations.apply(new ApplyChanges("rollback", undo.changes(), List.of(),
+				(comment != null) ? comment : "Undo revision " + revision, this.permissions.user(), idempotencyKey),
+				response));
+	}
+
+}

@@ -1,0 +1,74 @@
+package dev.viewstamped.sample.config.file;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+import org.springframework.http.MediaType;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * File formats for properties: properties, YAML and JSON.
+ */
+public enum PropertyFormat {
+
+	PROPERTIES(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8)),
+
+	YAML(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8)),
+
+	JSON(MediaType.APPLICATION_JSON);
+
+	private final MediaType mediaType;
+
+	PropertyFormat(MediaType mediaType) {
+		this.mediaType = mediaType;
+	}
+
+	public static PropertyFormat ofExtension(String extension) {
+		return switch (extension) {
+			case "properties" -> PROPERTIES;
+			case "json" -> JSON;
+			default -> YAML;
+		};
+	}
+
+	public MediaType mediaType() {
+		return this.mediaType;
+	}
+
+	public String write(SortedMap<String, String> properties) {
+		return switch (this) {
+			case PROPERTIES -> toProperties(properties);
+			case YAML -> toYaml(PropertyTree.of(properties));
+			case JSON -> JsonMapper.shared().writeValueAsString(PropertyTree.of(properties));
+		};
+	}
+
+	private static String toProperties(SortedMap<String, String> properties) {
+		return properties.entrySet()
+			.stream()
+			.map((property) -> escape(property.getKey()).replaceAll("[ :=]|^[#!]", "\\\\$0") + ": "
+					+ escape(property.getValue()).replaceAll("^ ", "\\\\ "))
+			.collect(Collectors.joining("\n"));
+	}
+
+	private static String escape(String text) {
+		return text.replace("\\", "\\\\")
+			.replace("\n", "\\n")
+			.replace("\r", "\\r")
+			.replace("\t", "\\t")
+			.replace("\f", "\\f");
+	}
+
+	private static String toYaml(Map<String, Object> tree) {
+		DumperOptions options = new DumperOptions();
+		options.setDefaultFlowStyle(FlowStyle.BLOCK);
+		options.setSplitLines(false);
+		return new Yaml(options).dump(tree);
+	}
+
+}

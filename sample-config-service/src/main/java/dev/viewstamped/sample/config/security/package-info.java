@@ -1,0 +1,7 @@
+/**
+ * Authentication and permissions.
+ */
+@NullMarked
+package dev.viewstamped.sample.config.security;
+
+import org.jspecify.annotations.NullMarked;

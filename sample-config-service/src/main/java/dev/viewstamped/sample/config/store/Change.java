@@ -1,0 +1,49 @@
+package dev.viewstamped.sample.config.store;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change to one entry.
+ *
+ * @param id the entry
+ * @param type what to do with it
+ * @param content the new value for {@link Type#PUT}, otherwise {@code null}
+ * @param precondition the condition that the current entry must meet
+ * @param mayDeclassify whether a plain value may replace a secret
+ */
+public record Change(EntryId id, Type type, @Nullable Content content, Precondition precondition,
+		boolean mayDeclassify) {
+
+	public static Change put(EntryId id, Content content, Precondition precondition) {
+		return new Change(id, Type.PUT, content, precondition, false);
+	}
+
+	public static Change delete(EntryId id, Precondition precondition) {
+		return new Change(id, Type.DELETE, null, precondition, false);
+	}
+
+	/**
+	 * Return the change that gives an entry the value of an earlier version.
+	 */
+	public static Change restore(EntryId id, Version version, Precondition precondition) {
+		Content content = version.content();
+		return (content != null) ? put(id, content, precondition) : delete(id, precondition);
+	}
+
+	/**
+	 * The kinds of change.
+	 */
+	public enum Type {
+
+		/** Create or update the entry. */
+		PUT,
+
+		/** Delete the entry, if it exists. */
+		DELETE,
+
+		/** Only check the precondition. */
+		CHECK
+
+	}
+
+}

@@ -1,0 +1,16 @@
+package dev.viewstamped.sample.config.store;
+
+import java.util.Map;
+
+/**
+ * All entries of one profile of an application.
+ *
+ * @param application the name of the application
+ * @param profile the profile
+ * @param revision the op-number of the latest change, including deletes, or 0 if there
+ * has been none
+ * @param entries the entries, in key order
+ */
+public record ConfigListing(String application, String profile, long revision, Map<String, ConfigEntry> entries) {
+
+}

@@ -1,0 +1,228 @@
+package dev.viewstamped.sample.config.store;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.EntryRange;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.sample.config.store.ChangeResult.Conflict;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.stereotype.Component;
+
+/**
+ * The replicated store of configuration entries. Every write passes through
+ * {@link #apply}, which commits the entries, their history and the audit record together.
+ */
+@Component
+@EnableConfigurationProperties(StoreProperties.class)
+class ConfigStore {
+
+	/**
+	 * The {@code vr.application.level} from which all replicas know an entry's author and
+	 * encryption key. An earlier release would serve a ciphertext as the value, and would
+	 * leave both properties in place when it overwrites the entry.
+	 */
+	private static final int SECRETS_AND_AUTHORS_LEVEL = 1;
+
+	/** How much history a write discards for each character that it adds at the quota. */
+	private static final int ROOM_PER_CHARACTER = 8;
+
+	private static final int ROOM_PER_ENTRY = 4096;
+
+	private final ReplicatedMap<String, ConfigEntry> entries;
+
+	private final ReplicatedMap<String, Long> revisions;
+
+	private final History history;
+
+	private final AuditLog audit;
+
+	private final CommandContext context;
+
+	ConfigStore(ReplicatedState state, History history, AuditLog audit, CommandContext context) {
+		this.entries = state.map("entries", String.class, ConfigEntry.class);
+		this.revisions = state.map("revisions", String.class, Long.class);
+		this.history = history;
+		this.audit = audit;
+		this.context = context;
+	}
+
+	@ReplicatedCommand("config.put")
+	PutResult put(PutEntry command) {
+		EntryId id = new EntryId(command.application(), command.profile(), command.key());
+		return put(new Change(id, Change.Type.PUT, Content.plain(command.value()), command.precondition(),
+				Boolean.TRUE.equals(command.mayDeclassify())), command.comment(), command.author());
+	}
+
+	@ReplicatedCommand("config.put-secret")
+	PutResult putSecret(PutSecret command) {
+		return put(Change.put(command.id(), command.content(), command.precondition()), command.comment(),
+				command.author());
+	}
+
+	private PutResult put(Change change, @Nullable String comment, @Nullable String author) {
+		ChangeResult result = apply(new ApplyChanges("put", List.of(change), List.of(), comment, author, null));
+		ConfigEntry current = get(change.id());
+		if (!result.conflicts().isEmpty()) {
+			return PutResult.preconditionFailed(current);
+		}
+		return new PutResult((result.created() > 0) ? PutResult.Outcome.CREATED : PutResult.Outcome.CHANGED,
+				PutResult.Position.of(Objects.requireNonNull(current)));
+	}
+
+	@ReplicatedCommand("config.delete")
+	DeleteResult delete(DeleteEntry command) {
+		EntryId id = new EntryId(command.application(), command.profile(), command.key());
+		ConfigEntry current = get(id);
+		if (current == null) {
+			return new DeleteResult(DeleteResult.Outcome.NOT_FOUND, null);
+		}
+		ChangeResult result = apply(new ApplyChanges("delete", List.of(Change.delete(id, command.precondition())),
+				List.of(), command.comment(), command.author(), null));
+		return result.conflicts().isEmpty() ? new DeleteResult(DeleteResult.Outcome.DELETED, null)
+				: new DeleteResult(DeleteResult.Outcome.PRECONDITION_FAILED, current.revision());
+	}
+
+	@ReplicatedCommand("config.apply")
+	ChangeResult apply(ApplyChanges command) {
+		List<Conflict> conflicts = conflicts(command);
+		if (!conflicts.isEmpty()) {
+			return ChangeResult.refused(conflicts);
+		}
+		List<KeyChange> applied = new ArrayList<>();
+		for (Change change : command.changes()) {
+			ConfigEntry current = get(change.id());
+			if (change.content() != null) {
+				applied.add(write(change, change.content(), current, command));
+			}
+			else if (change.type() == Change.Type.DELETE && current != null) {
+				applied.add(remove(current, command));
+			}
+		}
+		if (!applied.isEmpty()) {
+			applied.forEach((change) -> this.revisions.put(EntryId.prefix(change.application(), change.profile()),
+					this.context.opNumber()));
+			this.audit.append(command.author(), command.action(), null, command.comment(), applied);
+		}
+		return ChangeResult.applied(this.context.opNumber(), applied);
+	}
+
+	private List<Conflict> conflicts(ApplyChanges command) {
+		List<Conflict> conflicts = new ArrayList<>();
+		for (Source source : command.sources()) {
+			long revision = revisionOf(source.application(), source.profile());
+			if (revision != source.revision()) {
+				conflicts.add(new Conflict(source.application(), source.profile(), null, revision));
+			}
+		}
+		for (Change change : command.changes()) {
+			EntryId id = change.id();
+			ConfigEntry current = get(id);
+			if (!change.precondition().holdsFor(current)) {
+				conflicts.add(new Conflict(id.application(), id.profile(), id.key(),
+						(current != null) ? current.revision() : 0));
+			}
+		}
+		return conflicts.stream().limit(ChangeResult.MAX_CONFLICTS).toList();
+	}
+
+	private KeyChange write(Change change, Content content, @Nullable ConfigEntry current, ApplyChanges command) {
+		EntryId id = change.id();
+		boolean upgraded = this.context.level() >= SECRETS_AND_AUTHORS_LEVEL;
+		boolean wasSecret = current != null && current.content().secret();
+		if (content.secret() && !upgraded) {
+			throw new RefusedChangeException("Secrets can be stored only after the upgrade of this service is "
+					+ "complete. Replace all replicas, then wait for vr.upgrade.soak or POST /actuator/vr/upgrade");
+		}
+		if (wasSecret && !content.secret() && !change.mayDeclassify()) {
+			throw new RefusedChangeException("The entry '" + id.path() + "' is a secret. Send \"secret\":true to "
+					+ "encrypt the new value, or \"secret\":false to store it as plain text");
+		}
+		ConfigEntry entry = new ConfigEntry(id.application(), id.profile(), id.key(), content.text(),
+				(current != null) ? current.version() + 1 : 1, this.context.opNumber(), command.comment(),
+				this.context.time(), upgraded ? command.author() : null, content.encryptionKey());
+		Version version = Version.of(entry);
+		this.entries.put(id.path(), entry);
+		this.history.record(id.path(), current, version);
+		if (content.secret() && !wasSecret) {
+			this.history.discardPlainVersions(id.path());
+		}
+		if (FullState.isReported(this.context)) {
+			this.history.discardDeletedEntries(ROOM_PER_ENTRY + ROOM_PER_CHARACTER * version.textLength());
+		}
+		return new KeyChange(id.application(), id.profile(), id.key(),
+				(current != null) ? KeyChange.Type.UPDATED : KeyChange.Type.CREATED,
+				(current != null) ? current.revision() : 0);
+	}
+
+	private KeyChange remove(ConfigEntry current, ApplyChanges command) {
+		String path = current.id().path();
+		this.entries.remove(path);
+		if (FullState.isReported(this.context)) {
+			this.history.trim(path, 0);
+		}
+		else {
+			this.history.record(path, current, new Version(this.context.opNumber(), 0, null, command.comment(),
+					command.author(), this.context.time()));
+		}
+		return new KeyChange(current.application(), current.profile(), current.key(), KeyChange.Type.DELETED,
+				current.revision());
+	}
+
+	@ReplicatedQuery("config.find")
+	Optional<ConfigEntry> find(FindEntry query) {
+		return Optional.ofNullable(get(new EntryId(query.application(), query.profile(), query.key())));
+	}
+
+	@ReplicatedQuery("config.list")
+	ConfigListing list(FindEntries query) {
+		Map<String, ConfigEntry> found = new LinkedHashMap<>();
+		entries(EntryId.prefix(query.application(), query.profile())).values()
+			.forEach((entry) -> found.put(entry.key(), entry));
+		return new ConfigListing(query.application(), query.profile(), revisionOf(query.application(), query.profile()),
+				found);
+	}
+
+	@ReplicatedQuery("config.sources")
+	ConfigSources sources(FindSources query) {
+		return new ConfigSources(query.sources().stream().map(this::list).toList());
+	}
+
+	@Nullable ConfigEntry get(EntryId id) {
+		return this.entries.get(id.path());
+	}
+
+	EntryRange<String, ConfigEntry> entries(String prefix) {
+		return this.entries.startingWith(prefix);
+	}
+
+	Stream<ConfigEntry> entriesAfter(String path) {
+		return this.entries.range(path + Character.MIN_VALUE, null).values();
+	}
+
+	/**
+	 * Return every source that has ever had an entry.
+	 */
+	Stream<Source> knownSources() {
+		return this.revisions.entries().map((revision) -> {
+			EntryId id = EntryId.ofPath(revision.getKey());
+			return new Source(id.application(), id.profile(), revision.getValue());
+		});
+	}
+
+	private long revisionOf(String application, String profile) {
+		return this.revisions.getOrDefault(EntryId.prefix(application, profile), 0L);
+	}
+
+}

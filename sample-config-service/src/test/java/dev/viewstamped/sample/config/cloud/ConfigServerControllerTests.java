@@ -1,0 +1,222 @@
+package dev.viewstamped.sample.config.cloud;
+
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.sample.config.Http;
+import dev.viewstamped.sample.config.ServiceTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.web.util.UriUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willThrow;
+
+/**
+ * Tests for {@link ConfigServerController}.
+ */
+@ServiceTest
+class ConfigServerControllerTests {
+
+	private static final String V2_JSON = "application/vnd.spring-cloud.config-server.v2+json";
+
+	@Autowired
+	private VrOperations vr;
+
+	@LocalServerPort
+	private int port;
+
+	private Http http;
+
+	private String application;
+
+	private final List<String> written = new ArrayList<>();
+
+	@BeforeEach
+	void setUp() {
+		this.http = new Http("http://localhost:" + this.port);
+		this.application = "app-" + UUID.randomUUID();
+	}
+
+	/**
+	 * The tests share a group, and the entries under "application" apply to every
+	 * application.
+	 */
+	@AfterEach
+	void deleteEntries() {
+		this.written.forEach(this.http::delete);
+	}
+
+	@Test
+	void environmentWhenNothingIsKnownHasNoSources() {
+		HttpResponse<String> response = this.http.get("/config-server/" + this.application + "/dev");
+		assertThat(response.statusCode()).isEqualTo(200);
+		assertThat(response.body())
+			.startsWith("{\"name\":\"" + this.application + "\",\"profiles\":[\"dev\"],\"label\":null,\"version\":")
+			.contains(",\"state\":\"\",\"propertySources\":[");
+		// Other tests leave behind empty sources that apply to all applications
+		assertThat(Http.json(response).get("propertySources").toString()).doesNotContain(this.application);
+		assertThat(names(Http.json(response))).isEmpty();
+		assertThat(Http.header(response, "Content-Type")).isEqualTo("application/json");
+		assertThat(Http.header(response, "VR-Member")).isEqualTo("0");
+		assertThat(Http.header(response, "VR-Token")).isNotBlank();
+		then(this.vr).should().queryForResult(any(), eq(ReadOptions.linearizable()));
+	}
+
+	@Test
+	void environmentOrdersSourcesByProfileFirst() {
+		for (String name : List.of(this.application, "billing", "application", "unused")) {
+			for (String profile : List.of("default", "dev", "eu", "unused")) {
+				write(name, profile, "key", name + " " + profile);
+			}
+		}
+		JsonNode environment = Http
+			.json(this.http.get("/config-server/" + this.application + ",%20billing/dev,eu/feature(_)x"));
+		assertThat(environment.get("name").stringValue()).isEqualTo(this.application + ", billing");
+		assertThat(environment.get("profiles").toString()).isEqualTo("[\"dev\",\"eu\"]");
+		assertThat(environment.get("label").stringValue()).isEqualTo("feature/x");
+		JsonNode latest = Http.json(this.http.get("/api/v1/configs/application/eu"));
+		assertThat(environment.get("version").asString()).isEqualTo(latest.get("revision").asString());
+		assertThat(names(environment)).containsExactly("billing-eu", this.application + "-eu", "application-eu",
+				"billing-dev", this.application + "-dev", "application-dev", "billing", this.application,
+				"application");
+		assertThat(environment.get("propertySources").get(0).get("source").toString())
+			.isEqualTo("{\"key\":\"billing eu\"}");
+	}
+
+	@Test
+	void environmentIncludesSourcesWhoseLastEntryWasDeleted() {
+		write(this.application, "dev", "a", "1");
+		write(this.application, "default", "a", "2");
+		deleteEntries();
+		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
+		assertThat(environment.get("propertySources").toString()).contains(
+				"{\"name\":\"" + this.application + "-dev\",\"source\":{}}",
+				"{\"name\":\"" + this.application + "\",\"source\":{}}");
+	}
+
+	@Test
+	void environmentOmitsSourcesThatNeverHadEntries() {
+		write(this.application, "dev", "a.b", "1");
+		write("application", "default", "c", "2");
+		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
+		assertThat(names(environment)).containsExactly(this.application + "-dev", "application");
+		assertThat(environment.get("propertySources").toString()).doesNotContain("\"" + this.application + "\"");
+	}
+
+	@Test
+	void environmentOfSharedApplicationAndDefaultProfileHasNoDuplicates() {
+		write("application", "default", "a", "1");
+		assertThat(names(Http.json(this.http.get("/config-server/application/default"))))
+			.containsExactly("application");
+		assertThat(names(Http.json(this.http.get("/config-server/" + this.application + "/default,default"))))
+			.containsExactly("application");
+	}
+
+	@Test
+	void environmentVersionCountsDeletes() {
+		write(this.application, "dev", "a", "1");
+		String deleted = Http.requiredHeader(this.http.delete(this.written.remove(0)), "VR-Op");
+		JsonNode environment = Http.json(this.http.get("/config-server/" + this.application + "/dev"));
+		assertThat(environment.get("version").stringValue()).isEqualTo(deleted);
+		assertThat(names(environment)).isEmpty();
+	}
+
+	@Test
+	void environmentUsesRequestedMediaType() {
+		HttpResponse<String> response = this.http.get("/config-server/" + this.application + "/dev", "Accept", V2_JSON);
+		assertThat(response.statusCode()).isEqualTo(200);
+		assertThat(Http.header(response, "Content-Type")).isEqualTo(V2_JSON);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "team(_)orders/a", "team(_)orders/a,b", "%5B/a", ",/a" })
+	void environmentForInvalidNameHasOnlySharedSources(String path) {
+		write("team", "orders", "a/b", "not for team/orders");
+		write("application", "default", "b", "2");
+		assertThat(names(Http.json(this.http.get("/config-server/" + path)))).containsExactly("application");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a,,b", ",", "%20a", "%5B", "a%2Fb", "a(_)b" })
+	void environmentWhenProfileIsInvalidReturnsBadRequest(String profiles) {
+		assertThat(this.http.get("/config-server/app/" + profiles).statusCode()).isEqualTo(400);
+	}
+
+	@Test
+	void environmentWhenGroupIsUnavailableFallsBackToStaleRead() {
+		write(this.application, "dev", "a", "1");
+		String path = "/config-server/" + this.application + "/dev";
+		assertThat(Http.header(this.http.get(path), "VR-Consistency")).isNull();
+		willThrow(new ReplicaUnavailableException("No primary is known")).given(this.vr)
+			.queryForResult(any(), eq(ReadOptions.linearizable()));
+		HttpResponse<String> response = this.http.get(path);
+		assertThat(response.statusCode()).isEqualTo(200);
+		assertThat(Http.header(response, "VR-Consistency")).isEqualTo("stale");
+		assertThat(names(Http.json(response))).containsExactly(this.application + "-dev");
+		then(this.vr).should().queryForResult(any(), eq(ReadOptions.stale()));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			orders-dev.properties                      | all: 0;hosts[0]: a;port: 10
+			orders-dev.yml                             | all: '0';hosts:;- a;port: '10';
+			main/orders-dev.yaml                       | all: '0';hosts:;- a;port: '10';
+			feature(_)x/orders-dev.json                | {"all":"0","hosts":["a"],"port":"10"}
+			orders-dev.json?resolvePlaceholders=false  | {"all":"0","hosts":["a"],"port":"1${all}"}
+			orders-eu-west-1.json                      | {"all":"0","port":"2"}
+			orders-eu-west-2.json                      | {"all":"0"}
+			billing,orders-dev.json                    | {"all":"0","hosts":["a"],"port":"10"}
+			""")
+	void fileHasTheMergedProperties(String path, String content) {
+		write("application", "default", "all", "0");
+		write("orders", "dev", "port", "1${all}");
+		write("orders", "dev", "hosts[0]", "a");
+		write("orders", "eu-west-1", "port", "2");
+		HttpResponse<String> response = this.http.get("/config-server/" + path);
+		assertThat(response.body()).isEqualTo(content.replace(';', '\n'));
+		assertThat(Http.header(response, "Content-Type"))
+			.isEqualTo(path.contains(".json") ? "application/json" : "text/plain;charset=UTF-8");
+	}
+
+	@Test
+	void fileWithoutProfileReturnsNotFound() {
+		assertThat(this.http.get("/config-server/orders.yml").statusCode()).isEqualTo(404);
+		assertThat(this.http.get("/config-server/main/orders.yml").statusCode()).isEqualTo(404);
+	}
+
+	private void write(String name, String profile, String key, String value) {
+		String path = "/api/v1/configs/" + name + "/" + profile + "/" + UriUtils.encode(key, StandardCharsets.UTF_8);
+		assertThat(this.http.put(path, value).statusCode()).isEqualTo(201);
+		this.written.add(path);
+	}
+
+	/** Return the names of the non-empty sources. */
+	private static List<String> names(JsonNode environment) {
+		List<String> names = new ArrayList<>();
+		environment.get("propertySources").forEach((source) -> {
+			if (!source.get("source").isEmpty()) {
+				names.add(source.get("name").stringValue());
+			}
+		});
+		return names;
+	}
+
+}

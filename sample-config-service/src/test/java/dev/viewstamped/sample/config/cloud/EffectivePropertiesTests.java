@@ -1,0 +1,64 @@
+package dev.viewstamped.sample.config.cloud;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
+import dev.viewstamped.sample.config.web.ApiException;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.http.HttpStatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link EffectiveProperties}.
+ */
+class EffectivePropertiesTests {
+
+	@Test
+	void highestPrecedenceSourceWins() {
+		assertThat(merge(Map.of("a", "1"), Map.of("a", "2", "b", "2"), Map.of("b", "3", "c", "3")))
+			.isEqualTo(Map.of("a", "1", "b", "2", "c", "3"));
+	}
+
+	@Test
+	void listIsNotMergedAcrossSources() {
+		assertThat(merge(Map.of("a[0].x", "1"), Map.of("a[0].x", "2", "a[0].y", "2", "a[1].x", "2")))
+			.isEqualTo(Map.of("a[0].x", "1"));
+		assertThat(merge(Map.of("a", "1,2"), Map.of("a[0]", "2"))).isEqualTo(Map.of("a", "1,2"));
+		assertThat(merge(Map.of("a[0]", "1"), Map.of("a", "2"))).isEqualTo(Map.of("a[0]", "1"));
+	}
+
+	@Test
+	void mapIsMerged() {
+		assertThat(merge(Map.of("a[/x]", "1"), Map.of("a[/x]", "2", "a[/y]", "2")))
+			.isEqualTo(Map.of("a[/x]", "1", "a[/y]", "2"));
+	}
+
+	@Test
+	void placeholdersAreResolvedWherePossible() {
+		assertThat(resolve(Map.of("host", "db", "url", "//${host}:${port:5432}/${name}", "literal", "\\${host}")))
+			.isEqualTo(Map.of("host", "db", "url", "//db:5432/${name}", "literal", "${host}"));
+	}
+
+	@Test
+	void circularPlaceholdersAreRejected() {
+		assertThatExceptionOfType(ApiException.class).isThrownBy(() -> resolve(Map.of("a", "${b}", "b", "${a}")))
+			.satisfies((ex) -> assertThat(ex.getStatusCode()).isEqualTo(HttpStatus.BAD_REQUEST))
+			.withMessageContaining("'a'");
+	}
+
+	@SafeVarargs
+	@SuppressWarnings("varargs")
+	private static Map<String, String> merge(Map<String, String>... sources) {
+		return EffectiveProperties.merge(Stream.of(sources).map((source) -> new PropertySource("a", source)).toList());
+	}
+
+	private static Map<String, String> resolve(Map<String, String> properties) {
+		return EffectiveProperties.resolvePlaceholders(new TreeMap<>(properties));
+	}
+
+}
