@@ -30,8 +30,9 @@ import org.springframework.util.unit.DataSize;
  * @param join Comma-separated list of members of a running group, each as host:port, from
  * which this new replica fetches its state. Use instead of the member list. Empty by
  * default.
- * @param bootstrap Whether members bootstrap a new, empty group or wait for the operator
- * when all of them start without state.
+ * @param bootstrap Whether members bootstrap a new group or wait for the operator when
+ * all of them start without state.
+ * @param restore Settings for restoring a backup.
  * @param embedded Settings for replicas that run together in one JVM.
  * @param storage Storage settings for the replica's persistent state.
  * @param timing Intervals and timeouts.
@@ -54,11 +55,12 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
-		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
-		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
-		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
-		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+		@DefaultValue Restore restore, @DefaultValue Embedded embedded, @DefaultValue Storage storage,
+		@DefaultValue Timing timing, @DefaultValue Pipeline pipeline, @DefaultValue Client client,
+		@DefaultValue Checkpoint checkpoint, @DefaultValue Log log, @DefaultValue Limits limits,
+		@DefaultValue Handlers handlers, @DefaultValue Reads reads, @DefaultValue Transport transport,
+		@DefaultValue Drain drain, @DefaultValue Upgrade upgrade, @DefaultValue Application application,
+		@DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
 	/**
 	 * How an application participates in the group.
@@ -78,12 +80,21 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 */
 	public enum Bootstrap {
 
-		/** Bootstrap a new, empty group. */
+		/** Bootstrap a new group, which is empty unless a backup is restored. */
 		AUTO,
 
 		/** Never bootstrap a group, and wait for an operator instead. */
 		NEVER
 
+	}
+
+	/**
+	 * Settings for restoring a backup.
+	 *
+	 * @param from Backup file that a new group starts from. Set it on every initial
+	 * member. Ignored if any member has state. By default, a new group starts empty.
+	 */
+	public record Restore(@Nullable Path from) {
 	}
 
 	/**

@@ -59,6 +59,8 @@ public final class Cluster {
 
 	private final Releases releases;
 
+	private final @Nullable SimulatedBackup backup;
+
 	private final MapRun maps = new MapRun(this);
 
 	private final Map<Integer, String> addresses = new TreeMap<>();
@@ -81,6 +83,7 @@ public final class Cluster {
 		this.packets = new PacketSimulator(options.packets(), events, random.split(), log);
 		this.connections = new ClientConnections(this.packets, events);
 		this.releases = new Releases(this);
+		this.backup = options.restores() ? new SimulatedBackup(this, time.wallClockNanos()) : null;
 		for (int id = 0; id < options.replicas(); id++) {
 			long skew = random.nextLong(options.maxClockSkewNanos() + 1);
 			long drift = random.nextLong(-options.maxDriftPartsPerMillion(), options.maxDriftPartsPerMillion() + 1);
@@ -106,6 +109,9 @@ public final class Cluster {
 				report.status() != Status.STOPPED || replica.isBroken() || this.releases.isOutdated(report),
 				"NOT-STOPPED", "member %d is %s: %s", report.memberId(), report.status(), report.condition());
 		this.releases.onStep(replica);
+		if (this.backup != null) {
+			this.backup.onStep(report);
+		}
 		this.log.mix(report.opNumber() + 31 * report.commitNumber() + 961 * report.view() + report.status().ordinal());
 		this.log.step();
 	}
@@ -403,6 +409,14 @@ public final class Cluster {
 
 	public StateChecker checker() {
 		return this.checker;
+	}
+
+	/**
+	 * Return the backup of a run that {@linkplain SimulatorOptions#restores() restores}
+	 * one.
+	 */
+	public SimulatedBackup backup() {
+		return Objects.requireNonNull(this.backup, "This run restores no backup");
 	}
 
 }

@@ -1,8 +1,6 @@
 package dev.viewstamped.simulator;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -15,8 +13,8 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.simulator.ViewLog.View;
-
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
@@ -29,7 +27,7 @@ import static dev.viewstamped.simulator.InvariantViolation.check;
  */
 final class CommitChecker {
 
-	private final Map<UUID, List<Committed>> canons = new HashMap<>();
+	private final Map<UUID, CommittedLog> canons = new HashMap<>();
 
 	private final Map<Integer, LogHolder> holders = new HashMap<>();
 
@@ -95,7 +93,11 @@ final class CommitChecker {
 		if (holder == null || holder.inside() == null || groupId.equals(Header.NO_GROUP)) {
 			return;
 		}
-		List<Committed> canon = canon(groupId);
+		CommittedLog canon = canon(groupId);
+		RestoreReport restored = report.membership().restoredFrom();
+		if (restored != null) {
+			canon.foundedAt(groupId, restored.founding());
+		}
 		boolean grown = commit(holder, Objects.requireNonNull(holder.inside()), report, canon);
 		holder.checkRecovery(report, canon);
 		if (grown) {
@@ -106,7 +108,7 @@ final class CommitChecker {
 			holder.agree(groupId, canon);
 		}
 		holder.onStep(Objects.requireNonNull(holder.inside()));
-		this.epochs.observe(incarnation, report, canon);
+		this.epochs.observe(incarnation, report, canon.entries());
 		checkHeld(groupId, canon);
 	}
 
@@ -134,31 +136,30 @@ final class CommitChecker {
 	/**
 	 * Return the committed entries of a group.
 	 * @param groupId the group
-	 * @return the entries, starting at op-number 1
+	 * @return the entries
 	 */
-	List<Committed> canon(UUID groupId) {
-		return this.canons.computeIfAbsent(groupId, (id) -> new ArrayList<>());
+	CommittedLog canon(UUID groupId) {
+		return this.canons.computeIfAbsent(groupId, (id) -> new CommittedLog());
 	}
 
-	private static boolean commit(LogHolder holder, ReplicaInternals inside, ReplicaReport report,
-			List<Committed> canon) {
-		int size = canon.size();
+	private static boolean commit(LogHolder holder, ReplicaInternals inside, ReplicaReport report, CommittedLog canon) {
+		long size = canon.opNumber();
 		while (holder.committed < report.commitNumber()) {
 			if (holder.committed < inside.baseOpNumber()) {
 				commitUpToBase(holder, inside, report, canon);
 				continue;
 			}
 			Entry entry = inside.entry(holder.committed + 1);
-			if (holder.committed == canon.size()) {
-				checkFollows((canon.isEmpty()) ? null : canon.get(canon.size() - 1).entry(), entry);
+			if (holder.committed == canon.opNumber()) {
+				checkFollows(canon.last(), entry);
 				canon.add(new Committed(entry, holder.logViewAt(entry, inside)));
 			}
-			Entry known = canon.get((int) holder.committed).entry();
+			Entry known = canon.get(holder.committed + 1).entry();
 			check(same(known, entry), "S1-SAME-COMMITTED", "member %d committed %s, but another member committed %s",
 					report.memberId(), entry, known);
 			holder.committed++;
 		}
-		return canon.size() > size;
+		return canon.opNumber() > size;
 	}
 
 	/**
@@ -166,14 +167,15 @@ final class CommitChecker {
 	 * known.
 	 */
 	private static void commitUpToBase(LogHolder holder, ReplicaInternals inside, ReplicaReport report,
-			List<Committed> canon) {
+			CommittedLog canon) {
 		long base = inside.baseOpNumber();
-		check(base <= canon.size(), "S1-SAME-COMMITTED",
+		check(base <= canon.opNumber(), "S1-SAME-COMMITTED",
 				"member %d has a checkpoint of op %d, but only %d ops are committed", report.memberId(), base,
-				canon.size());
+				canon.opNumber());
 		History history = inside.history();
 		while (holder.committed < base) {
-			Entry known = canon.get((int) holder.committed++).entry();
+			holder.committed = canon.after(holder.committed);
+			Entry known = canon.get(holder.committed).entry();
 			check(known.opNumber() < history.begin().opNumber() || history.contains(known), "S1-SAME-COMMITTED",
 					"member %d committed %s, but another member committed %s", report.memberId(), history, known);
 		}
@@ -194,11 +196,11 @@ final class CommitChecker {
 	 * Check that a quorum of its epoch holds the last committed entry. The entry that
 	 * ends an epoch may be held by a quorum of the next epoch instead.
 	 */
-	private void checkHeld(UUID groupId, List<Committed> canon) {
-		if (canon.isEmpty()) {
+	private void checkHeld(UUID groupId, CommittedLog canon) {
+		if (canon.entries().isEmpty()) {
 			return;
 		}
-		Committed last = canon.get(canon.size() - 1);
+		Committed last = canon.get(canon.opNumber());
 		long epoch = last.entry().epoch();
 		Configuration ended = this.epochs.configuration(groupId, epoch);
 		Configuration next = this.epochs.configuration(groupId, epoch + 1);
@@ -214,11 +216,11 @@ final class CommitChecker {
 		return configuration.size() / 2 + 1;
 	}
 
-	private int holders(Configuration configuration, UUID groupId, List<Committed> canon) {
+	private int holders(Configuration configuration, UUID groupId, CommittedLog canon) {
 		int count = 0;
 		for (Member member : configuration.members()) {
 			LogHolder holder = this.holders.get(member.memberId());
-			if (holder != null && holder.heldNumber(groupId, canon) >= canon.size()) {
+			if (holder != null && holder.heldNumber(groupId, canon) >= canon.opNumber()) {
 				count++;
 			}
 		}

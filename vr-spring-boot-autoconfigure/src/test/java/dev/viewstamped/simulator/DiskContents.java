@@ -10,9 +10,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-import dev.viewstamped.simulator.CommitChecker.Committed;
 import dev.viewstamped.simulator.ViewLog.View;
-
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
@@ -35,6 +33,9 @@ final class DiskContents {
 
 	private long baseOpNumber;
 
+	/** The number of op-numbers before the log, whose viewstamps are unknown. */
+	private long skipped;
+
 	private long agreed;
 
 	DiskContents(int memberId) {
@@ -46,7 +47,7 @@ final class DiskContents {
 	}
 
 	long opNumber() {
-		return this.log.size();
+		return this.skipped + this.log.size();
 	}
 
 	/**
@@ -63,7 +64,8 @@ final class DiskContents {
 	 * of a checkpoint
 	 */
 	@Nullable Viewstamp viewstamp(long opNumber) {
-		return (opNumber >= 1 && opNumber <= this.log.size()) ? this.log.get((int) opNumber - 1) : null;
+		return (opNumber > this.skipped && opNumber <= opNumber()) ? this.log.get((int) (opNumber - this.skipped - 1))
+				: null;
 	}
 
 	/**
@@ -71,15 +73,17 @@ final class DiskContents {
 	 * @param canon the committed entries
 	 * @return the op-number
 	 */
-	long agreed(List<Committed> canon) {
-		long limit = Math.min(canon.size(), this.log.size());
+	long agreed(CommittedLog canon) {
+		long limit = Math.min(canon.opNumber(), opNumber());
 		if (this.agreed < Math.min(this.baseOpNumber, limit)
-				&& canon.get((int) this.baseOpNumber - 1).entry().viewstamp().equals(viewstamp(this.baseOpNumber))) {
+				&& canon.get(this.baseOpNumber).entry().viewstamp().equals(viewstamp(this.baseOpNumber))) {
 			this.agreed = this.baseOpNumber;
 		}
-		while (this.agreed < limit
-				&& canon.get((int) this.agreed).entry().viewstamp().equals(this.log.get((int) this.agreed))) {
-			this.agreed++;
+		while (this.agreed < limit && canon.get(canon.after(this.agreed))
+			.entry()
+			.viewstamp()
+			.equals(viewstamp(canon.after(this.agreed)))) {
+			this.agreed = canon.after(this.agreed);
 		}
 		return this.agreed;
 	}
@@ -122,9 +126,7 @@ final class DiskContents {
 		truncate(0);
 		persist(next);
 		checkProtocolPersisted(ReplicaInternals.versions(checkpoint));
-		for (long op = 1; op < checkpoint.opNumber(); op++) {
-			this.log.add(null);
-		}
+		this.skipped = Math.max(0, checkpoint.opNumber() - 1);
 		if (checkpoint.opNumber() > 0) {
 			this.log.add(checkpoint.viewstamp());
 		}
@@ -133,7 +135,8 @@ final class DiskContents {
 	}
 
 	private void truncate(long keep) {
-		this.log.subList((int) keep, this.log.size()).clear();
+		this.skipped = Math.min(this.skipped, keep);
+		this.log.subList((int) (keep - this.skipped), this.log.size()).clear();
 		this.agreed = Math.min(this.agreed, keep);
 		this.baseOpNumber = Math.min(this.baseOpNumber, keep);
 	}

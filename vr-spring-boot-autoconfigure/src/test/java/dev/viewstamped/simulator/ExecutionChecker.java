@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -30,13 +31,26 @@ final class ExecutionChecker {
 
 	private final Map<TableKey, Long> clientTables = new HashMap<>();
 
+	private List<Applied> inherited = List.of();
+
 	ExecutionChecker(StateChecker.Listener listener, Ballast writes) {
 		this.listener = listener;
 		this.writes = writes;
 	}
 
+	/**
+	 * Expect every group to start with the state that the given commands produce.
+	 */
+	void inherit(List<Applied> commandsInBackup) {
+		this.inherited = commandsInBackup;
+	}
+
 	CanonicalLog canon(UUID groupId) {
-		return this.canons.computeIfAbsent(groupId, (id) -> new CanonicalLog(this.writes));
+		return this.canons.computeIfAbsent(groupId, (id) -> {
+			CanonicalLog canon = new CanonicalLog(this.writes);
+			this.inherited.forEach(canon::append);
+			return canon;
+		});
 	}
 
 	void crashed(Incarnation incarnation) {

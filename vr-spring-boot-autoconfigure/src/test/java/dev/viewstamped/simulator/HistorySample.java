@@ -31,6 +31,8 @@ final class HistorySample {
 
 	private boolean abandoned;
 
+	private List<Applied> inherited = List.of();
+
 	private long now;
 
 	/**
@@ -79,8 +81,9 @@ final class HistorySample {
 	 */
 	int check() {
 		int undecided = 0;
-		for (List<Invocation> sample : this.invocations.values()) {
-			List<Call> calls = new ArrayList<>();
+		for (Map.Entry<String, List<Invocation>> ofKey : this.invocations.entrySet()) {
+			List<Invocation> sample = ofKey.getValue();
+			List<Call> calls = inheritedCalls(ofKey.getKey());
 			for (Invocation invocation : sample) {
 				Times known = this.times.get(invocation);
 				if (known != null && invocation.outcome() != Invocation.Outcome.DID_NOT_HAPPEN) {
@@ -93,6 +96,25 @@ final class HistorySample {
 			undecided += (verdict == Verdict.UNDECIDED) ? 1 : 0;
 		}
 		return undecided;
+	}
+
+	/**
+	 * Treat the commands in a backup as calls that completed before the run.
+	 */
+	void inherit(List<Applied> commands) {
+		this.inherited = commands;
+	}
+
+	private List<Call> inheritedCalls(String key) {
+		List<Call> calls = new ArrayList<>();
+		long time = -2L * this.inherited.size();
+		for (Applied applied : this.inherited) {
+			if (KeyModel.keyOf(applied.command()).equals(key)) {
+				calls.add(
+						Call.known(applied.command(), SimulatedHandler.withoutToken(applied.result()), time++, time++));
+			}
+		}
+		return calls;
 	}
 
 	private static final class Times {

@@ -216,7 +216,7 @@ final class LogChecker {
 	private void checkComplete(Header header, History history) {
 		View view = View.of(header);
 		boolean waited = this.disks.disk(header.from()) != null;
-		List<Committed> canon = this.commits.canon(view.groupId());
+		List<Committed> canon = this.commits.canon(view.groupId()).entries();
 		int run = 0;
 		for (Committed committed : canon) {
 			Entry entry = committed.entry();

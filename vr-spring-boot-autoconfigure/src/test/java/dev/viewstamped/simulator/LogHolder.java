@@ -1,6 +1,5 @@
 package dev.viewstamped.simulator;
 
-import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -8,9 +7,7 @@ import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.simulator.CommitChecker.Committed;
 import dev.viewstamped.simulator.ViewLog.View;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +91,7 @@ final class LogHolder {
 		}
 	}
 
-	void agree(UUID groupId, List<Committed> canon) {
+	void agree(UUID groupId, CommittedLog canon) {
 		if (this.inside != null && this.inside.groupId().equals(groupId)) {
 			extend(this.inside, canon);
 		}
@@ -103,18 +100,18 @@ final class LogHolder {
 		}
 	}
 
-	private void extend(ReplicaInternals log, List<Committed> canon) {
+	private void extend(ReplicaInternals log, CommittedLog canon) {
 		if (this.agreed > 0 && !(log.opNumber() >= this.agreed && has(log, canon, this.agreed))) {
 			throw new InvariantViolation("S11-NO-COMMITTED-OP-REMOVED",
-					"a log contained " + canon.get((int) this.agreed - 1) + ", but is now " + log.history());
+					"a log contained " + canon.get(this.agreed) + ", but is now " + log.history());
 		}
-		while (this.agreed < Math.min(canon.size(), log.opNumber()) && has(log, canon, this.agreed + 1)) {
-			this.agreed++;
+		while (this.agreed < Math.min(canon.opNumber(), log.opNumber()) && has(log, canon, canon.after(this.agreed))) {
+			this.agreed = canon.after(this.agreed);
 		}
 	}
 
-	private static boolean has(ReplicaInternals log, List<Committed> canon, long opNumber) {
-		Entry known = canon.get((int) opNumber - 1).entry();
+	private static boolean has(ReplicaInternals log, CommittedLog canon, long opNumber) {
+		Entry known = canon.get(opNumber).entry();
 		return (opNumber > log.baseOpNumber()) ? CommitChecker.same(log.entry(opNumber), known)
 				: opNumber < log.history().begin().opNumber() || log.history().contains(known);
 	}
@@ -124,7 +121,7 @@ final class LogHolder {
 	 * first step with state. It need not hold entries that were committed in a view later
 	 * than its own.
 	 */
-	void checkRecovery(ReplicaReport report, List<Committed> canon) {
+	void checkRecovery(ReplicaReport report, CommittedLog canon) {
 		LostLog before = this.lost;
 		boolean hasLog = report.status() == Status.NORMAL || report.status() == Status.VIEW_CHANGE;
 		if (before == null || this.inside == null || !hasLog) {
@@ -139,13 +136,12 @@ final class LogHolder {
 			before.extend(canon);
 			long op = before.agreed();
 			View log = View.ofLog(this.inside);
-			while (op > this.agreed && log.isBefore(canon.get((int) op - 1).view())) {
+			while (op > this.agreed && log.isBefore(canon.get(op).view())) {
 				op--;
 			}
 			if (this.agreed < op) {
-				throw new InvariantViolation("S15-RECOVERED-LOG",
-						"member " + report.memberId() + " recovered without " + canon.get((int) op - 1)
-								+ ", which it had before it crashed; its log: " + this.inside.history());
+				throw new InvariantViolation("S15-RECOVERED-LOG", "member " + report.memberId() + " recovered without "
+						+ canon.get(op) + ", which it had before it crashed; its log: " + this.inside.history());
 			}
 		}
 	}
@@ -154,7 +150,7 @@ final class LogHolder {
 	 * Return the op-number up to which the member holds the committed entries. In durable
 	 * mode, only entries on disk count.
 	 */
-	long heldNumber(UUID groupId, List<Committed> canon) {
+	long heldNumber(UUID groupId, CommittedLog canon) {
 		long held = 0;
 		if (this.disk != null) {
 			held = agreedOnDisk(this.disk.contents(), groupId, canon);
@@ -169,7 +165,7 @@ final class LogHolder {
 		return held;
 	}
 
-	private static long agreedOnDisk(DiskContents contents, UUID groupId, List<Committed> canon) {
+	private static long agreedOnDisk(DiskContents contents, UUID groupId, CommittedLog canon) {
 		PersistentState persistentState = contents.persistentState();
 		return (persistentState != null && persistentState.groupId().equals(groupId)) ? contents.agreed(canon) : 0;
 	}

@@ -1,11 +1,8 @@
 package dev.viewstamped.simulator;
 
-import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.simulator.CommitChecker.Committed;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,15 +56,15 @@ final class LostLog {
 	/**
 	 * Compare the log with any newly committed entries.
 	 */
-	void extend(List<Committed> canon) {
+	void extend(CommittedLog canon) {
 		if (this.contents != null) {
 			this.agreed = this.contents.agreed(canon);
 			return;
 		}
 		long begin = this.history.begin().opNumber();
-		while (this.agreed < Math.min(canon.size(), this.history.opNumber())
-				&& (this.agreed + 1 < begin || this.history.contains(canon.get((int) this.agreed).entry()))) {
-			this.agreed++;
+		while (this.agreed < Math.min(canon.opNumber(), this.history.opNumber()) && (canon.after(this.agreed) < begin
+				|| this.history.contains(canon.get(canon.after(this.agreed)).entry()))) {
+			this.agreed = canon.after(this.agreed);
 		}
 	}
 

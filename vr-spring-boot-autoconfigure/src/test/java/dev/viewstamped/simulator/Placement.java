@@ -46,6 +46,9 @@ final class Placement {
 			.replicaOptions(isInitialMember() ? memberId : 0, processId, this.cluster::address, this.mayBootstrap)
 			.withBootstrapDelay(
 					(this.replica.incarnation() > 0) ? 3 * this.cluster.options().viewChangeTimeoutNanos() / 4 : 0);
+		if (this.cluster.options().restores()) {
+			first = first.withBackup(this.cluster.backup().source(memberId));
+		}
 		return (known != null) ? first.inGroup(known, memberId, processId) : first;
 	}
 

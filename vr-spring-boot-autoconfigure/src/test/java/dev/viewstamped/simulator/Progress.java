@@ -34,6 +34,8 @@ final class Progress {
 		count(Kind.LOG_TRUNCATED,
 				(now.statistics().firstOpNumber() > before.statistics().firstOpNumber() && restored == 0) ? 1 : 0);
 		count(Kind.TRANSFER_FINISHED, restored);
+		count(Kind.BACKUP_RESTORED,
+				(now.membership().restoredFrom() != null && before.membership().restoredFrom() == null) ? 1 : 0);
 		count(Kind.EPOCH_STARTED, now.configuration().epoch() - before.configuration().epoch());
 		count(Kind.RETIRED, (now.status() == Status.RETIRED && before.status() != Status.RETIRED) ? 1 : 0);
 		TransferReport last = before.statistics().transfer();
@@ -67,7 +69,7 @@ final class Progress {
 		COMMAND_ABORTED, COMMAND_OVER_QUOTA, UPGRADE_STARTED, ALARM_OBSERVED, LOCK_TAKEN, INDEX_READ,
 		WRITE_WITHOUT_INDEX, ENTRY_REINDEXED, INDEX_REBUILT, REFUSED_WHILE_INDEXING, DUPLICATE_REFUSED,
 		EXPIRED_ENTRY_HIDDEN, EXPIRED_ENTRY_REMOVED, RESTORED_MAP_READ, ENTRY_MIGRATED, CALL_REPLAYED, RETRY_REPLAYED,
-		EXPIRED_KEY_REUSED, REFUSED_BEFORE_UPGRADE, BACKUP_TAKEN;
+		EXPIRED_KEY_REUSED, REFUSED_BEFORE_UPGRADE, BACKUP_TAKEN, BACKUP_RESTORED;
 
 		String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -55,6 +55,8 @@ public final class Releases {
 		this.mixed = cluster.options().mixesReleases();
 		this.soakNanos = this.mixed ? this.random.nextLong(2 * cluster.options().viewChangeTimeoutNanos())
 				: UpgradeOptions.NEVER;
+		// The first release cannot restore a backup
+		this.mixed |= cluster.options().restores();
 	}
 
 	/**

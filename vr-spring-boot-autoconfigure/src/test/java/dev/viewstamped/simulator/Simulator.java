@@ -83,6 +83,10 @@ final class Simulator {
 		this.checker = new StateChecker(this.history,
 				new StateChecker.Limits(options.maxRequestsInFlight(), options.maxSessions()), options.ballast());
 		this.cluster = new Cluster(options, random.split(), this.time, this.events, this.log, this.checker);
+		if (options.restores()) {
+			this.checker.inherit(this.cluster.backup().commands());
+			this.sample.inherit(this.cluster.backup().commands());
+		}
 		this.workload = new Workload(this.cluster, this.history, this.time, random.split());
 		this.faults = new FaultInjector(this.cluster, this.workload, random.split());
 		this.operator = new Operator(this.cluster, new SplittableRandom(options.seed() * 47));

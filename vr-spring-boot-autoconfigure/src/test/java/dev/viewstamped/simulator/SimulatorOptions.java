@@ -98,6 +98,11 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	private static final int FIRST_MAPS_SEED = 11;
 
+	/** One run in this many starts from a backup. */
+	private static final int SEEDS_PER_RESTORE = 17;
+
+	static final int FIRST_RESTORE_SEED = 4;
+
 	/**
 	 * The minimum session limit. Every member's process has a session, and with a lower
 	 * limit the sessions would evict each other forever.
@@ -312,6 +317,13 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 */
 	boolean runsService() {
 		return this.faultNanos > 0 && runsService(this.seed);
+	}
+
+	/**
+	 * Return whether the initial members are configured to restore a backup.
+	 */
+	boolean restores() {
+		return this.seed % SEEDS_PER_RESTORE == FIRST_RESTORE_SEED;
 	}
 
 	private static boolean runsService(long seed) {

@@ -40,15 +40,17 @@ class SimulatorTests {
 	void everyRunIsSafeAndConverges() {
 		long first = Long.getLong("firstSeed", 1);
 		long seeds = Long.getLong("seeds", SEEDS);
+		boolean onlyRestored = Boolean.getBoolean("restored");
 		long startNanos = System.nanoTime();
 		SimulatorReport total = LongStream.range(first, first + seeds)
 			.parallel()
+			.filter((seed) -> !onlyRestored || SimulatorOptions.fromSeed(seed).restores())
 			.mapToObj(SimulatorTests::run)
 			.reduce(SimulatorReport.NONE, SimulatorReport::plus);
 		double minutes = (System.nanoTime() - startNanos) / 60e9;
 		System.out.printf("Simulator, seeds %d to %d: %,.0f seeds per minute%n%s%n", first, first + seeds - 1,
 				seeds / minutes, total.text());
-		if (seeds >= COVERING_SEEDS) {
+		if (seeds >= COVERING_SEEDS && !onlyRestored) {
 			assertCovered(total);
 		}
 	}

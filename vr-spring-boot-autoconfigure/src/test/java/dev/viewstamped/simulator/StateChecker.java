@@ -63,6 +63,14 @@ final class StateChecker {
 	}
 
 	/**
+	 * Expect every group to start from a backup.
+	 * @param commands the commands that produced the state in the backup
+	 */
+	void inherit(List<Applied> commands) {
+		this.executions.inherit(commands);
+	}
+
+	/**
 	 * Return the commands that a group has applied.
 	 * @param groupId the group
 	 * @return the commands
@@ -72,20 +80,19 @@ final class StateChecker {
 	}
 
 	/**
-	 * Return the number of entries that a group has committed, including those that are
-	 * not commands.
+	 * Return the op-number of the last entry that a group has committed.
 	 * @param groupId the group
-	 * @return the number of entries
+	 * @return the op-number
 	 */
 	long committed(UUID groupId) {
-		return this.commits.canon(groupId).size();
+		return this.commits.canon(groupId).opNumber();
 	}
 
 	/**
 	 * Return the timestamp of a committed entry.
 	 */
 	long timestampNanos(UUID groupId, long opNumber) {
-		return this.commits.canon(groupId).get((int) opNumber - 1).entry().timestampNanos();
+		return this.commits.canon(groupId).get(opNumber).entry().timestampNanos();
 	}
 
 	/**

@@ -62,6 +62,25 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
+	 * Start a story with newly started processes that are configured to restore a backup.
+	 * @param replicas the group size
+	 * @return the story
+	 */
+	public static Story restoring(int replicas) {
+		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_RESTORE_SEED, replicas));
+	}
+
+	/**
+	 * Start a story like {@link #restoring}, in durable mode.
+	 * @param replicas the group size
+	 * @return the story
+	 */
+	public static Story restoringDurably(int replicas) {
+		return new Story(
+				SimulatorOptions.quiet(SimulatorOptions.FIRST_RESTORE_SEED, replicas).with(DiskOptions.quiet()));
+	}
+
+	/**
 	 * Start a story with a bootstrapped group.
 	 * @param replicas the group size
 	 * @return the story

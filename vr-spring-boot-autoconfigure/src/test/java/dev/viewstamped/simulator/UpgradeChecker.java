@@ -48,6 +48,10 @@ final class UpgradeChecker {
 
 	UpgradeChecker(Cluster cluster) {
 		this.cluster = cluster;
+		if (cluster.options().restores()) {
+			this.raised = SimulatedBackup.RESTORED_VERSIONS;
+			this.agreed = SimulatedBackup.RESTORED_VERSIONS;
+		}
 	}
 
 	/**

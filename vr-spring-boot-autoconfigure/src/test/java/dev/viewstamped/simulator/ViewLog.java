@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
@@ -10,7 +11,6 @@ import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
@@ -27,6 +27,9 @@ final class ViewLog {
 	private @Nullable List<History.Run> start;
 
 	private History learned = History.EMPTY;
+
+	/** The op-number of the first of the viewstamps. */
+	private long firstOpNumber;
 
 	ViewLog(View view) {
 		this.view = view;
@@ -58,7 +61,15 @@ final class ViewLog {
 		if (viewstamp.opNumber() == 0) {
 			return;
 		}
-		int index = Math.toIntExact(viewstamp.opNumber()) - 1;
+		if (this.viewstamps.isEmpty()) {
+			this.firstOpNumber = viewstamp.opNumber();
+		}
+		else if (viewstamp.opNumber() < this.firstOpNumber) {
+			this.viewstamps.addAll(0,
+					Collections.nCopies(Math.toIntExact(this.firstOpNumber - viewstamp.opNumber()), null));
+			this.firstOpNumber = viewstamp.opNumber();
+		}
+		int index = Math.toIntExact(viewstamp.opNumber() - this.firstOpNumber);
 		while (this.viewstamps.size() <= index) {
 			this.viewstamps.add(null);
 		}
@@ -85,7 +96,8 @@ final class ViewLog {
 	}
 
 	@Nullable Viewstamp get(long opNumber) {
-		return (opNumber >= 1 && opNumber <= this.viewstamps.size()) ? this.viewstamps.get((int) opNumber - 1) : null;
+		long index = opNumber - this.firstOpNumber;
+		return (index >= 0 && index < this.viewstamps.size()) ? this.viewstamps.get((int) index) : null;
 	}
 
 	/**

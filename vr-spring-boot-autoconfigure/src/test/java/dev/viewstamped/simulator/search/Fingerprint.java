@@ -63,7 +63,7 @@ final class Fingerprint {
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
-			"ReconfigurationProgress", "Upgrade", "UpgradeSuccession");
+			"ReconfigurationProgress", "Restore", "Upgrade", "UpgradeSuccession");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");

@@ -63,7 +63,7 @@ final class MessageNormalizer {
 		return new HelloResponse(outsideGroup(response.header()), response.nonce(),
 				read ? response.processId() : Header.NO_GROUP, read ? response.token() : Header.NO_GROUP,
 				bootstrapped ? BootstrapStatus.FORMED : BootstrapStatus.BLANK, response.mayBootstrap(),
-				response.newest());
+				response.newest(), response.restore());
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.io.runtime;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -68,6 +70,8 @@ final class ConditionText {
 			case DISCOVERING_MEMBERS -> "Checking whether other members joined since this replica last ran alone";
 			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state. "
 					+ "A new group starts only when all of its members are running";
+			case READING_BACKUP ->
+				"Restoring the group from vr.restore.from: " + count + " members have verified the backup";
 			case AWAITING_RESPONSES -> "Recovering the state: " + count + " required members responded";
 			case APPLYING_LOG -> "Applying the recovered log: op " + count;
 			case AWAITING_EPOCH ->
@@ -92,17 +96,20 @@ final class ConditionText {
 	private String outOfService(Condition condition) {
 		if (condition instanceof Condition.StateLost it) {
 			return ("Members %s restarted without state, and the group needs %s members with state. Acknowledged "
-					+ "commands may be lost. %s. To discard the state and bootstrap an empty group, stop all replicas and "
-					+ "standbys, %sand start the members with vr.bootstrap=auto")
-				.formatted(it.withoutState(), it.needed(),
-						(it.ownCommitNumber() < 0)
-								? "This replica has no state either. If possible, bring back a member that has it"
-								: "This replica has the state up to op " + it.ownCommitNumber()
-										+ " and serves only stale reads",
-						this.durable ? "delete their data directories, " : "");
+					+ "commands may be lost. %s. Then stop all replicas and standbys, %sand start the members with "
+					+ "vr.restore.from set to the backup and vr.bootstrap=auto. Without vr.restore.from, they bootstrap an empty group")
+				.formatted(it.withoutState(), it.needed(), (it.ownCommitNumber() < 0)
+						? "This replica has no state either. If possible, bring back a member that has it. Otherwise, "
+								+ "save a survivor's state with POST /actuator/vr/backup?consistency=stale, or use an earlier backup"
+						: "This replica has the state up to op " + it.ownCommitNumber()
+								+ " and serves only stale reads. Save its state with POST /actuator/vr/backup?consistency=stale",
+						this.durable ? "move their data directories away, " : "");
 		}
 		if (condition instanceof Condition.BootstrapRefused it) {
 			return bootstrapRefused(it);
+		}
+		if (condition instanceof Condition.RestoreBlocked it) {
+			return restoreBlocked(it);
 		}
 		if (condition instanceof Condition.Retired it) {
 			return "This replica is not a member in epoch %s. The members are %s. %s".formatted(
@@ -119,16 +126,44 @@ final class ConditionText {
 	}
 
 	private static String bootstrapRefused(Condition.BootstrapRefused condition) {
+		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty";
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
-					+ " refuse to bootstrap an empty group. If you accept the loss of the data, stop them, remove "
-					+ "vr.storage.directory and start them with vr.bootstrap=auto";
+					+ " refuse to bootstrap a new group. To form one, stop them, move vr.storage.directory away and "
+					+ "start them with vr.bootstrap=auto. " + restore;
 		}
-		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap an empty group. "
+		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
 				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
 				+ "if its disk is damaged or was discarded, or if it knows of a group with other members. If the group has "
-				+ "moved to other members, restart these members with vr.join set to one of them. If you accept the loss "
-				+ "of the data, restart them with vr.bootstrap=auto and an empty vr.storage.directory";
+				+ "moved to other members, restart these members with vr.join set to one of them. To form a new group, "
+				+ "restart them with vr.bootstrap=auto and an empty vr.storage.directory. " + restore;
+	}
+
+	private static String restoreBlocked(Condition.RestoreBlocked condition) {
+		List<String> sentences = new ArrayList<>(
+				List.of("No group forms until all members have verified the same backup"));
+		for (int memberId : condition.outdated()) {
+			sentences.add("Member " + memberId + " runs a release that cannot restore a backup. Deploy the release of "
+					+ "the other members there, with vr.restore.from");
+		}
+		for (int memberId : condition.withoutBackup()) {
+			sentences.add("Member " + memberId + " has no vr.restore.from. Restart it with that property, or restart "
+					+ "the other members without it to form an empty group");
+		}
+		condition.problems()
+			.forEach((memberId, problem) -> sentences.add("Member " + memberId + " cannot use its backup: " + problem));
+		if (!condition.differing().isEmpty()) {
+			sentences.add(condition.differing()
+				.entrySet()
+				.stream()
+				.map((it) -> "member %s has op %s with digest %.12s".formatted(it.getKey(), it.getValue().opNumber(),
+						it.getValue().digest()))
+				.collect(Collectors.joining(", ", "The backups differ: ", ". Copy the same file to all members")));
+		}
+		if (!condition.problems().isEmpty() || !condition.differing().isEmpty()) {
+			sentences.add("A file that is replaced is read again without a restart");
+		}
+		return String.join(". ", sentences);
 	}
 
 	private String fault(Condition condition) {

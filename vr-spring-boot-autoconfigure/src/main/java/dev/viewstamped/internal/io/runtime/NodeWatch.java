@@ -10,7 +10,9 @@ import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +123,11 @@ final class NodeWatch {
 			return;
 		}
 		this.group = replica.groupId();
-		if (replica.membership().formedGroup()) {
+		RestoreReport restored = replica.membership().restoredFrom();
+		if (restored != null) {
+			logRestore(report, replica, restored);
+		}
+		else if (replica.membership().formedGroup()) {
 			String message = name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
 					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList()
@@ -136,6 +142,26 @@ final class NodeWatch {
 		}
 		else {
 			this.log.info(name(report) + ": Recovered the state of group " + Header.format(replica.groupId()));
+			if (replica.membership().hasBackup()) {
+				this.log.warn(name(report)
+						+ ": 'vr.restore.from' is ignored, because the group already exists. Remove the "
+						+ "property. To restore the backup instead, stop all replicas and start them without state");
+			}
+		}
+	}
+
+	private void logRestore(NodeReport report, ReplicaReport replica, RestoreReport restored) {
+		BackupHeader backup = restored.backup();
+		this.log
+			.warn(("%s: Restored the backup of op %s, taken at %s, as the new group %s, which continues after op %s. "
+					+ "Commands that group %s executed after the backup are lost. Remove 'vr.restore.from' now. Otherwise the "
+					+ "group returns to this backup whenever all members %s")
+				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica.groupId()),
+						restored.founding().opNumber(), Header.format(backup.groupId()),
+						(report.storage() != null) ? "have lost their directories" : "have stopped"));
+		if (!backup.group().equals(report.group())) {
+			this.log.warn(name(report) + ": The backup was taken from a group with another name, '" + backup.group()
+					+ "'. Check that 'vr.restore.from' names the right file");
 		}
 	}
 

@@ -43,13 +43,16 @@ import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.RestoreStatus;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
+import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readCrashVector;
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readEntries;
@@ -63,6 +66,9 @@ public final class PeerMessageCodec {
 
 	/** An upper bound on the number of page ranges in a request. */
 	static final int MAX_RANGES = 4096;
+
+	/** UTF-8 needs at most three bytes for each character of a string. */
+	private static final int MAX_PROBLEM_BYTES = 3 * RestoreStatus.MAX_PROBLEM_LENGTH;
 
 	private static final EnumFormat<BootstrapStatus> BOOTSTRAP_STATUSES = EnumFormat.of(BootstrapStatus.class);
 
@@ -152,16 +158,23 @@ public final class PeerMessageCodec {
 					out.writeUuid(response.processId());
 					out.writeUuid(response.token());
 					BOOTSTRAP_STATUSES.write(out, response.status());
-					out.writeBoolean(response.mayBootstrap());
+					// An older release can only bootstrap an empty group, which a member
+					// with a backup refuses
+					boolean understood = response.restore() == null || out.version() >= Versions.RESTORE_PROTOCOL;
+					out.writeBoolean(response.mayBootstrap() && understood);
 					out.writeSince(11, response.newest(), ModelCodec::write);
+					writeForRestore(out, response.restore(), PeerMessageCodec::write);
 				}, (in) -> new HelloResponse(readHeader(in), in.readUuid(), in.readUuid(), in.readUuid(),
-						BOOTSTRAP_STATUSES.read(in), in.readBoolean(), readBootstrapVersions(in))),
+						BOOTSTRAP_STATUSES.read(in), in.readBoolean(), readBootstrapVersions(in),
+						readForRestore(in, PeerMessageCodec::readRestoreStatus))),
 				type(18, Propose.class, (out, propose) -> {
 					out.writeList(propose.processIds(), ByteWriter::writeUuid);
 					out.writeList(propose.tokens(), ByteWriter::writeUuid);
 					out.writeSince(11, propose.versions(), ModelCodec::write);
+					writeForRestore(out, propose.founding(), PeerMessageCodec::write);
 				}, (in) -> new Propose(readHeader(in), readUuids(in), readUuids(in),
-						in.readSince(11, ModelCodec::readVersions, Versions.FIRST))),
+						in.readSince(11, ModelCodec::readVersions, Versions.FIRST),
+						readForRestore(in, PeerMessageCodec::readFounding))),
 				type(19, Consent.class, (out, consent) -> out.writeLong(consent.wallClockNanos()),
 						(in) -> new Consent(readHeader(in), in.readLong())),
 				type(20, Withdraw.class, PeerMessageCodec::writeNothing, (in) -> new Withdraw(readHeader(in))),
@@ -247,6 +260,38 @@ public final class PeerMessageCodec {
 	 */
 	private static Versions readBootstrapVersions(ByteReader in) throws MalformedDataException {
 		return in.readSince(11, ModelCodec::readVersions, new Versions(in.version(), 0));
+	}
+
+	private static <T> void writeForRestore(ByteWriter out, @Nullable T value, BiConsumer<ByteWriter, T> writer) {
+		if (out.version() >= Versions.RESTORE_PROTOCOL) {
+			out.writeOptional(value, writer);
+		}
+	}
+
+	private static <T> @Nullable T readForRestore(ByteReader in, ByteReader.Decoder<T> reader)
+			throws MalformedDataException {
+		return (in.version() >= Versions.RESTORE_PROTOCOL) ? in.readOptional(reader) : null;
+	}
+
+	private static void write(ByteWriter out, RestoreStatus status) {
+		out.writeOptional(status.verified(), ModelCodec::write);
+		out.writeOptional(status.problem(), ByteWriter::writeString);
+		out.writeLong(status.wallClockNanos());
+	}
+
+	private static RestoreStatus readRestoreStatus(ByteReader in) throws MalformedDataException {
+		return new RestoreStatus(in.readOptional(ModelCodec::readCheckpointId),
+				in.readOptional((text) -> text.readString(MAX_PROBLEM_BYTES)), in.readLong());
+	}
+
+	private static void write(ByteWriter out, Founding founding) {
+		ModelCodec.write(out, founding.backup());
+		out.writeNumber(founding.opNumber());
+		out.writeLong(founding.timestampNanos());
+	}
+
+	private static Founding readFounding(ByteReader in) throws MalformedDataException {
+		return new Founding(ModelCodec.readCheckpointId(in), in.readNumber(), in.readLong());
 	}
 
 	private static void writeNothing(ByteWriter out, PeerMessage message) {

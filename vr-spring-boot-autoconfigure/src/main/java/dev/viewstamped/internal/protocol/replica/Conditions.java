@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.startup.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.transfer.LogTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +83,8 @@ final class Conditions {
 		boolean hasPrimary = this.state.isNormal() && !blank.contains(this.state.primary());
 		// The members of a new group report that they have no state until they enter its
 		// first view
-		boolean isNew = this.state.commitNumber() == 0 && !this.protocols.normalCase.isPrimarySilent();
+		boolean isNew = this.state.commitNumber() == this.state.log().originOpNumber()
+				&& !this.protocols.normalCase.isPrimarySilent();
 		if (!isNew && this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary), this.state.commitNumber());
 		}
@@ -96,6 +98,12 @@ final class Conditions {
 		Condition lost = stateLost();
 		if (lost != null) {
 			return lost;
+		}
+		Bootstrap bootstrap = this.protocols.bootstrap;
+		Condition restoring = bootstrap.areAllWithoutState()
+				? this.protocols.restore.condition(bootstrap.latestResponses().values()) : null;
+		if (restoring != null) {
+			return restoring;
 		}
 		if (this.state.configuration().size() == 1 && this.state.bootstrapConsent().isAllowed()) {
 			return new Condition.Recovering(Phase.DISCOVERING_MEMBERS);

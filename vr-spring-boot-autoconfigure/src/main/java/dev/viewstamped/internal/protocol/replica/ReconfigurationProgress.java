@@ -68,7 +68,8 @@ final class ReconfigurationProgress {
 
 	private MemberProgress progress(int memberId, String address, String stateName) {
 		boolean known = this.state.isPrimary() && memberId != this.state.self();
-		return new MemberProgress(memberId, address, stateName, known ? this.protocols.normalCase.lag(memberId) : -1);
+		return new MemberProgress(memberId, address, stateName,
+				known ? this.protocols.normalCase.reportedLag(memberId) : -1);
 	}
 
 	private String memberState(int memberId, Phase phase) {

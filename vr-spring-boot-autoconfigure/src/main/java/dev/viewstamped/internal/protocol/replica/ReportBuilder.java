@@ -41,7 +41,7 @@ final class ReportBuilder {
 			int id = member.memberId();
 			if (id != this.state.self()) {
 				peers.add(this.protocols.failureDetector.report(id,
-						this.state.isPrimary() ? this.protocols.normalCase.lag(id) : -1));
+						this.state.isPrimary() ? this.protocols.normalCase.reportedLag(id) : -1));
 			}
 		}
 		Status status = this.state.isStandby() ? Status.RECOVERING : this.state.status();
@@ -66,7 +66,8 @@ final class ReportBuilder {
 		Membership membership = this.state.participants().membership();
 		return new MembershipReport(this.protocols.bootstrap.hasFormed(),
 				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
-				membership.versions(), this.protocols.upgrade.report());
+				membership.versions(), this.protocols.upgrade.report(), this.state.options().backup() != null,
+				this.protocols.bootstrap.restoredFrom());
 	}
 
 	private Role role() {

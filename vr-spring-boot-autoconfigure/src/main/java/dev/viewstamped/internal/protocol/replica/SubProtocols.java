@@ -25,7 +25,6 @@ import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.replica.read.ReadLease;
@@ -34,6 +33,7 @@ import dev.viewstamped.internal.protocol.replica.startup.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.startup.CrashRecovery;
 import dev.viewstamped.internal.protocol.replica.startup.GroupFence;
 import dev.viewstamped.internal.protocol.replica.startup.Restart;
+import dev.viewstamped.internal.protocol.replica.startup.Restore;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
@@ -98,6 +98,8 @@ final class SubProtocols implements Transitions.Listener {
 
 	final Restart restart;
 
+	final Restore restore;
+
 	final Bootstrap bootstrap;
 
 	final CrashRecovery recovery;
@@ -146,7 +148,8 @@ final class SubProtocols implements Transitions.Listener {
 		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);
 		this.restart = new Restart(state, this.checkpoints, this.applier, this.viewChange, this.epochs,
 				this.transitions);
-		this.bootstrap = new Bootstrap(state, this.transitions);
+		this.restore = new Restore(state, background);
+		this.bootstrap = new Bootstrap(state, this.transitions, this.checkpoints, this.restore);
 		this.recovery = new CrashRecovery(state, this.transitions, this.stateTransfer);
 		this.fence = new GroupFence(state, this.failureDetector);
 
@@ -181,6 +184,7 @@ final class SubProtocols implements Transitions.Listener {
 		// may commit entries.
 		this.stateTransfer.forget();
 		this.state.participants().updatePeersIfChanged();
+		this.bootstrap.becameNormal();
 		this.applier.becameNormal();
 		this.sequencer.enteredView();
 		this.reads.enteredView(this.bootstrap.initialVersions());

@@ -75,6 +75,17 @@ public final class Snapshot {
 	}
 
 	/**
+	 * Return a copy of this snapshot without its sections and without the lock table. The
+	 * last fencing token remains.
+	 * @return the state that a restored group starts with
+	 */
+	public Snapshot forRestore() {
+		SortedMap<String, PageTree> kept = new TreeMap<>();
+		mapNames().stream().filter((name) -> !StateArea.isLockTable(name)).forEach((name) -> kept.put(name, map(name)));
+		return of(kept);
+	}
+
+	/**
 	 * Return a copy of this snapshot with an additional section.
 	 * @param name the name of the section
 	 * @param bytes the contents of the section

@@ -26,12 +26,22 @@ public enum StateArea {
 	/** Locks and their leases. */
 	LOCKS;
 
+	/** The name of the value that holds the last fencing token. */
+	public static final String FENCING_TOKEN = "vr.lock.token";
+
 	/**
 	 * Return the name for messages, meters and properties.
 	 * @return the name in lower case
 	 */
 	public String label() {
 		return name().toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Return whether a map holds lock requests or leases.
+	 */
+	static boolean isLockTable(String map) {
+		return of(map) == LOCKS && !map.equals(FENCING_TOKEN);
 	}
 
 	/**

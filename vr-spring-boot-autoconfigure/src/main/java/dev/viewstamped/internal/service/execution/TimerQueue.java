@@ -48,7 +48,8 @@ public final class TimerQueue {
 
 	/**
 	 * The ID bits that number the timers of one command. The rest of the 62 bits hold the
-	 * command's op-number.
+	 * command's op-number, of which a restored group may lose the highest bits. IDs then
+	 * still differ, unless two timers are scheduled exactly 2^48 op-numbers apart.
 	 */
 	private static final int NUMBER_BITS = 14;
 

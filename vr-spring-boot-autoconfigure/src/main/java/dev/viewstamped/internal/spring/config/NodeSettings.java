@@ -17,6 +17,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
 import dev.viewstamped.internal.io.runtime.JoinSettings;
+import dev.viewstamped.internal.io.runtime.RestoreFile;
 import dev.viewstamped.internal.io.runtime.StorageSettings;
 import dev.viewstamped.internal.io.storage.DurableOptions;
 import dev.viewstamped.internal.io.storage.FileDirectory;
@@ -28,6 +29,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Advice;
+import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -37,8 +39,8 @@ import dev.viewstamped.internal.service.common.StartupException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.convert.DurationStyle;
 
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
@@ -212,7 +214,14 @@ class NodeSettings {
 		for (MemberEntry entry : entries) {
 			members.add(new Member(members.size(), entry.hostAndPort()));
 		}
-		return replica(members, memberId, processId, this.properties.bootstrap() == Bootstrap.AUTO);
+		return replica(members, memberId, processId, this.properties.bootstrap() == Bootstrap.AUTO)
+			.withBackup(backup());
+	}
+
+	private @Nullable BackupSource backup() {
+		Path file = this.properties.restore().from();
+		return (file != null && !file.toString().isBlank())
+				? new RestoreFile(file.toAbsolutePath(), upgrades().build().newest(), this.heap) : null;
 	}
 
 	private ReplicaOptions replica(List<Member> members, int memberId, UUID processId, boolean mayBootstrap) {

@@ -26,7 +26,11 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.SampleBackups;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.execution.ChangeFeed;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
@@ -64,6 +68,19 @@ final class LockWorld {
 
 	synchronized <R> R query(Query<R> query) {
 		return Objects.requireNonNull(this.group.query(query));
+	}
+
+	synchronized BackupFile backUp() {
+		return SampleBackups.of(this.group.service().snapshot(), this.opNumber, 0, Versions.FIRST);
+	}
+
+	/**
+	 * Replace the group with one that is restored from a backup. The processes live on.
+	 */
+	synchronized void restore(BackupFile backup) {
+		Checkpoint founding = SampleBackups.restore(backup, 0);
+		this.opNumber = founding.opNumber();
+		this.group.service().restore(founding.opNumber(), founding.snapshot());
 	}
 
 	/**

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.io.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -133,7 +134,7 @@ class DiagnosisTests {
 		assertThat(mismatch.describe(true).message()).contains("POST /actuator/vr/repair");
 		Diagnosis lost = new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7));
 		assertThat(lost.describe(false).message()).doesNotContain("directories");
-		assertThat(lost.describe(true).message()).contains("delete their data directories");
+		assertThat(lost.describe(true).message()).contains("move their data directories away");
 	}
 
 	@Test
@@ -144,9 +145,10 @@ class DiagnosisTests {
 		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
 				new Condition.Joining("b:1", members, 1), fetching, new Condition.EnteringEpoch(2, fetching),
 				new Condition.Standby(3, 1, 0, null), new Condition.StateLost(List.of(1), 2, -1),
-				new Condition.BootstrapRefused(List.of(1), null), new Condition.Retired(members, 0, 1, false),
-				new Condition.NotAMember("b:1", members), new Condition.Superseded(0), REFUSAL,
-				new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
+				new Condition.BootstrapRefused(List.of(1), null),
+				new Condition.RestoreBlocked(List.of(1), List.of(), Map.of(), Map.of()),
+				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
+				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
 				new Condition.OtherMembers(List.of(0), List.of(1)),
 				new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest, List.of(1, 2)),
 				new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),

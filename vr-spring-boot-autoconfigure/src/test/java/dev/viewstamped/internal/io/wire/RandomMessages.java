@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.message.RestoreStatus;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
@@ -219,11 +220,18 @@ public class RandomMessages {
 			values[i] = field(seed, components[i].getGenericType(),
 					ORIGINAL_NAMES.getOrDefault(type.getSimpleName() + "." + name, name));
 		}
+		if ((type == HelloResponse.class || type == Propose.class)
+				&& (this.version < 14 || this.random.nextBoolean())) {
+			values[values.length - 1] = null;
+		}
+		if (type == RestoreStatus.class) {
+			values[this.random.nextInt(2)] = null;
+		}
 		if (this.version < 11 && type == HelloResponse.class) {
-			values[values.length - 1] = new Versions(this.version, 0);
+			values[values.length - 2] = new Versions(this.version, 0);
 		}
 		if (this.version < 11 && type == Propose.class) {
-			values[values.length - 1] = Versions.FIRST;
+			values[values.length - 2] = Versions.FIRST;
 		}
 		if (this.version < 12 && (type == Prepare.class || type == Commit.class)) {
 			values[1] = ((CrashVector) values[2]).length() > 0;

@@ -312,7 +312,7 @@ public final class Checkpoints {
 		return this.state.log().history().upTo(opNumber).latest(LogBase.MAX_RUNS);
 	}
 
-	private static ProtocolSection section(Checkpoint checkpoint) {
+	static ProtocolSection section(Checkpoint checkpoint) {
 		byte[] bytes = checkpoint.snapshot().section(ProtocolSection.NAME);
 		if (bytes == null) {
 			throw new IllegalArgumentException("The checkpoint has no section '" + ProtocolSection.NAME + "'");

@@ -69,7 +69,7 @@ public final class WarmUp {
 			}
 			else if (!isWarm(standby)) {
 				waits.add("the standby at " + standby.address() + ", which is "
-						+ this.normalCase.lag(standby.memberId()) + " ops behind");
+						+ this.normalCase.reportedLag(standby.memberId()) + " ops behind");
 			}
 		}
 		return waits.isEmpty() ? null : String.join("; ", waits);
@@ -93,9 +93,8 @@ public final class WarmUp {
 				silent.add(standby.address());
 			}
 			else if (this.failureDetector.isInContact(standby.memberId()) && !isWarm(standby)) {
-				long behind = this.normalCase.lag(standby.memberId());
-				lag += behind;
-				lagging.add(standby.address() + " (" + behind + " ops)");
+				lag += this.normalCase.lag(standby.memberId());
+				lagging.add(standby.address() + " (" + this.normalCase.reportedLag(standby.memberId()) + " ops)");
 			}
 		}
 		if (!silent.isEmpty() && this.state.nowNanos() - this.sinceNanos > SILENT_TIMEOUTS * timeoutNanos) {

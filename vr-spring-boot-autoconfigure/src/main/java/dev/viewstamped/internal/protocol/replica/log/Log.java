@@ -41,6 +41,15 @@ public final class Log {
 		return this.base.opNumber() + 1;
 	}
 
+	/**
+	 * Return the op-number after which the known history starts. Until old views are
+	 * forgotten, this is 0, or the op-number of the founding checkpoint in a group that
+	 * was restored from a backup.
+	 */
+	public long originOpNumber() {
+		return historyStart().opNumber();
+	}
+
 	public long opNumber() {
 		return this.opNumber;
 	}

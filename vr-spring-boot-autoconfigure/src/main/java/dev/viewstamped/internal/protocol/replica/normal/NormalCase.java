@@ -157,6 +157,15 @@ public final class NormalCase {
 	}
 
 	/**
+	 * Return a member's lag for operators. The op-numbers that a restored group skipped
+	 * count as one op, its founding checkpoint. Decisions use {@link #lag}, because that
+	 * one op is the whole state.
+	 */
+	public long reportedLag(int memberId) {
+		return Math.min(lag(memberId), this.state.log().opNumber() - this.state.log().originOpNumber() + 1);
+	}
+
+	/**
 	 * Announce the commit-number if a member is waiting for it and no Prepare has carried
 	 * it.
 	 */

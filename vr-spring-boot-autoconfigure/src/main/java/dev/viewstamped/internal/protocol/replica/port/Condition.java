@@ -1,11 +1,12 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
-import dev.viewstamped.internal.protocol.model.Configuration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,12 @@ public sealed interface Condition {
 			 * members.
 			 */
 			PROBING,
+
+			/**
+			 * The founders of a new group are reading their backups. Progress is measured
+			 * in members.
+			 */
+			READING_BACKUP,
 
 			/**
 			 * The replica is running the recovery protocol. Progress is measured in
@@ -210,6 +217,24 @@ public sealed interface Condition {
 	 * No member has the state, and some refuse to bootstrap a new group.
 	 */
 	record BootstrapRefused(List<Integer> refusing, @Nullable String diskProblem) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STATE_LOST;
+		}
+
+	}
+
+	/**
+	 * No member has the state, and the members cannot restore a backup.
+	 *
+	 * @param outdated the members whose release cannot restore a backup
+	 * @param withoutBackup the members that are not configured to restore one
+	 * @param problems why members cannot use their files, by member ID
+	 * @param differing the backups by member ID if they differ, or else empty
+	 */
+	record RestoreBlocked(List<Integer> outdated, List<Integer> withoutBackup, Map<Integer, String> problems,
+			Map<Integer, CheckpointId> differing) implements Condition {
 
 		@Override
 		public Code code() {

@@ -13,15 +13,26 @@ import org.jspecify.annotations.Nullable;
  * upgrades.
  *
  * @param formedGroup whether this process took part in bootstrapping the group, which
- * therefore started without state
+ * therefore started empty or from a backup
  * @param change the progress of the latest membership change, as known to this replica
  * @param oldConfiguration the members of the previous epoch, or {@code null} in epoch 0
  * @param standbys the replicas that follow the log without a vote
  * @param versions the versions that the group has agreed on
  * @param upgrade the newer versions that the group could upgrade to, and what the upgrade
  * is waiting for
+ * @param hasBackup whether this process is configured to restore a backup
+ * @param restoredFrom the backup with which this process bootstrapped the group, if any
  */
 public record MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
-		List<Standby> standbys, Versions versions, UpgradeReport upgrade) {
+		List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
+		@Nullable RestoreReport restoredFrom) {
+
+	/**
+	 * Create the report of a process that is not configured to restore a backup.
+	 */
+	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
+			List<Standby> standbys, Versions versions, UpgradeReport upgrade) {
+		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null);
+	}
 
 }

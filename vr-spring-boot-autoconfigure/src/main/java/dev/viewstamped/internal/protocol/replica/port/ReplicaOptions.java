@@ -26,10 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param checkpoints the settings for checkpoints and log retention
  * @param upgrades the replica's build and the upgrade policy
  * @param advice the instructions for operators
+ * @param backup the backup that a new group starts from, or {@code null} if it starts
+ * empty
  */
 public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
-		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice) {
+		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup) {
 
 	/**
 	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
@@ -51,7 +53,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
 		this(memberId, processId, configuration, mayBootstrap, 0, null, timing, limits, checkpoints,
-				UpgradeOptions.OLDEST, Advice.GENERIC);
+				UpgradeOptions.OLDEST, Advice.GENERIC, null);
 	}
 
 	/**
@@ -65,7 +67,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
 		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
 				this.bootstrapDelayNanos, location, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice);
+				this.advice, this.backup);
 	}
 
 	/**
@@ -76,7 +78,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 */
 	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
 		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup);
 	}
 
 	/**
@@ -86,7 +88,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 */
 	public ReplicaOptions withBootstrapDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice);
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup);
 	}
 
 	/**
@@ -97,7 +99,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
-				this.advice);
+				this.advice, this.backup);
 	}
 
 	/**
@@ -108,7 +110,18 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				newAdvice);
+				newAdvice, this.backup);
+	}
+
+	/**
+	 * Return a copy of these settings with a backup for a new group to start from.
+	 * @param source the backup, or {@code null} if a new group starts empty
+	 * @return the new settings
+	 */
+	public ReplicaOptions withBackup(@Nullable BackupSource source) {
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
+				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
+				this.advice, source);
 	}
 
 	/**

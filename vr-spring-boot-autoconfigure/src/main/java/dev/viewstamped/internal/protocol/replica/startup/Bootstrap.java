@@ -15,32 +15,44 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
+import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bootstrap protocol by which members without state agree to form a new, empty group. Not
- * in the paper. A process without state cannot determine on its own whether the group is
- * new or whether it has lost its state. A group therefore forms only if every member has
- * no state and consents, and each member confirms this with a fresh request to every
- * other member. The member with the lowest ID makes the proposal, and a consent is bound
- * to the exact processes that were queried. A member whose disk shows that it once had
- * state never consents.
+ * Bootstrap protocol by which members without state agree to form a new group. Not in the
+ * paper. A process without state cannot determine on its own whether the group is new or
+ * whether it has lost its state. A group therefore forms only if every member has no
+ * state and consents, and each member confirms this with a fresh request to every other
+ * member. The member with the lowest ID makes the proposal, and a consent is bound to the
+ * exact processes that were queried. A member whose disk shows that it once had state
+ * never consents.
  * <p>
  * All members of the first configuration may have lost their state while members that
  * joined later keep running and keep connecting to them. Each replica therefore listens
  * for a while first. If an unknown peer connects, the replica gives it time to report the
  * group's location.
+ * <p>
+ * The group starts empty, or with a backup ({@link Restore}). Every founder then builds
+ * the founding checkpoint before it consents, and installs it in the step in which it
+ * forms the group. If only the coordinator had it and crashed, the others would change
+ * the view and serve an empty state.
  */
 public final class Bootstrap {
 
 	private final ReplicaState state;
 
 	private final Transitions transitions;
+
+	private final Checkpoints checkpoints;
+
+	private final Restore restore;
 
 	private final int coordinator;
 
@@ -78,7 +90,14 @@ public final class Bootstrap {
 	/** The versions in the latest proposal that this process made or consented to. */
 	private Versions proposed = Versions.FIRST;
 
-	public Bootstrap(ReplicaState state, Transitions transitions) {
+	/** The state for that proposal, or {@code null} if the group would start empty. */
+	private Restore.@Nullable FoundingState founding;
+
+	private @Nullable RestoreReport restoredFrom;
+
+	public Bootstrap(ReplicaState state, Transitions transitions, Checkpoints checkpoints, Restore restore) {
+		this.checkpoints = checkpoints;
+		this.restore = restore;
 		this.state = state;
 		this.transitions = transitions;
 		this.coordinator = state.configuration().members().get(0).memberId();
@@ -91,6 +110,29 @@ public final class Bootstrap {
 	 */
 	public boolean hasFormed() {
 		return this.formed;
+	}
+
+	/**
+	 * Return the backup with which this process bootstrapped the group, if any.
+	 */
+	public @Nullable RestoreReport restoredFrom() {
+		return this.restoredFrom;
+	}
+
+	/**
+	 * Release the backup, because this replica has obtained state.
+	 */
+	public void becameNormal() {
+		this.founding = null;
+		this.restore.release();
+	}
+
+	/**
+	 * Return whether all other members have responded, and a group may form because none
+	 * of them has state.
+	 */
+	public boolean areAllWithoutState() {
+		return this.latest.size() == this.state.configuration().size() - 1 && allMayBootstrap(this.latest);
 	}
 
 	/**
@@ -123,8 +165,15 @@ public final class Bootstrap {
 
 	public void tick() {
 		this.state.bootstrapConsent().tick();
+		if (areAllWithoutState()) {
+			this.restore.prepare();
+		}
+		else {
+			this.restore.release();
+		}
 		if (this.state.configuration().size() == 1) {
-			if (allMayBootstrap(this.responses)) {
+			if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) {
+				this.founding = this.restore.build(this.restore.propose(List.of()));
 				this.proposed = supported();
 				form(this.state.randomId());
 			}
@@ -181,7 +230,7 @@ public final class Bootstrap {
 		this.state.send(from,
 				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().processId(),
 						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), bootstrapStatus(),
-						this.state.bootstrapConsent().isAllowed(), supported()));
+						this.state.bootstrapConsent().isAllowed(), supported(), this.restore.status()));
 	}
 
 	/**
@@ -217,7 +266,8 @@ public final class Bootstrap {
 
 	private void considerProposal() {
 		if (this.state.self() == this.coordinator && bootstrapStatus() == BootstrapStatus.BLANK
-				&& allMayBootstrap(this.responses) && this.responses.size() == this.state.configuration().size() - 1) {
+				&& allMayBootstrap(this.responses) && this.responses.size() == this.state.configuration().size() - 1
+				&& this.restore.agreesWith(this.responses.values())) {
 			propose();
 		}
 	}
@@ -240,6 +290,11 @@ public final class Bootstrap {
 					.ignored(message, "it is addressed to an earlier process, or not all members have responded");
 				return;
 			}
+			if (!this.restore.accepts(message.founding())) {
+				this.state.network().ignored(message, "this replica would start the group with another state");
+				return;
+			}
+			this.founding = this.restore.build(message.founding());
 			this.pending = group;
 			this.proposed = message.versions();
 		}
@@ -268,6 +323,7 @@ public final class Bootstrap {
 	public void on(Withdraw message) {
 		if (message.header().groupId().equals(this.pending)) {
 			this.pending = null;
+			this.founding = null;
 		}
 		else {
 			this.state.network().ignored(message, "this replica has not agreed to bootstrap that group");
@@ -300,7 +356,9 @@ public final class Bootstrap {
 			.stream()
 			.map(HelloResponse::newest)
 			.reduce(supported(), Versions::common);
-		Propose newProposal = new Propose(header(group), processIds, tokens, this.proposed);
+		Founding start = this.restore.propose(this.responses.values());
+		this.founding = this.restore.build(start);
+		Propose newProposal = new Propose(header(group), processIds, tokens, this.proposed, start);
 		this.proposal = newProposal;
 		this.consents.clear();
 		this.proposedNanos = this.state.nowNanos();
@@ -309,6 +367,7 @@ public final class Bootstrap {
 	}
 
 	private void withdraw(Propose current) {
+		this.founding = null;
 		this.proposal = null;
 		this.state.participants().broadcast(new Withdraw(current.header()));
 		startHelloRound();
@@ -322,7 +381,18 @@ public final class Bootstrap {
 		this.pending = null;
 		this.formed = true;
 		this.transitions.join(group, 0, CrashVector.of(new long[this.state.configuration().maxMemberId() + 1]));
-		this.transitions.becomeNormal(0, this.state.durability()::persist);
+		Restore.FoundingState restored = this.founding;
+		if (restored == null) {
+			this.state.check(this.state.options().backup() == null, "a member with a backup forms no empty group");
+			this.transitions.becomeNormal(0, this.state.durability()::persist);
+			return;
+		}
+		this.restoredFrom = restored.origin();
+		this.checkpoints.install(restored.checkpoint());
+		if (this.state.status() != Status.STOPPED) {
+			// One atomic write, so that the disk never has the group without its state
+			this.transitions.becomeNormal(0, () -> this.state.durability().install(restored.checkpoint(), List.of()));
+		}
 	}
 
 	/**

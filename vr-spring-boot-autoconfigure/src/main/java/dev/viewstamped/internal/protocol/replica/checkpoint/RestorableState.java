@@ -1,0 +1,95 @@
+package dev.viewstamped.internal.protocol.replica.checkpoint;
+
+import java.util.List;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Founding;
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+
+/**
+ * The part of a backup that a new group inherits, and from which each founder builds the
+ * <i>founding checkpoint</i>. Not in the paper.
+ * <p>
+ * The group inherits the maps, the agreed versions, and the time as a lower bound. It
+ * does not inherit the members and the client table, which belong to the old group, nor
+ * the lock table. That table would know the session of a client that lived through the
+ * restore, but not the locks that it acquired after the backup. Its renewals would
+ * succeed, and it would never learn that others can acquire those locks.
+ */
+public final class RestorableState {
+
+	/**
+	 * Op-numbers that are skipped however recent the backup is, in case clocks are wrong.
+	 */
+	private static final long MIN_SKIPPED_OPS = 1_000_000_000;
+
+	/** No group commits an op in less time than this, on average. */
+	private static final long NANOS_PER_OP = 1000;
+
+	private final BackupHeader header;
+
+	private final CheckpointId id;
+
+	private final Snapshot maps;
+
+	private final long timestampNanos;
+
+	private final Versions versions;
+
+	/**
+	 * Take the state from a backup.
+	 * @throws IllegalArgumentException if the protocol's section cannot be read
+	 */
+	public RestorableState(BackupFile backup) {
+		// Founders compare only the digest, so nothing may depend on the header
+		ProtocolSection section = Checkpoints.section(backup.checkpoint());
+		this.header = backup.header();
+		this.id = Checkpoints.idOf(backup.checkpoint());
+		this.maps = backup.checkpoint().snapshot().forRestore();
+		this.timestampNanos = section.timestampNanos();
+		// An older protocol may have lower fencing tokens than the old group issued later
+		this.versions = section.membership().versions().union(new Versions(Versions.RESTORE_PROTOCOL, 0));
+	}
+
+	public BackupHeader header() {
+		return this.header;
+	}
+
+	public CheckpointId id() {
+		return this.id;
+	}
+
+	/**
+	 * Choose where the group starts. It skips every op-number that the old group can have
+	 * used since the backup. The minimum is added to that, so that restoring the same
+	 * backup again also skips the op-numbers of the earlier restore.
+	 * @param nowNanos the time that a majority of the founders' clocks has reached
+	 */
+	public Founding foundingAt(long nowNanos) {
+		long startNanos = Math.max(this.timestampNanos, nowNanos);
+		long skipped = MIN_SKIPPED_OPS + (startNanos - this.timestampNanos) / NANOS_PER_OP;
+		return new Founding(this.id, this.id.opNumber() + skipped, startNanos);
+	}
+
+	/**
+	 * Build the founding checkpoint, which is identical on all founders. The cost per map
+	 * is constant, because the pages of a backup already have their digests.
+	 * @param founders the first configuration of the new group
+	 */
+	public Checkpoint checkpoint(Founding founding, Configuration founders) {
+		Viewstamp viewstamp = new Viewstamp(0, 0, founding.opNumber());
+		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, new History(viewstamp, List.of()),
+				Membership.first(founders).withVersions(this.versions), new ClientTableSnapshot(List.of()));
+		return Checkpoint.take(viewstamp, this.maps.with(ProtocolSection.NAME, section.encode()));
+	}
+
+}

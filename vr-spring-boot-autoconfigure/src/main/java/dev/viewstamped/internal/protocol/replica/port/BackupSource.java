@@ -1,0 +1,30 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import java.io.IOException;
+
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+
+/**
+ * Port to the backup from which a new group is restored. Both methods block, and are
+ * called off the event loop. The message of an exception is shown to operators on every
+ * founder, so it names the file and the remedy.
+ */
+public interface BackupSource {
+
+	/**
+	 * Read only the header, to find out whether the file has been replaced.
+	 * @return the header
+	 * @throws IOException if the file cannot be read
+	 */
+	BackupHeader readHeader() throws IOException;
+
+	/**
+	 * Read and verify the backup.
+	 * @return the backup
+	 * @throws IOException if the file cannot be read, is damaged, or needs more memory or
+	 * newer versions than this process has
+	 */
+	BackupFile read() throws IOException;
+
+}
