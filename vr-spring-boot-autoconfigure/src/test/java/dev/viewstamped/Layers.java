@@ -24,7 +24,7 @@ public final class Layers {
 				below("internal.service.", "common", "json", "key", "failure", "handler", "propagation", "map",
 						"execution", "template"),
 				below("internal.", "group problem"),
-				below("internal.feature.", "event timer maintenance", "lock", "leader kubernetes session"),
+				below("internal.feature.", "event timer maintenance console", "lock", "leader kubernetes session"),
 				below("", "integration shedlock"),
 				below("internal.spring.", "actuate config diagnostics validation propagation proxy", "web console",
 						"context"),

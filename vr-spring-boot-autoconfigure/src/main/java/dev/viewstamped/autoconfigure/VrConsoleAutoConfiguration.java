@@ -1,6 +1,8 @@
 package dev.viewstamped.autoconfigure;
 
+import dev.viewstamped.internal.feature.console.Activity;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -10,6 +12,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the console.
@@ -36,6 +40,17 @@ public final class VrConsoleAutoConfiguration {
 			logger.warn("'vr.console.enabled' is true, but the console is not served because it requires Spring MVC. "
 					+ "Use the console of a replica instead");
 		}
+	}
+
+	@Bean
+	Activity vrConsoleActivity() {
+		return new Activity();
+	}
+
+	@Bean
+	@ConditionalOnBean(name = "vrEndpointWebExtension")
+	ConsoleUrls vrConsoleUrls(Environment environment, VrConnectionDetails connectionDetails) {
+		return new ConsoleUrls(environment, connectionDetails);
 	}
 
 }

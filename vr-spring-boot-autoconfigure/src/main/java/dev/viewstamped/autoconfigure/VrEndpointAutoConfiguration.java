@@ -3,9 +3,11 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.console.Activity;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
 import dev.viewstamped.internal.spring.actuate.JsonListAdvice;
 import dev.viewstamped.internal.spring.actuate.VrEndpoint;
 import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
@@ -38,12 +40,15 @@ public final class VrEndpointAutoConfiguration {
 	@Bean
 	VrEndpoint vrEndpoint(VrNode node, ObjectProvider<VrConnectionDetails> connectionDetails,
 			ObjectProvider<GroupControllers> controllers, ObjectProvider<VrOperations> operations,
-			ObjectProvider<ReplicaGroup> groups, VrEndpointProperties properties) {
+			ObjectProvider<ReplicaGroup> groups, VrEndpointProperties properties, ObjectProvider<Activity> activity,
+			ObjectProvider<ConsoleUrls> consoleUrls) {
 		VrConnectionDetails details = connectionDetails.getIfAvailable();
 		ReplicaGroup group = groups.getIfAvailable();
-		return new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
+		VrEndpoint endpoint = new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
 				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(),
 				(group != null) ? group.maps() : null, properties.showValues());
+		consoleUrls.ifAvailable((urls) -> endpoint.addConsole(activity.getObject(), urls));
+		return endpoint;
 	}
 
 	@Bean

@@ -1,10 +1,12 @@
 package dev.viewstamped.autoconfigure;
 
+import dev.viewstamped.internal.feature.console.Demo;
 import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
 import dev.viewstamped.internal.spring.console.ConsoleFiles;
 import dev.viewstamped.internal.spring.console.ConsoleHandlerMapping;
 import dev.viewstamped.internal.spring.console.ConsoleSettings;
 import dev.viewstamped.internal.spring.console.CrossSiteWriteInterceptor;
+import dev.viewstamped.internal.spring.console.DemoHandler;
 import dev.viewstamped.internal.spring.console.ExposedEndpoint;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.handler.MappedInterceptor;
+import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 /**
  * {@link ManagementContextConfiguration @ManagementContextConfiguration} for what
@@ -48,6 +51,11 @@ class VrManagementContextConfiguration {
 	@Bean
 	MappedInterceptor vrCrossSiteWriteInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
 		return new MappedInterceptor(null, new CrossSiteWriteInterceptor(endpoint, cors.toCorsConfiguration()));
+	}
+
+	@Bean
+	SimpleUrlHandlerMapping vrDemoHandlerMapping(ObjectProvider<Demo> demo, ExposedEndpoint endpoint) {
+		return new DemoHandler(demo.getIfAvailable(), endpoint).mapping(ORDER);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,21 +24,46 @@ final class EmbeddedContexts {
 
 	private final Map<Integer, ConfigurableApplicationContext> contexts = new ConcurrentSkipListMap<>();
 
+	private final Queue<FutureTask<ConfigurableApplicationContext>> launched = new ConcurrentLinkedQueue<>();
+
 	/**
 	 * Start each context on its own thread. A new group bootstraps only once all members
 	 * are running, so no context may wait for another to become ready. If any context
 	 * fails to start, all of them are closed.
 	 */
 	void start(Map<Integer, Supplier<ConfigurableApplicationContext>> starters) {
+		launch(starters);
+		awaitLaunched();
+	}
+
+	/**
+	 * Start each context on its own thread, without waiting.
+	 */
+	void launch(Map<Integer, Supplier<ConfigurableApplicationContext>> starters) {
 		createTomcatHome();
-		Map<Integer, FutureTask<ConfigurableApplicationContext>> tasks = new TreeMap<>();
 		starters.forEach((memberId, start) -> {
 			FutureTask<ConfigurableApplicationContext> task = new FutureTask<>(() -> register(memberId, start.get()));
-			tasks.put(memberId, task);
+			this.launched.add(task);
 			new Thread(task, "vr-embedded-" + memberId).start();
 		});
+	}
+
+	/**
+	 * Wait for the launched contexts. If any of them fails to start, all contexts are
+	 * closed.
+	 */
+	void awaitLaunched() {
+		RuntimeException failure = drainLaunched();
+		if (failure != null) {
+			close();
+			throw failure;
+		}
+	}
+
+	private @Nullable RuntimeException drainLaunched() {
 		RuntimeException failure = null;
-		for (FutureTask<ConfigurableApplicationContext> task : tasks.values()) {
+		for (FutureTask<ConfigurableApplicationContext> task = this.launched.poll(); task != null; task = this.launched
+			.poll()) {
 			RuntimeException next = await(task);
 			if (failure == null) {
 				failure = next;
@@ -46,18 +72,15 @@ final class EmbeddedContexts {
 				failure.addSuppressed(next);
 			}
 		}
-		if (failure != null) {
-			close();
-			throw failure;
-		}
+		return failure;
 	}
 
 	/**
 	 * Start one context on the calling thread. A failure does not affect the other
 	 * contexts.
 	 */
-	void start(int memberId, Supplier<ConfigurableApplicationContext> start) {
-		register(memberId, start.get());
+	ConfigurableApplicationContext start(int memberId, Supplier<ConfigurableApplicationContext> start) {
+		return register(memberId, start.get());
 	}
 
 	private ConfigurableApplicationContext register(int memberId, ConfigurableApplicationContext context) {
@@ -111,6 +134,9 @@ final class EmbeddedContexts {
 	 * members can still complete the in-flight requests of the one that is closing.
 	 */
 	void close() {
+		// Contexts are still starting only if the caller's own startup has failed, and it
+		// reports that failure
+		drainLaunched();
 		List<Integer> memberIds = runningMembers();
 		for (int i = memberIds.size() - 1; i >= 0; i--) {
 			close(memberIds.get(i));

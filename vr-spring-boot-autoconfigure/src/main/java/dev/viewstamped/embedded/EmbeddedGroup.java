@@ -1,11 +1,15 @@
 package dev.viewstamped.embedded;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.spring.actuate.ManagementPorts;
 
 import org.springframework.core.env.Environment;
 
@@ -13,11 +17,15 @@ import org.springframework.core.env.Environment;
  * Connection details of a group whose replicas run in one JVM, shared by their
  * application contexts. A member's port becomes known once its web server has started.
  */
-final class EmbeddedGroup implements VrConnectionDetails {
+final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts {
 
 	private final String host;
 
 	private final AtomicIntegerArray ports;
+
+	private final Map<Integer, Integer> managementPorts = new ConcurrentHashMap<>();
+
+	private final Map<Integer, String> directories = new ConcurrentHashMap<>();
 
 	private final ReentrantLock preparationLock = new ReentrantLock();
 
@@ -70,6 +78,23 @@ final class EmbeddedGroup implements VrConnectionDetails {
 
 	void setPort(int memberId, int port) {
 		this.ports.set(memberId, port);
+	}
+
+	@Override
+	public int managementPort(int memberId) {
+		return this.managementPorts.getOrDefault(memberId, 0);
+	}
+
+	void setManagementPort(int memberId, int port) {
+		this.managementPorts.put(memberId, port);
+	}
+
+	/**
+	 * Return a member's storage directory. A member that restarts keeps its first one,
+	 * even if the configured directory depends on a port that was not known then.
+	 */
+	String directory(int memberId, String configured) {
+		return this.directories.computeIfAbsent(memberId, (id) -> Path.of(configured, "member-" + id).toString());
 	}
 
 }

@@ -14,6 +14,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.env.DefaultPropertiesPropertySource;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -63,9 +64,11 @@ final class EmbeddedLaunch {
 	}
 
 	/**
-	 * Start a sibling and wait for its startup to complete.
+	 * Start a member and wait for its startup to complete. A member that has run before
+	 * gets the same ports.
 	 */
-	ConfigurableApplicationContext start(int memberId) {
+	ConfigurableApplicationContext start(int memberId,
+			ApplicationContextInitializer<ConfigurableApplicationContext> initializer) {
 		SpringApplication sibling = new SpringApplication(this.application.getResourceLoader());
 		addSources(sibling);
 		WebApplicationType webApplicationType = this.application.getWebApplicationType();
@@ -86,6 +89,7 @@ final class EmbeddedLaunch {
 		}
 		addMissing(this.application.getInitializers(), sibling.getInitializers(), sibling::addInitializers);
 		addMissing(this.application.getListeners(), sibling.getListeners(), sibling::addListeners);
+		sibling.addInitializers(initializer);
 		return new EmbeddedMember(this.group, memberId, properties(memberId), this.propertySources).run(sibling,
 				this.args);
 	}
@@ -119,7 +123,10 @@ final class EmbeddedLaunch {
 		Map<String, Object> properties = new HashMap<>();
 		properties.put("server.port", this.group.port(memberId));
 		Integer managementPort = Binder.get(this.environment).bind(MANAGEMENT_PORT, Integer.class).orElse(0);
-		if (managementPort > 0) {
+		if (this.group.managementPort(memberId) > 0) {
+			properties.put(MANAGEMENT_PORT, this.group.managementPort(memberId));
+		}
+		else if (managementPort > 0) {
 			properties.put(MANAGEMENT_PORT, managementPort + memberId);
 		}
 		properties.put("spring.jmx.enabled", "false");

@@ -1,6 +1,5 @@
 package dev.viewstamped.embedded;
 
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
@@ -169,7 +169,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	 */
 	private void assignDirectory(ConfigurableEnvironment environment) {
 		String directory = Binder.get(environment).bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);
-		this.properties.put(DIRECTORY, Path.of(directory, "member-" + this.memberId).toString());
+		this.properties.put(DIRECTORY, this.group.directory(this.memberId, directory));
 		addProperties(environment);
 	}
 
@@ -205,6 +205,9 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 		public void onApplicationEvent(WebServerInitializedEvent event) {
 			if (event.getApplicationContext().getServerNamespace() == null) {
 				this.group.setPort(this.memberId, event.getWebServer().getPort());
+			}
+			else if ("management".equals(event.getApplicationContext().getServerNamespace())) {
+				this.group.setManagementPort(this.memberId, event.getWebServer().getPort());
 			}
 		}
 

@@ -78,9 +78,16 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 		EmbeddedGroup group = new EmbeddedGroup(host(binder), ports);
 		EmbeddedLaunch launch = new EmbeddedLaunch(group, event.getSpringApplication(), event.getArgs(), environment);
 		new EmbeddedMember(group, 0, Map.of("server.port", port), List.of()).initialize(context);
-		context.registerBean("vrEmbeddedSiblings", EmbeddedSiblings.class, () -> new EmbeddedSiblings(launch, context));
+		EmbeddedReplicas replicas = new EmbeddedReplicas(launch, context,
+				binder.bind("vr.console.enabled", Boolean.class).orElse(false));
+		context.registerBean("vrEmbeddedReplicas", EmbeddedReplicas.class, () -> replicas);
 		context.registerBean("vrEmbeddedReadyAnnouncement", ReadyAnnouncement.class,
-				() -> new ReadyAnnouncement(context.getBean(EmbeddedSiblings.class), group));
+				() -> new ReadyAnnouncement(replicas, group));
+		// By now the configuration classes are loaded and valid. Obtaining the bean
+		// ensures that a later failure destroys it.
+		context.addBeanFactoryPostProcessor(
+				(beanFactory) -> beanFactory.getBean("vrEmbeddedReplicas", EmbeddedReplicas.class).launchSiblings());
+
 	}
 
 	private static String host(Binder binder) {

@@ -7,8 +7,10 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
@@ -23,7 +25,7 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 
 	private final Log logger = LogFactory.getLog(ReadyAnnouncement.class);
 
-	private final EmbeddedSiblings siblings;
+	private final EmbeddedReplicas replicas;
 
 	private final EmbeddedGroup group;
 
@@ -33,8 +35,8 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 		return thread;
 	});
 
-	ReadyAnnouncement(EmbeddedSiblings siblings, EmbeddedGroup group) {
-		this.siblings = siblings;
+	ReadyAnnouncement(EmbeddedReplicas replicas, EmbeddedGroup group) {
+		this.replicas = replicas;
 		this.group = group;
 	}
 
@@ -44,7 +46,7 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 	}
 
 	private void announceWhenReady() {
-		GroupView view = GroupView.of(this.siblings.members());
+		GroupView view = GroupView.of(this.replicas.members());
 		if (view.ready() && !this.executor.isShutdown()) {
 			this.logger.info(message(view));
 			this.executor.shutdown();
@@ -56,11 +58,17 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 		for (NodeReport report : view.reports()) {
 			ReplicaReport replica = report.replica();
 			if (replica != null) {
-				ConfigurableApplicationContext context = this.siblings.members().get(replica.memberId());
+				ConfigurableApplicationContext context = this.replicas.members().get(replica.memberId());
 				message.append(String.format("%n  member %s (%s): %s", replica.memberId(),
 						replica.role().name().toLowerCase(Locale.ROOT),
 						this.group.baseUrl(replica.memberId(), context.getEnvironment())));
 			}
+		}
+		ConsoleUrls consoles = this.replicas.members().get(0).getBeanProvider(ConsoleUrls.class).getIfAvailable();
+		String console = (consoles != null) ? consoles.of(0, this.group.getMembers().get(0), this.group.getMembers())
+				: null;
+		if (console != null) {
+			message.append(String.format("%n  console: %s", console));
 		}
 		return message.append(System.lineSeparator()).toString();
 	}

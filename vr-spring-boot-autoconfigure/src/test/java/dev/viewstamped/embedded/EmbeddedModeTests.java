@@ -41,7 +41,7 @@ class EmbeddedModeTests {
 	}
 
 	private static List<ConfigurableApplicationContext> members(ConfigurableApplicationContext context) {
-		return context.getBean(EmbeddedSiblings.class).members();
+		return context.getBean(EmbeddedReplicas.class).members();
 	}
 
 	private static List<String> addresses(ConfigurableApplicationContext context) {
@@ -70,7 +70,7 @@ class EmbeddedModeTests {
 		};
 		try (ConfigurableApplicationContext context = application().listeners(listener).run()) {
 			assertThat(ready).hasSize(3).containsExactlyInAnyOrderElementsOf(members(context));
-			assertThat(members(context).get(1).getBeanNamesForType(EmbeddedSiblings.class)).isEmpty();
+			assertThat(members(context).get(1).getBeanNamesForType(EmbeddedReplicas.class)).isEmpty();
 		}
 	}
 
@@ -191,7 +191,7 @@ class EmbeddedModeTests {
 			.initializers((it) -> it.getBeanFactory()
 				.registerSingleton("details", (VrConnectionDetails) () -> List.of("localhost:1")))
 			.run("--server.port=0", "--vr.embedded.replicas=3", "--vr.members=localhost:1", "--vr.member-id=0")) {
-			assertThat(context.getBeanNamesForType(EmbeddedSiblings.class)).isEmpty();
+			assertThat(context.getBeanNamesForType(EmbeddedReplicas.class)).isEmpty();
 		}
 	}
 
@@ -201,7 +201,7 @@ class EmbeddedModeTests {
 			.initializers((it) -> it.getBeanFactory()
 				.registerSingleton("details", (VrConnectionDetails) () -> List.of("localhost:1")))
 			.run("--vr.member-id=0")) {
-			assertThat(context.getBeanNamesForType(EmbeddedSiblings.class)).isEmpty();
+			assertThat(context.getBeanNamesForType(EmbeddedReplicas.class)).isEmpty();
 			assertThat(output).contains("Ignoring 'vr.embedded.replicas=3'");
 		}
 	}

@@ -164,7 +164,7 @@ final class FabricatedReplica implements ReplicaInternals {
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
 				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
-						StateQuota.NONE),
+						StateQuota.NONE, List.of()),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
@@ -258,8 +258,8 @@ final class FabricatedReplica implements ReplicaInternals {
 
 	static ReplicaReport report(int memberId, Status status, Role role, long view, long op, long commit, long applied) {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, applied,
-				MEMBERS, new QuorumReport(2, 3), null, List.of(),
-				new ReplicaStatistics(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
+				MEMBERS, new QuorumReport(2, 3), null, List.of(), new ReplicaStatistics(0, op - commit, 0, 1, 0,
+						CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE, List.of()),
 				false);
 	}
 

@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
  * settings; when a member was last seen without state (used only in condition messages);
  * when members were last alive and when the replica started (used only for standbys); how
  * long the replica has listened (no replica waits for unknown peers here); when the last
- * Ping was sent (there are no Pings here); the view change counts (only reported); the
- * cached header; and the lambda of a state transfer's target (determined by the target's
- * view).
+ * Ping was sent (there are no Pings here); the view change counts and records (only
+ * reported); the cached header; and the lambda of a state transfer's target (determined
+ * by the target's view).
  * <p>
  * Once a replica has state, its bootstrap and recovery state is omitted too, because each
  * happens at most once per incarnation. So is everything related to reconfiguration and
@@ -56,7 +56,8 @@ final class Fingerprint {
 	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
 			"Peer.aliveNanos", "Peer.earliestClockNanos", "Peer.latestClockNanos", "ReplicaState.viewChanges",
 			"ReplicaState.header", "ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos",
-			"BootstrapConsent.tickedNanos", "BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber");
+			"BootstrapConsent.tickedNanos", "BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber",
+			"ViewChange.recorder", "StepDown.lastProgressNanos");
 
 	/**
 	 * The classes for reconfiguration, upgrades and local callers.

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,16 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	public boolean isAvailable() {
 		return (this.replica != null) ? this.replica.available() && !isCutOff(this.replica, this.connections)
 				: this.primary >= 0;
+	}
+
+	/**
+	 * Return whether this node is connected to a member and in contact with it.
+	 * @param peer the report on the member
+	 * @return {@code true} if the member is reachable, although it may be recovering
+	 */
+	public boolean reaches(PeerReport peer) {
+		return peer.status() != null && this.connections.stream()
+			.anyMatch((connection) -> connection.memberId() == peer.memberId() && connection.connected());
 	}
 
 	/**

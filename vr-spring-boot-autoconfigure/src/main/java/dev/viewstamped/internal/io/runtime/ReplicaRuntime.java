@@ -58,6 +58,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final StatusPublisher status;
 
+	private final Timeline timeline;
+
 	private final Runnable onFatalError;
 
 	private boolean started;
@@ -89,6 +91,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
 			RandomGenerator random, @Nullable JoinSettings join, GroupThreads threads, Runnable onFatalError) {
 		this.onFatalError = onFatalError;
+		this.timeline = new Timeline(time);
 		int memberId = transportSettings.memberId();
 		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
 		this.nanoTime = time::monotonicNanos;
@@ -146,6 +149,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	private void publish(NodeReport report) {
+		this.timeline.accept(report);
 		this.status.publish(report);
 		ReplicaReport replica = report.replica();
 		if (replica != null && ReplicaReports.needsRestart(replica)) {
@@ -299,6 +303,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	@Override
 	public NodeReport report() {
 		return this.status.report();
+	}
+
+	@Override
+	public List<TimelineEvent> timeline() {
+		return this.timeline.events();
 	}
 
 	@Override

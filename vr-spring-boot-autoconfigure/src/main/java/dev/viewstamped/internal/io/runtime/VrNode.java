@@ -21,6 +21,14 @@ public interface VrNode {
 	NodeReport report();
 
 	/**
+	 * Return the latest events in the life of the local replica. Never blocks.
+	 * @return the events, newest first; none in client mode
+	 */
+	default List<TimelineEvent> timeline() {
+		return List.of();
+	}
+
+	/**
 	 * Repair a replica whose state cannot be trusted. It discards its state and recovers
 	 * from the other members as a new incarnation. Never blocks.
 	 * @return the result, which indicates whether the repair has started

@@ -59,7 +59,8 @@ final class ReportBuilder {
 				this.protocols.applier.clientTable().size(), this.state.log().firstOpNumber(), this.state.log().bytes(),
 				this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(), transfer.receivedPages(),
 				transfer.receivedBytes(), this.state.clocks().correctionNanos(),
-				this.protocols.applier.quota(this.protocols.failureDetector.stateQuotaBytes()));
+				this.protocols.applier.quota(this.protocols.failureDetector.stateQuotaBytes()),
+				this.protocols.viewChange.completed());
 	}
 
 	private MembershipReport membership() {

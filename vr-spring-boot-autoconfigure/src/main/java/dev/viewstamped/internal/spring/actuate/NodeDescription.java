@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -39,7 +40,10 @@ final class NodeDescription {
 
 	private final Map<Integer, String> addresses = new LinkedHashMap<>();
 
-	NodeDescription(NodeReport report, List<String> knownAddresses) {
+	private final @Nullable ConsoleUrls consoleUrls;
+
+	NodeDescription(NodeReport report, List<String> knownAddresses, @Nullable ConsoleUrls consoleUrls) {
+		this.consoleUrls = consoleUrls;
 		this.report = report;
 		if (report.replica() != null) {
 			for (int memberId = 0; memberId < knownAddresses.size(); memberId++) {
@@ -131,7 +135,15 @@ final class NodeDescription {
 	}
 
 	private List<JsonObject> members(Configuration configuration) {
-		return configuration.members().stream().map((member) -> member(member.memberId())).toList();
+		return configuration.members()
+			.stream()
+			.map((member) -> withConsoleUrl(member.memberId(), this.addresses.get(member.memberId())))
+			.toList();
+	}
+
+	private JsonObject withConsoleUrl(int memberId, @Nullable String address) {
+		return member(memberId, address).with("consoleUrl", this.consoleUrls,
+				(urls) -> (address != null) ? urls.of(memberId, address, this.addresses.values()) : null);
 	}
 
 	private JsonObject member(int memberId) {
@@ -142,9 +154,9 @@ final class NodeDescription {
 		return new JsonObject().with("memberId", memberId).with("address", address);
 	}
 
-	private static @Nullable List<JsonObject> standbys(List<Standby> standbys) {
+	private @Nullable List<JsonObject> standbys(List<Standby> standbys) {
 		return standbys.isEmpty() ? null
-				: standbys.stream().map((standby) -> member(standby.memberId(), standby.address())).toList();
+				: standbys.stream().map((standby) -> withConsoleUrl(standby.memberId(), standby.address())).toList();
 	}
 
 	/**
@@ -237,7 +249,13 @@ final class NodeDescription {
 			.forEach((connection) -> described.put(connection.memberId(),
 					peer(connection.memberId(), connection.connected())));
 		for (PeerReport peer : peers) {
+			boolean reachable = this.report.reaches(peer);
 			described.computeIfAbsent(peer.memberId(), (memberId) -> peer(memberId, false))
+				.with("reachable", reachable)
+				.with("status", reachable ? peer.status() : null, Status::label)
+				.with("role", reachable ? label(peer.role()) : null)
+				.with("silentMillis",
+						(peer.silentNanos() >= 0) ? TimeUnit.NANOSECONDS.toMillis(peer.silentNanos()) : null)
 				.with("build", (peer.silentNanos() >= 0) ? build(peer.build()) : null)
 				.with("lag", (peer.lag() >= 0) ? peer.lag() : null)
 				.with("roundTripMillis", (peer.roundTripNanos() >= 0) ? millis(peer.roundTripNanos()) : null);
@@ -245,11 +263,14 @@ final class NodeDescription {
 		return described.values();
 	}
 
+	/**
+	 * Describe a connection. It is all that a member knows of a standby.
+	 */
 	private static JsonObject peer(int memberId, boolean connected) {
-		return new JsonObject().with("memberId", memberId).with("connected", connected);
+		return new JsonObject().with("memberId", memberId).with("connected", connected).with("reachable", connected);
 	}
 
-	private static double millis(long nanos) {
+	static double millis(long nanos) {
 		return Math.round(nanos / 1000.0) / 1000.0;
 	}
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.console.Activity;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.RepairResult;
 import dev.viewstamped.internal.io.runtime.VrNode;
@@ -57,6 +58,8 @@ public class VrEndpoint {
 
 	private final Show showValues;
 
+	private @Nullable ConsoleUrls consoleUrls;
+
 	/**
 	 * Create a new endpoint.
 	 * @param node the local replica or client
@@ -77,6 +80,7 @@ public class VrEndpoint {
 		this.controllers = controllers;
 		this.locks = (operations != null) ? new LockOperations(operations, Clock.systemUTC()) : null;
 		this.showValues = showValues;
+		this.parts.put("timeline", new TimelinePart(node));
 		if (this.locks != null) {
 			this.parts.put(LOCKS, this.locks);
 		}
@@ -89,6 +93,16 @@ public class VrEndpoint {
 			this.parts.put("indexes", new IndexesPart(operations, maps));
 			this.parts.put("migrations", new MigrationsPart(operations));
 		}
+	}
+
+	/**
+	 * Add what only the console needs. Call this before the endpoint is in use.
+	 * @param activity the samples for the charts
+	 * @param urls derives the URLs of the members' consoles
+	 */
+	public void addConsole(Activity activity, ConsoleUrls urls) {
+		this.parts.put("activity", new ActivityPart(activity));
+		this.consoleUrls = urls;
 	}
 
 	/**
@@ -248,7 +262,7 @@ public class VrEndpoint {
 	}
 
 	private NodeDescription description() {
-		return new NodeDescription(this.node.report(), this.addresses.get());
+		return new NodeDescription(this.node.report(), this.addresses.get(), this.consoleUrls);
 	}
 
 	private JsonObject describe() {

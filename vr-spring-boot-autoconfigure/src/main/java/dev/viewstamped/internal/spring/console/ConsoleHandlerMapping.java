@@ -2,6 +2,7 @@ package dev.viewstamped.internal.spring.console;
 
 import java.util.Map;
 
+import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -17,7 +18,7 @@ import org.springframework.web.servlet.mvc.WebContentInterceptor;
  */
 public final class ConsoleHandlerMapping extends SimpleUrlHandlerMapping {
 
-	static final String PATH = "/vr-console";
+	private static final String PATH = ConsoleUrls.PATH;
 
 	private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
 			+ "connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";

@@ -188,7 +188,7 @@ class NodeWatchTests {
 	}
 
 	private static PeerReport clock(int memberId, long aheadNanos) {
-		return new PeerReport(memberId, 0, 0, 0, false, aheadNanos, Build.OLDEST);
+		return new PeerReport(memberId, 0, 0, 0, false, aheadNanos, Build.OLDEST, null, Role.NONE);
 	}
 
 	private static List<String> lines(CapturedOutput output, String text) {

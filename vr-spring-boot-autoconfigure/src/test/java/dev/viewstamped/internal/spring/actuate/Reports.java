@@ -68,11 +68,14 @@ public final class Reports {
 	static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition) {
 		UUID groupId = (status == Status.RECOVERING) ? Header.NO_GROUP : GROUP_ID;
 		int primary = (status == Status.NORMAL) ? 0 : -1;
-		List<PeerReport> peers = List.of(new PeerReport(1, 3, 412_345, 1, false, 0, Build.OLDEST),
-				new PeerReport(2, -1, -1, -1, false, 0, Build.OLDEST));
-		return new NodeReport("config", new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125,
-				CONFIGURATION, new QuorumReport(2, reachable), condition, peers,
-				new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE), false),
+		List<PeerReport> peers = List.of(new PeerReport(1, 3, 412_345, 1, false, 0, Build.OLDEST, null, Role.NONE),
+				new PeerReport(2, -1, -1, -1, false, 0, Build.OLDEST, null, Role.NONE));
+		return new NodeReport("config",
+				new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125, CONFIGURATION,
+						new QuorumReport(2, reachable), condition, peers,
+						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE,
+								List.of()),
+						false),
 				primary, (condition != null) ? new Diagnosis(condition) : null, CONNECTIONS, COUNTERS, null);
 	}
 
@@ -85,9 +88,11 @@ public final class Reports {
 				3);
 		TransferReport transfer = new TransferReport(300, 2, 0.4567, 65536, 12);
 		StorageReport storage = new StorageReport("/data", false, false, 1 << 20, 2, 42, 1_234_567, 90, 4711, 10, 0, 0);
-		return new NodeReport("config", new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125,
-				CONFIGURATION, new QuorumReport(2, 2), null, List.of(),
-				new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, 0, StateQuota.NONE), false),
+		return new NodeReport("config",
+				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
+						new QuorumReport(2, 2), null, List.of(), new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints,
+								transfer, 21, 99_000, 0, StateQuota.NONE, List.of()),
+						false),
 				1, null, CONNECTIONS, COUNTERS, storage);
 	}
 
@@ -103,8 +108,9 @@ public final class Reports {
 		Configuration configuration = new Configuration(1, List.of(new Member(0, "localhost:8080"),
 				new Member(3, "localhost:8083"), new Member(4, "localhost:8084")));
 		List<Standby> standbys = List.of(new Standby(5, "localhost:8085", new UUID(5, 5), 0));
-		List<PeerReport> peers = List.of(new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9")),
-				new PeerReport(5, 70, 500_000, 1, false, 0, Build.OLDEST));
+		List<PeerReport> peers = List.of(
+				new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9"), null, Role.NONE),
+				new PeerReport(5, 70, 500_000, 1, false, 0, Build.OLDEST, null, Role.NONE));
 		List<ConnectionReport> connections = List.of(new ConnectionReport(3, "localhost:8083", true, null),
 				new ConnectionReport(4, "localhost:8084", false, "connection refused"),
 				new ConnectionReport(5, "localhost:8085", true, null));
@@ -112,7 +118,8 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
 						new QuorumReport(2, 2), null, peers,
-						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE),
+						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE,
+								List.of()),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, connections, COUNTERS, null);

@@ -8,7 +8,9 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which other members this replica is in contact with, and measures round-trip
@@ -128,6 +130,7 @@ public final class FailureDetector {
 		Peer peer = peer(ping.header().from());
 		peer.pingNanos = this.state.nowNanos();
 		peer.stopping = ping.stopping();
+		peer.normalView = ping.normal() ? ping.header().view() : -1;
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
 		if (!peer.build.equals(ping.build())) {
 			peer.build = ping.build();
@@ -242,9 +245,28 @@ public final class FailureDetector {
 	public PeerReport report(int memberId, long lag) {
 		Peer peer = peer(memberId);
 		long lastMessageNanos = Math.max(peer.lastContactNanos, peer.blankNanos);
+		Status status = statusOf(memberId);
+		Role role = (this.state.configuration().primary(Math.max(0, peer.normalView)) == memberId) ? Role.PRIMARY
+				: Role.BACKUP;
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
 				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping,
-				this.state.clocks().aheadNanos(memberId), peer.build);
+				this.state.clocks().aheadNanos(memberId), peer.build, status,
+				(status == Status.NORMAL) ? role : Role.NONE);
+	}
+
+	private @Nullable Status statusOf(int memberId) {
+		Peer peer = peer(memberId);
+		if (!isInContact(memberId)) {
+			return isRecovering(memberId) ? Status.RECOVERING : null;
+		}
+		// A member sends pings as soon as it has state
+		if (peer.pingNanos == NEVER) {
+			return Status.RECOVERING;
+		}
+		if (peer.normalView >= 0) {
+			return Status.NORMAL;
+		}
+		return (this.state.status() == Status.TRANSITIONING) ? Status.TRANSITIONING : Status.VIEW_CHANGE;
 	}
 
 	private boolean isRecent(long sinceNanos, int timeouts) {

@@ -47,6 +47,11 @@ public final class Peer {
 	/** Whether the peer announced in its last ping that it is about to stop. */
 	boolean stopping;
 
+	/**
+	 * The view in which the peer was normal at its last ping, or -1 if it was not normal.
+	 */
+	long normalView = -1;
+
 	/** The release and versions in the peer's last ping. */
 	Build build = Build.OLDEST;
 

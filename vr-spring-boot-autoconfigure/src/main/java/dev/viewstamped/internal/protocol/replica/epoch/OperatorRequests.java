@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 
 /**
@@ -77,7 +78,7 @@ public final class OperatorRequests {
 	 * over.
 	 */
 	public void transferLeadership() {
-		this.leadershipTransfer.start();
+		this.leadershipTransfer.start(Reason.PRIMARY_STOPPING);
 		proceed();
 	}
 

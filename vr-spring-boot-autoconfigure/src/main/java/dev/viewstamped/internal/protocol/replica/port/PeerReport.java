@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 import dev.viewstamped.internal.protocol.model.Build;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Report on another member, as seen by this replica.
@@ -15,8 +16,11 @@ import dev.viewstamped.internal.protocol.model.Build;
  * @param clockAheadNanos how far the member's wall clock is ahead of those of a quorum
  * (negative if it is behind), or 0 if the skew is small or unknown
  * @param build the build that the member last reported
+ * @param status the status that the member last showed, or {@code null} if it is out of
+ * contact
+ * @param role the role that the member last showed
  */
 public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping,
-		long clockAheadNanos, Build build) {
+		long clockAheadNanos, Build build, @Nullable Status status, Role role) {
 
 }

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import java.util.List;
+
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
@@ -20,16 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param clockCorrectionNanos the offset from the replica's wall clock to the group's
  * time
  * @param quota the size of the applied state, and its quota
+ * @param latestViewChanges the latest completed view changes, oldest first
  */
 public record ReplicaStatistics(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
 		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
-		long clockCorrectionNanos, StateQuota quota) {
+		long clockCorrectionNanos, StateQuota quota, List<ViewChangeReport> latestViewChanges) {
 
 	/**
 	 * The statistics of a replica that has done nothing yet.
 	 */
 	public static final ReplicaStatistics NONE = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
-			0, StateQuota.NONE);
+			0, StateQuota.NONE, List.of());
 
 	/**
 	 * Return a copy of these statistics with no work in progress.
@@ -38,7 +41,7 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 	public ReplicaStatistics asIdle() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
 				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clockCorrectionNanos,
-				this.quota);
+				this.quota, this.latestViewChanges);
 	}
 
 }

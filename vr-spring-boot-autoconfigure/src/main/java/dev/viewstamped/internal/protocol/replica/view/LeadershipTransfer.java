@@ -6,7 +6,7 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,9 @@ public final class LeadershipTransfer {
 	/** The view that this primary is leaving. */
 	private long view;
 
-	private long deadlineNanos;
+	private long startedNanos;
+
+	private Reason reason = Reason.LEADERSHIP_TRANSFER;
 
 	/** The member that leadership was transferred to. */
 	private int successor = NONE;
@@ -71,9 +73,10 @@ public final class LeadershipTransfer {
 
 	/**
 	 * Start a transfer unless one is already in progress.
+	 * @param reason the reason to report
 	 * @return why a transfer is impossible, or {@code null} if it has started
 	 */
-	public @Nullable String start() {
+	public @Nullable String start(Reason reason) {
 		if (!this.state.isPrimary()) {
 			return "Member " + this.state.self() + " is not the primary.";
 		}
@@ -88,7 +91,8 @@ public final class LeadershipTransfer {
 			this.inProgress = true;
 			this.successor = NONE;
 			this.view = this.state.view();
-			this.deadlineNanos = this.state.nowNanos() + this.state.timing().viewChangeTimeoutNanos();
+			this.startedNanos = this.state.nowNanos();
+			this.reason = reason;
 		}
 		return null;
 	}
@@ -103,7 +107,7 @@ public final class LeadershipTransfer {
 		int backup = candidate();
 		boolean wouldTransferBack = this.state.isPrimary() && backup != NONE
 				&& this.releases.compare(backup, this.state.self()) < 0;
-		return !wouldTransferBack ? start()
+		return !wouldTransferBack ? start(Reason.LEADERSHIP_TRANSFER)
 				: "The other members run an older release than member " + this.state.self()
 						+ " and would transfer the leadership back to it. To roll that member back, stop it. "
 						+ "Another member will then become the primary and remain so.";
@@ -119,13 +123,14 @@ public final class LeadershipTransfer {
 		int backup = candidate();
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.participants().endsEpoch();
-		if (!primary || (this.state.nowNanos() > this.deadlineNanos && !this.sequencer.isRunning())) {
+		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
+		if (!primary || (overdue && !this.sequencer.isRunning())) {
 			this.inProgress = false;
 		}
 		else if (backup != NONE && this.normalCase.lag(backup) == 0 && !this.sequencer.isRunning()) {
 			this.inProgress = false;
 			this.successor = backup;
-			this.viewChange.transferLeadershipTo(backup);
+			this.viewChange.transferLeadershipTo(backup, this.reason, this.startedNanos);
 		}
 	}
 

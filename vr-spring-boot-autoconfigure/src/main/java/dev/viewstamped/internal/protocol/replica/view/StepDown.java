@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica.view;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 
 /**
@@ -30,6 +31,11 @@ final class StepDown {
 
 	/** When a quorum was last in contact. */
 	private long quorumInContactNanos;
+
+	/**
+	 * When the group last made progress before this primary fell silent. Only reported.
+	 */
+	private long lastProgressNanos;
 
 	StepDown(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, Reads reads, Votes votes) {
 		this.state = state;
@@ -65,10 +71,23 @@ final class StepDown {
 		}
 		if (!this.normalCase.isSilent() && (isolated || stalledNanos() > 2 * timeoutNanos)) {
 			this.silentWithoutQuorum = !quorumInContact;
+			this.lastProgressNanos = isolated ? this.quorumInContactNanos - timeoutNanos
+					: this.state.nowNanos() - stalledNanos();
 			this.reads.dropLease();
 			this.normalCase.suspendHeartbeats();
 		}
 		return this.normalCase.isSilent();
+	}
+
+	/**
+	 * Return why this primary has suspended its heartbeats.
+	 */
+	Reason reason() {
+		return this.silentWithoutQuorum ? Reason.QUORUM_LOST : Reason.STALLED;
+	}
+
+	long lastProgressNanos() {
+		return this.lastProgressNanos;
 	}
 
 	/**

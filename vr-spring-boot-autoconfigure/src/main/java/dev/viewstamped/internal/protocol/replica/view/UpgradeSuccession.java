@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.view;
 
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 
 /**
  * Triggers a leadership transfer during a rolling upgrade. The primary transfers
@@ -56,7 +57,7 @@ public final class UpgradeSuccession {
 		long delayNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.attempts, MAX_DOUBLINGS);
 		if (this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {
 			this.noSuccessorNanos = this.state.nowNanos();
-			this.attempts += (this.leadershipTransfer.start() == null) ? 1 : 0;
+			this.attempts += (this.leadershipTransfer.start(Reason.UPGRADE) == null) ? 1 : 0;
 		}
 	}
 

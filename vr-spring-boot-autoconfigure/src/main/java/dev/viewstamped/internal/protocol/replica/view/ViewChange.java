@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import java.util.List;
+
 import dev.viewstamped.internal.protocol.message.DoViewChange;
 import dev.viewstamped.internal.protocol.message.GetView;
 import dev.viewstamped.internal.protocol.message.StartView;
@@ -9,6 +11,8 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.transfer.LogTarget;
@@ -47,6 +51,8 @@ public final class ViewChange {
 
 	private final DoViewChanges doViewChanges;
 
+	private final ViewChangeRecorder recorder;
+
 	private long viewChangeDeadlineNanos;
 
 	private long lastSentNanos;
@@ -77,6 +83,7 @@ public final class ViewChange {
 		this.votes = new Votes(state);
 		this.stepDown = new StepDown(state, failureDetector, normalCase, reads, this.votes);
 		this.doViewChanges = new DoViewChanges(state);
+		this.recorder = new ViewChangeRecorder(state, failureDetector);
 	}
 
 	/**
@@ -84,6 +91,7 @@ public final class ViewChange {
 	 * StartView.
 	 */
 	public void becameNormal() {
+		this.recorder.becameNormal();
 		this.grant.becameNormal();
 		this.votes.clear();
 		this.failedViews = 0;
@@ -156,6 +164,9 @@ public final class ViewChange {
 		// The sender is in that view, so a quorum has voted to enter it
 		if (view > this.state.view()) {
 			enterView(view);
+		}
+		if (message.entered() && view == this.state.view()) {
+			this.recorder.announcedBy(from);
 		}
 		if (message.entered() && view == this.state.view() && this.state.isPrimary()) {
 			this.state.send(from, startView());
@@ -232,13 +243,24 @@ public final class ViewChange {
 	/**
 	 * Leave this primary's view for the next one in which the given backup is primary,
 	 * and move all members to that view.
+	 * @param sinceNanos when this primary stopped accepting requests
 	 */
-	void transferLeadershipTo(int backup) {
+	void transferLeadershipTo(int backup, Reason reason, long sinceNanos) {
 		long next = this.state.view() + 1;
 		while (this.state.configuration().primary(next) != backup) {
 			next++;
 		}
-		enterView(next);
+		this.recorder.leavingNormalView(reason, sinceNanos, false);
+		this.transitions.enterView(next);
+		startWaiting();
+		participate();
+	}
+
+	/**
+	 * Return the latest view changes that this replica has completed, oldest first.
+	 */
+	public List<ViewChangeReport> completed() {
+		return this.recorder.completed();
 	}
 
 	public void tick() {
@@ -246,9 +268,7 @@ public final class ViewChange {
 			tickStandby();
 		}
 		else if (this.state.isBackup()) {
-			boolean primaryDown = this.primaryDownNanos != NEVER
-					&& this.primaryDownNanos >= this.normalCase.lastPrimaryContactNanos();
-			if (primaryDown || this.suspectsPrimary || this.normalCase.isPrimarySilent()) {
+			if (isPrimaryDown() || this.suspectsPrimary || this.normalCase.isPrimarySilent()) {
 				voteToLeave();
 			}
 		}
@@ -258,6 +278,10 @@ public final class ViewChange {
 		else if (this.state.status() == Status.VIEW_CHANGE) {
 			tickViewChange();
 		}
+	}
+
+	private boolean isPrimaryDown() {
+		return this.primaryDownNanos != NEVER && this.primaryDownNanos >= this.normalCase.lastPrimaryContactNanos();
 	}
 
 	/**
@@ -333,8 +357,40 @@ public final class ViewChange {
 	}
 
 	private void leaveFor(long view) {
+		recordDeparture();
 		this.transitions.enterView(view);
 		startWaiting();
+	}
+
+	private void recordDeparture() {
+		if (!this.state.isNormal()) {
+			this.recorder.leavingFailedView();
+		}
+		else if (this.state.isPrimary() && this.normalCase.isSilent()) {
+			this.recorder.leavingNormalView(this.stepDown.reason(), this.stepDown.lastProgressNanos(), true);
+		}
+		else {
+			Reason reason = this.state.isPrimary() ? Reason.FOLLOWED : suspicion();
+			this.recorder.leavingNormalView(reason, (reason != Reason.FOLLOWED)
+					? this.normalCase.lastPrimaryContactNanos() : ViewChangeRecorder.UNKNOWN, this.votes.isAnyRecent());
+		}
+	}
+
+	/**
+	 * Return what this backup has against its primary, with the most specific evidence
+	 * first.
+	 */
+	private Reason suspicion() {
+		if (isPrimaryDown()) {
+			return Reason.PRIMARY_GONE;
+		}
+		if (this.suspectsPrimary) {
+			return Reason.PRIMARY_RESTARTED;
+		}
+		if (this.votes.isRecent(this.state.primary())) {
+			return Reason.STEP_DOWN;
+		}
+		return this.normalCase.isPrimarySilent() ? Reason.PRIMARY_SILENT : Reason.FOLLOWED;
 	}
 
 	private void startWaiting() {

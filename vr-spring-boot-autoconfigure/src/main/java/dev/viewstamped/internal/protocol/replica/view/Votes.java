@@ -49,7 +49,11 @@ final class Votes {
 		return isRecent(this.state.self()) && votes >= this.state.quorums().needed();
 	}
 
-	private boolean isRecent(int memberId) {
+	boolean isAnyRecent() {
+		return this.votedNanos.keySet().stream().anyMatch(this::isRecent);
+	}
+
+	boolean isRecent(int memberId) {
 		Long voted = this.votedNanos.get(memberId);
 		return voted != null && this.state.nowNanos() - voted <= this.state.timing().viewChangeTimeoutNanos();
 	}
