@@ -18,17 +18,16 @@ public final class Layers {
 			"checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
 
 	/** The whole library. */
-	public static final List<List<String>> ALL = Stream
-		.of(DATA, below("internal.protocol.", "replica", "client"), below("internal.", "thread"),
-				below("internal.io.", "storage wire websocket", "tomcat", "transport", "runtime"),
-				below("internal.service.", "common", "json", "key", "failure", "handler", "propagation", "map",
-						"execution", "template"),
-				below("internal.", "group problem"),
-				below("internal.feature.", "event timer maintenance console", "lock", "leader kubernetes session"),
-				below("", "integration shedlock"),
-				below("internal.spring.", "actuate config diagnostics validation propagation proxy", "web console",
-						"context"),
-				below("", "autoconfigure", "embedded"))
+	public static final List<List<String>> ALL = Stream.of(DATA, below("internal.protocol.", "replica", "client"),
+			below("internal.", "thread"),
+			below("internal.io.", "storage wire websocket", "tomcat", "transport", "runtime"),
+			below("internal.service.", "common", "json", "key", "failure", "handler", "propagation", "map", "execution",
+					"template"),
+			below("internal.", "group problem"),
+			below("internal.feature.", "event timer maintenance console backup", "lock", "leader kubernetes session"),
+			below("", "integration shedlock"), below("internal.spring.",
+					"actuate config diagnostics validation propagation proxy", "web console", "context"),
+			below("", "autoconfigure", "embedded"))
 		.flatMap(List::stream)
 		.toList();
 

@@ -8,6 +8,7 @@ import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.leader.LeaderElection;
 import dev.viewstamped.internal.feature.lock.LockExtension;
@@ -148,6 +149,11 @@ public final class VrAutoConfiguration {
 			.extension(this::events)
 			.extension(this::leaderElection)
 			.extension((group) -> new GroupReadyPublisher(group, this.context));
+		if (settings.replica() != null) {
+			VrProperties.Backup backup = this.properties.backup();
+			builder.extension(
+					(group) -> new BackupExtension(group, backup.directory(), backup.interval(), backup.retain()));
+		}
 		departure.ifAvailable(builder::departure);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		extensions.orderedStream().forEach(builder::extension);

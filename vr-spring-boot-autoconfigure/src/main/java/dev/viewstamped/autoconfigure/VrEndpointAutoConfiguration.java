@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.console.Activity;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
@@ -46,7 +47,8 @@ public final class VrEndpointAutoConfiguration {
 		ReplicaGroup group = groups.getIfAvailable();
 		VrEndpoint endpoint = new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
 				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(),
-				(group != null) ? group.maps() : null, properties.showValues());
+				(group != null) ? group.maps() : null, properties.showValues(),
+				(group != null) ? group.extension(BackupExtension.class).orElse(null) : null);
 		consoleUrls.ifAvailable((urls) -> endpoint.addConsole(activity.getObject(), urls));
 		return endpoint;
 	}

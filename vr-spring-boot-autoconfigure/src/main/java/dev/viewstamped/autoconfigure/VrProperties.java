@@ -33,6 +33,7 @@ import org.springframework.util.unit.DataSize;
  * @param bootstrap Whether members bootstrap a new group or wait for the operator when
  * all of them start without state.
  * @param restore Settings for restoring a backup.
+ * @param backup Settings for scheduled backups.
  * @param embedded Settings for replicas that run together in one JVM.
  * @param storage Storage settings for the replica's persistent state.
  * @param timing Intervals and timeouts.
@@ -55,12 +56,12 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue Restore restore, @DefaultValue Embedded embedded, @DefaultValue Storage storage,
-		@DefaultValue Timing timing, @DefaultValue Pipeline pipeline, @DefaultValue Client client,
-		@DefaultValue Checkpoint checkpoint, @DefaultValue Log log, @DefaultValue Limits limits,
-		@DefaultValue Handlers handlers, @DefaultValue Reads reads, @DefaultValue Transport transport,
-		@DefaultValue Drain drain, @DefaultValue Upgrade upgrade, @DefaultValue Application application,
-		@DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+		@DefaultValue Restore restore, @DefaultValue Backup backup, @DefaultValue Embedded embedded,
+		@DefaultValue Storage storage, @DefaultValue Timing timing, @DefaultValue Pipeline pipeline,
+		@DefaultValue Client client, @DefaultValue Checkpoint checkpoint, @DefaultValue Log log,
+		@DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
+		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
+		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
 	/**
 	 * How an application participates in the group.
@@ -95,6 +96,21 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * member. Ignored if any member has state. By default, a new group starts empty.
 	 */
 	public record Restore(@Nullable Path from) {
+	}
+
+	/**
+	 * Settings for scheduled backups.
+	 *
+	 * @param directory Directory to which this replica writes backups. Replicas may share
+	 * it, and then write one backup between them. Unset by default, which disables
+	 * scheduled backups.
+	 * @param interval Age of the newest backup in the directory at which the next one is
+	 * taken.
+	 * @param retain Number of backups to keep. Backups of an earlier group with the same
+	 * name do not count and are never deleted.
+	 */
+	public record Backup(@Nullable String directory, @DefaultValue("1h") Duration interval,
+			@DefaultValue("24") int retain) {
 	}
 
 	/**

@@ -1,5 +1,10 @@
 package dev.viewstamped.embedded;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +15,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
+import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 
@@ -175,6 +181,49 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 */
 	public VrTestClock clock() {
 		return this.clock;
+	}
+
+	/**
+	 * Write a backup of a member to a file, as {@code POST /actuator/vr/backup} would. It
+	 * includes every command that was acknowledged before this call.
+	 * @param memberId the member ID
+	 * @param file the file, which is replaced if it exists
+	 * @throws IllegalStateException if the member is not running, or is taking another
+	 * backup
+	 * @throws dev.viewstamped.ReplicaUnavailableException if the member has no state or
+	 * cannot reach a quorum
+	 * @throws UncheckedIOException if the file cannot be written
+	 */
+	public void takeBackup(int memberId, Path file) {
+		takeBackup(memberId, file, false);
+	}
+
+	/**
+	 * Write a backup of whatever a member has applied to a file. It needs no quorum, and
+	 * may lack acknowledged commands.
+	 * @param memberId the member ID
+	 * @param file the file, which is replaced if it exists
+	 * @throws IllegalStateException if the member is not running, or is taking another
+	 * backup
+	 * @throws dev.viewstamped.ReplicaUnavailableException if the member has no state
+	 * @throws UncheckedIOException if the file cannot be written
+	 */
+	public void takeStaleBackup(int memberId, Path file) {
+		takeBackup(memberId, file, true);
+	}
+
+	private void takeBackup(int memberId, Path file, boolean stale) {
+		ReplicaGroup member = replica(memberId).getBean(ReplicaGroup.class);
+		try {
+			member.extension(BackupExtension.class).orElseThrow().backups().take(stale, (header, content) -> {
+				try (OutputStream out = Files.newOutputStream(file)) {
+					content.writeTo(out);
+				}
+			});
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Failed to write the backup " + file, ex);
+		}
 	}
 
 	/**

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.internal.group.ReplicaGroup;
+
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -47,6 +49,8 @@ class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 			GroupUnderTest group = new GroupUnderTest(() -> List.of(context), TIMEOUT);
 			VrTestClock clock = new VrTestClock(group, time);
 			clock.registerIn(context);
+			context.getBeanFactory()
+				.registerSingleton("vrBackupCheck", new VrBackupCheck(() -> context.getBean(ReplicaGroup.class)));
 			if (this.slice) {
 				properties.putAll(SLICE_PROPERTIES);
 				context.getBeanFactory().registerSingleton("vrStateReset", new StateReset(group, time, clock));

@@ -27,6 +27,7 @@ final class TestSettings implements DisposableBean {
 		properties.put("vr.members", "");
 		properties.put("vr.join", "");
 		properties.put("vr.embedded.replicas", 0);
+		properties.put("vr.backup.directory", "");
 		properties.put("vr.storage.directory", this.directory.toString());
 		return properties;
 	}

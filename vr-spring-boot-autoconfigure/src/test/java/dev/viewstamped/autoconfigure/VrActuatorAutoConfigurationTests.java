@@ -157,6 +157,7 @@ class VrActuatorAutoConfigurationTests {
 	void repairRequiresWriteAccess() throws Exception {
 		try (ConfigurableApplicationContext context = start("--management.endpoints.web.exposure.include=vr")) {
 			assertThat(post(context, "/actuator/vr/repair").statusCode()).isEqualTo(405);
+			assertThat(post(context, "/actuator/vr/backup").statusCode()).isEqualTo(405);
 			assertThat(context.getBean(FakeNode.class).repairs).hasValue(0);
 		}
 		try (ConfigurableApplicationContext context = start("--management.endpoints.web.exposure.include=vr",

@@ -87,6 +87,9 @@ class RepairTests {
 			assertThat(report(cluster, FAULTY_MEMBER).statistics().checkpoints().divergences()).isPositive();
 			assertThatException().isThrownBy(() -> operations(cluster, FAULTY_MEMBER).execute(new Stamp()));
 			operations(cluster, 1).execute(new Stamp());
+			HttpResponse<String> backup = send(cluster, "POST", "/actuator/vr/backup?consistency=stale");
+			assertThat(backup.statusCode()).isEqualTo(503);
+			assertThat(backup.body()).contains("cannot be trusted", "'diverged'");
 
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(202);
 			cluster.awaitReady();

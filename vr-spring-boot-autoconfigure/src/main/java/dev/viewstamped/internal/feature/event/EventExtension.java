@@ -115,6 +115,18 @@ public final class EventExtension implements GroupExtension {
 	}
 
 	/**
+	 * Check that this release can deliver a stored event.
+	 * @param key the key of an entry of any map; others than the outbox are ignored
+	 * @param value the value of the entry
+	 * @throws IllegalArgumentException if it cannot
+	 */
+	public void checkReadable(Object key, Object value) {
+		if (key instanceof Outbox.Key position && value instanceof Outbox.StoredEvent stored) {
+			this.listeners.checkReadable(position, stored);
+		}
+	}
+
+	/**
 	 * Retry the deliveries that have failed now, instead of after their back-off.
 	 */
 	public void retryDeliveries() {

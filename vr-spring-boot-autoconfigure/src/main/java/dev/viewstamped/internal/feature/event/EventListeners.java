@@ -31,6 +31,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
+import org.springframework.util.Assert;
 
 /**
  * Registry of {@link ReplicatedEventListener} methods, and the threads that call them.
@@ -204,6 +205,13 @@ final class EventListeners {
 	 */
 	void wakeDeliveries() {
 		this.deliveries.values().forEach(OutboxDelivery::wake);
+	}
+
+	void checkReadable(Outbox.Key key, Outbox.StoredEvent stored) {
+		OutboxDelivery delivery = this.deliveries.get(key.listener());
+		Assert.notNull(delivery, () -> "No @ReplicatedEventListener method with ONE_INSTANCE delivery has the ID '%s'"
+			.formatted(key.listener()));
+		delivery.decode(stored);
 	}
 
 	void retryDeliveries() {

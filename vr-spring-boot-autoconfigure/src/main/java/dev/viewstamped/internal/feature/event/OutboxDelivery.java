@@ -139,6 +139,14 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
+	 * Deserialize an event for the listener.
+	 * @throws IllegalArgumentException if this release cannot read the event
+	 */
+	Object decode(StoredEvent stored) {
+		return this.publisher.read(this.listener.eventClass(), stored.event());
+	}
+
+	/**
 	 * Signal that there may be events to deliver. Can be called from any thread and does
 	 * not block.
 	 */
@@ -317,7 +325,7 @@ final class OutboxDelivery implements Runnable {
 		StoredEvent stored = event.kept();
 		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
 		try {
-			Object value = this.publisher.read(this.listener.eventClass(), stored.event());
+			Object value = decode(stored);
 			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id()));
 			return true;
 		}

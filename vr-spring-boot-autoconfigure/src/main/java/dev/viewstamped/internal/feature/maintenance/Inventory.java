@@ -43,7 +43,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * Compare a state with the declarations of this release. The cost does not depend on
 	 * the number of entries.
 	 */
-	static Inventory of(StateView state, ReplicatedMaps declared) {
+	public static Inventory of(StateView state, ReplicatedMaps declared) {
 		SortedMap<String, MapStatus> statuses = statusesOfAllMaps(state, declared);
 		List<MapSummary> maps = new ArrayList<>();
 		List<IndexSummary> indexes = new ArrayList<>();

@@ -187,6 +187,15 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
+	 * Check that this release can execute a stored timer. May be called on any thread.
+	 * @param stored a value of any map; others than timers are ignored
+	 * @throws IllegalArgumentException if it cannot
+	 */
+	public void checkReadable(Object stored) {
+		this.timers.checkReadable(stored);
+	}
+
+	/**
 	 * Return the store of idempotency keys.
 	 * @return the store
 	 */

@@ -23,6 +23,7 @@ import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.TypedMap;
 import org.apache.commons.logging.Log;
@@ -135,6 +136,32 @@ public final class TimerQueue {
 	 */
 	public static byte[] runCommand() {
 		return PayloadMapper.header(RUN);
+	}
+
+	/**
+	 * Check that this release can execute a stored timer.
+	 * @param stored a value of any map; others than timers are ignored
+	 * @throws IllegalArgumentException if it cannot
+	 */
+	void checkReadable(Object stored) {
+		if (!(stored instanceof ScheduledCommand timer)) {
+			return;
+		}
+		String name = String.valueOf(this.mapper.nameIn(timer.command()));
+		Handler handler = this.registry.command(name);
+		if (handler == null) {
+			// A feature of the library need not be enabled
+			Assert.isTrue(name.startsWith(HandlerRegistry.OWN_PREFIX),
+					() -> "No @ReplicatedCommand method handles the scheduled command '%s'".formatted(name));
+			return;
+		}
+		try {
+			this.mapper.decode(timer.command(), handler.type());
+		}
+		catch (UnreadableJsonException ex) {
+			throw new IllegalArgumentException(
+					"The scheduled command '%s' cannot be read: %s".formatted(name, ex.getMessage()), ex);
+		}
 	}
 
 	FailedTimers failed() {

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.spring.actuate;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
+import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.session.SessionStore;
@@ -19,7 +20,7 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Binds the meters of timers, events, HTTP sessions and the state quota.
+ * Binds the meters of timers, events, HTTP sessions, backups and the state quota.
  */
 public final class FeatureMeters implements MeterBinder {
 
@@ -40,6 +41,7 @@ public final class FeatureMeters implements MeterBinder {
 		if (this.group.hasReplica()) {
 			Backlog backlog = new Backlog(this.group);
 			bindTimers(registry, backlog);
+			this.group.extension(BackupExtension.class).ifPresent((backups) -> BackupMeters.bind(registry, backups));
 			bindIdempotency(registry, service.idempotency());
 			this.group.extension(EventExtension.class)
 				.ifPresent((events) -> events

@@ -102,7 +102,7 @@ final class GroupOperations {
 		return null;
 	}
 
-	private static String truncate(String value) {
+	static String truncate(String value) {
 		return (value.length() > 50) ? value.substring(0, 50) + "…" : value;
 	}
 

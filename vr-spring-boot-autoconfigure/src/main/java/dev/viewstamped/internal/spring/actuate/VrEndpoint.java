@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.console.Activity;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.RepairResult;
@@ -28,6 +29,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.MimeTypeUtils;
 
 /**
  * Actuator {@link Endpoint @Endpoint} that shows the status of this node and its group,
@@ -58,6 +60,8 @@ public class VrEndpoint {
 
 	private final Show showValues;
 
+	private final BackupsPart backups;
+
 	private @Nullable ConsoleUrls consoleUrls;
 
 	/**
@@ -71,15 +75,19 @@ public class VrEndpoint {
 	 * @param maps the maps that this instance declares, or {@code null} if there is no
 	 * replicated state
 	 * @param showValues when to show the application's data
+	 * @param backups the backups of the local replica, or {@code null} in client mode
 	 */
 	public VrEndpoint(VrNode node, Supplier<List<String>> addresses, GroupControllers controllers,
-			@Nullable VrOperations operations, @Nullable ReplicatedMaps maps, Show showValues) {
+			@Nullable VrOperations operations, @Nullable ReplicatedMaps maps, Show showValues,
+			@Nullable BackupExtension backups) {
 		this.node = node;
 		this.group = new GroupOperations(node);
 		this.addresses = addresses;
 		this.controllers = controllers;
 		this.locks = (operations != null) ? new LockOperations(operations, Clock.systemUTC()) : null;
 		this.showValues = showValues;
+		this.backups = new BackupsPart(node, backups);
+		this.parts.put("backups", this.backups);
 		this.parts.put("timeline", new TimelinePart(node));
 		if (this.locks != null) {
 			this.parts.put(LOCKS, this.locks);
@@ -225,11 +233,14 @@ public class VrEndpoint {
 	 * @param action {@code repair} restarts a replica that stopped because its state
 	 * diverged, as a new incarnation that recovers from the other members.
 	 * {@code hand-over} transfers leadership to an up-to-date backup. {@code upgrade}
-	 * immediately upgrades the group to the newest versions that all members support
+	 * immediately upgrades the group to the newest versions that all members support.
+	 * {@code backup} sends a backup as the HTTP response, whatever the client accepts
 	 * @return 202 if the action has started, 409 if it is not possible now, 503 if no
 	 * primary responds in time, or 404 if the action is unknown
 	 */
-	@WriteOperation
+	@WriteOperation(
+			produces = { "application/vnd.spring-boot.actuator.v3+json", "application/vnd.spring-boot.actuator.v2+json",
+					MimeTypeUtils.APPLICATION_JSON_VALUE, MimeTypeUtils.ALL_VALUE })
 	public WebEndpointResponse<OperationResponseBody> act(@Selector String action) {
 		return actWith(action, null, null);
 	}
@@ -247,6 +258,7 @@ public class VrEndpoint {
 			@Nullable List<String> members) {
 		return switch (action) {
 			case "repair" -> repair();
+			case "backup" -> this.backups.download();
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members);
 			case "hand-over" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.spring.config;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,9 +14,10 @@ import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.service.common.StartupException;
-
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -39,6 +42,10 @@ public final class VrPropertiesCheck {
 	private static final DataSize MIN_STATE_SIZE = DataSize.ofKilobytes(1);
 
 	private static final DataSize MAX_STATE_SIZE = DataSize.ofTerabytes(1024);
+
+	private static final Duration MIN_BACKUP_INTERVAL = Duration.ofMillis(100);
+
+	private static final int MAX_RETAINED_BACKUPS = 1000;
 
 	private static final int MAX_WINDOW = 1 << 20;
 
@@ -98,6 +105,7 @@ public final class VrPropertiesCheck {
 				"Use a duration such as '10s'. An application loses its locks when it has been down or "
 						+ "disconnected for this long.");
 		checkIdempotency(this.properties.idempotency());
+		checkBackup(this.properties.backup());
 		checkSoak(this.properties.upgrade());
 		checkTransport(this.properties.transport(), sslBundles);
 	}
@@ -119,6 +127,36 @@ public final class VrPropertiesCheck {
 		if (idempotency.maxSize() != null) {
 			checkRange("vr.idempotency.max-size", idempotency.maxSize(), DataSize.ofBytes(1), MAX_STATE_SIZE,
 					"Use a size such as '64MB', or remove the property to derive the limit from the state quota.");
+		}
+	}
+
+	private void checkBackup(VrProperties.Backup backup) {
+		checkRange("vr.backup.interval", backup.interval(), MIN_BACKUP_INTERVAL, MAX_RETENTION,
+				"Use a duration such as '1h'.");
+		checkRange("vr.backup.retain", backup.retain(), 1, MAX_RETAINED_BACKUPS, NUMBER_ACTION);
+		String directory = backup.directory();
+		if (!StringUtils.hasText(directory)) {
+			return;
+		}
+		if (this.properties.mode() == Mode.CLIENT) {
+			throw StartupException.ofProperty("vr.backup.directory", directory,
+					"with 'vr.mode=client', this application has no state to back up",
+					"Remove 'vr.backup.directory'. Backups are configured on the members of the group.");
+		}
+		Path path;
+		try {
+			path = Path.of(directory).toAbsolutePath().normalize();
+		}
+		catch (InvalidPathException ex) {
+			throw StartupException.ofProperty("vr.backup.directory", directory, "it is not a path: " + ex.getReason(),
+					"Use the path of a directory.");
+		}
+		VrProperties.Storage storage = this.properties.storage();
+		if (storage.mode() == StorageMode.DURABLE
+				&& path.startsWith(storage.directory().toAbsolutePath().normalize())) {
+			throw StartupException.ofProperty("vr.backup.directory", directory,
+					"it is within 'vr.storage.directory', so the backups would be lost with the state",
+					"Use another directory, preferably on another disk.");
 		}
 	}
 

@@ -1,0 +1,108 @@
+package dev.viewstamped.internal.spring.actuate;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.viewstamped.internal.feature.backup.BackupExtension;
+import dev.viewstamped.internal.feature.backup.BackupSchedule;
+import dev.viewstamped.internal.feature.backup.CompletedBackup;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.io.storage.BackupDirectory;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.MimeTypeUtils;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
+
+/**
+ * The part {@code backups} of the {@link VrEndpoint}, and its action {@code backup}.
+ */
+final class BackupsPart implements EndpointPart {
+
+	private static final int MAX_FILES = 1000;
+
+	private final VrNode node;
+
+	private final @Nullable BackupExtension extension;
+
+	/**
+	 * Create the part.
+	 * @param node the local replica or client
+	 * @param extension the backups of the local replica, or {@code null} in client mode
+	 */
+	BackupsPart(VrNode node, @Nullable BackupExtension extension) {
+		this.node = node;
+		this.extension = extension;
+	}
+
+	/**
+	 * Send a backup as the response to the current HTTP request.
+	 */
+	WebEndpointResponse<OperationResponseBody> download() {
+		if (this.extension == null) {
+			return refusal(GroupOperations.CONFLICT,
+					"This application is only a client of the group and has no state to back up. Ask a replica");
+		}
+		RequestAttributes request = RequestContextHolder.getRequestAttributes();
+		return (request != null) ? new BackupDownload(request).send(this.extension.backups())
+				: refusal(WebEndpointResponse.STATUS_BAD_REQUEST, "A backup can be downloaded only over HTTP");
+	}
+
+	/**
+	 * Create an error response, which is JSON even if the client accepts only a file.
+	 */
+	static WebEndpointResponse<OperationResponseBody> refusal(int status, String message) {
+		return new WebEndpointResponse<>(new JsonObject().with("message", message), status,
+				MimeTypeUtils.APPLICATION_JSON);
+	}
+
+	@Override
+	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
+		BackupExtension backups = this.extension;
+		ReplicaReport replica = this.node.report().replica();
+		BackupSchedule schedule = (backups != null) ? backups.schedule() : null;
+		List<BackupHeader> files = (schedule != null) ? schedule.files() : List.of();
+		return new WebEndpointResponse<>(
+				new JsonObject().with("running", backups != null && backups.backups().isRunning())
+					.with("schedule", schedule, BackupsPart::describe)
+					.with("last", (backups != null) ? backups.last() : null, BackupsPart::describe)
+					.with("lastFailure", (schedule != null) ? schedule.lastFailure() : null, BackupsPart::describe)
+					.with("files", files.stream().limit(MAX_FILES).map(BackupsPart::describeFile).toList())
+					.with("restoredFrom", (replica != null) ? replica.membership().restoredFrom() : null,
+							(restored) -> describe(new JsonObject(), restored.backup())));
+	}
+
+	private static JsonObject describe(BackupSchedule schedule) {
+		long millis = schedule.interval().toMillis();
+		return new JsonObject().with("directory", schedule.directory().toString())
+			.with("intervalSeconds", (millis % 1000 == 0) ? (Object) (millis / 1000) : (Object) (millis / 1000.0))
+			.with("retain", schedule.retain());
+	}
+
+	private static JsonObject describe(CompletedBackup backup) {
+		return describe(new JsonObject(), backup.header()).with("durationMillis", backup.duration(),
+				Duration::toMillis);
+	}
+
+	private static JsonObject describe(BackupSchedule.Failure failure) {
+		return new JsonObject().with("time", failure.time().toString()).with("message", failure.message());
+	}
+
+	private static JsonObject describeFile(BackupHeader header) {
+		return describe(new JsonObject().with("name", BackupDirectory.fileName(header)), header);
+	}
+
+	private static JsonObject describe(JsonObject target, BackupHeader header) {
+		return target.with("time", header.takenAt().toString())
+			.with("groupId", Header.format(header.groupId()))
+			.with("opNumber", header.opNumber())
+			.with("sizeBytes", BackupFile.sizeBytes(header));
+	}
+
+}

@@ -1,0 +1,11 @@
+package com.example.backups;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/**
+ * The application that the example of {@code docs/backups.md} runs in.
+ */
+@SpringBootApplication
+class BackupsApplication {
+
+}
