@@ -30,3 +30,9 @@ vr:
     replicas: 3
   console:
     enabled: true
+
+springdoc:
+  api-docs:
+    enabled: true
+  paths-to-match: /api/**
+  default-produces-media-type: application/json

@@ -40,6 +40,13 @@ public class Http {
 		return send("PUT", path, body, headers);
 	}
 
+	/**
+	 * Send a JSON body that is written with single quotes.
+	 */
+	public HttpResponse<String> postJson(String path, String body, String... headers) {
+		return send("POST", path, body.replace('\'', '"'), headers);
+	}
+
 	public HttpResponse<String> delete(String path, String... headers) {
 		return send("DELETE", path, null, headers);
 	}

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import dev.viewstamped.CursorPage;
 import dev.viewstamped.ReadOptions;
@@ -23,8 +22,6 @@ import dev.viewstamped.sample.config.store.Versions.DeletedEntry;
 import dev.viewstamped.sample.config.store.Versions.FindDeletedEntries;
 import dev.viewstamped.sample.config.store.Versions.FindVersion;
 import dev.viewstamped.sample.config.store.Versions.FindVersions;
-import dev.viewstamped.sample.config.store.Versions.PruneHistory;
-import dev.viewstamped.sample.config.store.Versions.PruningStep;
 import dev.viewstamped.sample.config.store.Versions.VersionPage;
 import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
@@ -38,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -144,41 +140,6 @@ class HistoryController {
 				request, response);
 	}
 
-	@DeleteMapping({ "/history", "/history/{application}", "/history/{application}/{profile}",
-			"/history/{application}/{profile}/{key}" })
-	@Operation(summary = "Discard earlier versions",
-			description = "The parameter retain is the number of earlier versions to retain for each key. "
-					+ "Current values are not affected. If the request fails halfway, repeat it.")
-	Pruned prune(@PathVariable(required = false) @Nullable String application,
-			@PathVariable(required = false) @Nullable String profile,
-			@PathVariable(required = false) @Nullable String key, @RequestParam int retain,
-			HttpServletResponse response) {
-		if (application != null) {
-			Names.require("application", application);
-			this.permissions.require(Role.OPERATOR, application);
-		}
-		else {
-			this.permissions.requireForAll(Role.OPERATOR);
-		}
-		if (profile != null) {
-			Names.require("profile", profile);
-		}
-		if (retain < 0) {
-			throw ApiException.badRequest("The parameter 'retain' must not be negative, but is " + retain);
-		}
-		List<String> names = Stream.of(application, profile, key).filter(Objects::nonNull).toList();
-		long discarded = 0;
-		String after = null;
-		do {
-			PruningStep step = this.operations.execute(new PruneHistory(names, retain, after, this.permissions.user()),
-					response);
-			discarded += step.discarded();
-			after = step.resumeAfter();
-		}
-		while (after != null);
-		return new Pruned(discarded);
-	}
-
 	record RollbackBody(@Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable Long revision,
 			@Nullable String comment) implements JsonBody {
 
@@ -231,10 +192,6 @@ class HistoryController {
 		public String toString() {
 			return "Revealed";
 		}
-
-	}
-
-	record Pruned(long discarded) {
 
 	}
 
