@@ -9,13 +9,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.emulator.Clients;
 import dev.viewstamped.sample.emulator.RegisterHistory;
 import dev.viewstamped.sample.emulator.WriteGaps;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,6 +39,8 @@ class UpgradeVerification {
 	private static final Duration CLIENT_TIMEOUT = Deployment.REQUEST_TIMEOUT.plusSeconds(10);
 
 	private static final long PAUSE_MILLIS = 100;
+
+	private static final String EARLY_ENTRY = "/api/v1/configs/early/prod/paths%5B%2Fapi%2F**%5D";
 
 	private static SampleJar from = SampleJar.current();
 
@@ -72,6 +76,8 @@ class UpgradeVerification {
 				Clients clients = new Clients(group::urls, this.history, this.gaps, CLIENT_TIMEOUT, PAUSE_MILLIS)) {
 			group.start(from);
 			group.startClient(from);
+			JsonNode early = Http.json(new Http(group.member(0).url()).putBody(EARLY_ENTRY,
+					"{\"value\":\"été\\n\",\"comment\":\"before the upgrade\"}"));
 			clients.start(WRITERS);
 			group.await("the first writes", () -> this.gaps.acknowledgedSoFar() > 10 * WRITERS);
 			step("nothing", () -> TimeUnit.SECONDS.sleep(2));
@@ -85,6 +91,7 @@ class UpgradeVerification {
 				verifyOldBuildIsRejected(group,
 						mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			}
+			verifyEarlyEntry(new Http(group.member(1).url()), early);
 			// While writes continue, all members take the same checkpoints
 			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
 			List<String> errors = clients.stop();
@@ -97,6 +104,20 @@ class UpgradeVerification {
 			assertThat(clients.unanswered()).hasSizeLessThanOrEqualTo(crash ? WRITERS : 0);
 			assertThat(this.tooLong).isEmpty();
 		}
+	}
+
+	/**
+	 * Verify that an entry of the earlier build is unchanged, becomes the first version
+	 * in its history, and can be restored from there.
+	 */
+	private static void verifyEarlyEntry(Http http, JsonNode early) {
+		assertThat(Http.json(http.get(EARLY_ENTRY))).isEqualTo(early);
+		assertThat(http.put(EARLY_ENTRY, "later", "If-Match", "\"r" + early.get("revision") + "\"").statusCode())
+			.isEqualTo(200);
+		assertThat(Http.json(http.get(EARLY_ENTRY + "/history")).at("/versions/1/comment"))
+			.isEqualTo(early.get("comment"));
+		http.postJson(EARLY_ENTRY + "/rollback", "{'revision':" + early.get("revision") + "}");
+		assertThat(Http.json(http.get(EARLY_ENTRY)).get("value")).isEqualTo(early.get("value"));
 	}
 
 	private void roll(Deployment group, String order, SampleJar jar, boolean crash, String... settings)

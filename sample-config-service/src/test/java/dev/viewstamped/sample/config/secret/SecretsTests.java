@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.Http;
@@ -81,9 +82,9 @@ class SecretsTests {
 	@Test
 	void retryAtReplicaWithAnotherActiveKeyIsReplay(@Autowired VrOperations vr) {
 		EntryId id = new EntryId(this.application, "prod", "password");
-		Function<String, PutResult> write = (activeKey) -> new Secrets(new SecretProperties(BOTH_KEYS, activeKey)).encrypting(this.application,
-				(encryptor) -> vr.execute(new PutSecret(id, encryptor.encrypt(id, "first"), null, Precondition.NONE,
-						null, this.application)));
+		Function<String, PutResult> write = (activeKey) -> new Secrets(new SecretProperties(BOTH_KEYS, activeKey))
+			.encrypting(this.application, (encryptor) -> vr.execute(new PutSecret(id, encryptor.encrypt(id, "first"),
+					null, Precondition.NONE, null, this.application)));
 		assertThat(write.apply("test")).isEqualTo(write.apply("other"));
 	}
 

@@ -104,8 +104,8 @@ class FullStateTests {
 	private ConfigurableApplicationContext start(String quota) {
 		return SpringApplication.run(ConfigServiceApplication.class, "--server.port=0", "--vr.embedded.replicas=0",
 				"--vr.storage.mode=durable", "--vr.storage.directory=" + this.directory,
-				"--vr.timing.request-timeout=60s", "--vr.limits.state-size=" + quota,
-				"--config.history.max-size=100KB", "--config.audit.max-size=40KB");
+				"--vr.timing.request-timeout=60s", "--vr.limits.state-size=" + quota, "--config.history.max-size=100KB",
+				"--config.audit.max-size=40KB");
 	}
 
 	private static Http http(ConfigurableApplicationContext context) {
