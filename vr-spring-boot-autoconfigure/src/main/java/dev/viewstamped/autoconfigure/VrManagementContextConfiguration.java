@@ -6,6 +6,7 @@ import dev.viewstamped.internal.spring.console.ConsoleFiles;
 import dev.viewstamped.internal.spring.console.ConsoleHandlerMapping;
 import dev.viewstamped.internal.spring.console.ConsoleSettings;
 import dev.viewstamped.internal.spring.console.CrossSiteWriteInterceptor;
+import dev.viewstamped.internal.spring.console.CrossSiteWriteWebFilter;
 import dev.viewstamped.internal.spring.console.DemoHandler;
 import dev.viewstamped.internal.spring.console.ExposedEndpoint;
 
@@ -24,8 +25,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.handler.MappedInterceptor;
-import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 /**
  * {@link ManagementContextConfiguration @ManagementContextConfiguration} for what
@@ -33,14 +34,10 @@ import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
  * application's.
  */
 @ManagementContextConfiguration(proxyBeanMethods = false)
-@ConditionalOnWebApplication(type = Type.SERVLET)
-@ConditionalOnClass(DispatcherServlet.class)
+@ConditionalOnWebApplication
 @ConditionalOnBean({ VrEndpointWebExtension.class, WebEndpointsSupplier.class })
 @EnableConfigurationProperties(CorsEndpointProperties.class)
 class VrManagementContextConfiguration {
-
-	/** Before the Actuator's mapping, which takes every path below the endpoint. */
-	private static final int ORDER = -101;
 
 	@Bean
 	ExposedEndpoint vrExposedEndpoint(ObjectProvider<WebEndpointsSupplier> endpoints,
@@ -48,31 +45,52 @@ class VrManagementContextConfiguration {
 		return new ExposedEndpoint(() -> endpoints.getObject().getEndpoints(), properties.getBasePath());
 	}
 
-	@Bean
-	MappedInterceptor vrCrossSiteWriteInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
-		return new MappedInterceptor(null, new CrossSiteWriteInterceptor(endpoint, cors.toCorsConfiguration()));
-	}
-
-	@Bean
-	SimpleUrlHandlerMapping vrDemoHandlerMapping(ObjectProvider<Demo> demo, ExposedEndpoint endpoint) {
-		return new DemoHandler(demo.getIfAvailable(), endpoint).mapping(ORDER);
-	}
-
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnBooleanProperty("vr.console.enabled")
-	@EnableConfigurationProperties(VrConsoleProperties.class)
-	@ImportRuntimeHints(ConsoleFiles.Hints.class)
-	static class ConsoleConfiguration {
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	@ConditionalOnClass(DispatcherServlet.class)
+	static class WebMvcConfiguration {
+
+		/** Before the Actuator's mapping, which takes every path below the endpoint. */
+		private static final int ORDER = -101;
 
 		@Bean
-		ConsoleFiles vrConsoleFiles() {
-			return new ConsoleFiles();
+		MappedInterceptor vrCrossSiteWriteInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
+			return new MappedInterceptor(null, new CrossSiteWriteInterceptor(endpoint, cors.toCorsConfiguration()));
 		}
 
 		@Bean
-		ConsoleHandlerMapping vrConsoleHandlerMapping(ConsoleFiles files, ExposedEndpoint endpoint,
-				VrConsoleProperties properties) {
-			return new ConsoleHandlerMapping(files, new ConsoleSettings(endpoint, properties), ORDER);
+		HandlerMapping vrDemoHandlerMapping(ObjectProvider<Demo> demo, ExposedEndpoint endpoint) {
+			return new DemoHandler(demo.getIfAvailable(), endpoint).mapping(ORDER);
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnBooleanProperty("vr.console.enabled")
+		@EnableConfigurationProperties(VrConsoleProperties.class)
+		@ImportRuntimeHints(ConsoleFiles.Hints.class)
+		static class ConsoleConfiguration {
+
+			@Bean
+			ConsoleFiles vrConsoleFiles() {
+				return new ConsoleFiles();
+			}
+
+			@Bean
+			ConsoleHandlerMapping vrConsoleHandlerMapping(ConsoleFiles files, ExposedEndpoint endpoint,
+					VrConsoleProperties properties) {
+				return new ConsoleHandlerMapping(files, new ConsoleSettings(endpoint, properties), ORDER);
+			}
+
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.REACTIVE)
+	static class WebFluxConfiguration {
+
+		@Bean
+		CrossSiteWriteWebFilter vrCrossSiteWriteWebFilter(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
+			return new CrossSiteWriteWebFilter(endpoint, cors.toCorsConfiguration());
 		}
 
 	}

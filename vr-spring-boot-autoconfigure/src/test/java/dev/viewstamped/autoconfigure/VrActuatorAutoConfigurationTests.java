@@ -125,8 +125,9 @@ class VrActuatorAutoConfigurationTests {
 					+ "\"quorum\":{\"size\":3,\"needed\":2,\"reachable\":2},"
 					+ "\"checkpoint\":{\"opNumber\":0,\"digest\":\"" + "0".repeat(64) + "\"},"
 					+ "\"log\":{\"firstOpNumber\":1,\"entries\":128,\"bytes\":4096},"
-					+ "\"peers\":[{\"memberId\":1,\"connected\":true,\"build\":{\"protocol\":9},"
-					+ "\"lag\":3,\"roundTripMillis\":0.412}," + "{\"memberId\":2,\"connected\":false}]}");
+					+ "\"peers\":[{\"memberId\":1,\"connected\":true,\"reachable\":false,\"silentMillis\":0,\"build\":{\"protocol\":9},"
+					+ "\"lag\":3,\"roundTripMillis\":0.412},"
+					+ "{\"memberId\":2,\"connected\":false,\"reachable\":false}]}");
 			assertThat(get(context, "/actuator/vr/view").body())
 				.isEqualTo("{\"view\":6,\"primary\":{\"memberId\":0,\"address\":\"localhost:8080\"}}");
 			assertThat(get(context, "/actuator/vr/status").body())

@@ -94,17 +94,18 @@ class ConsoleDemoTests {
 				"--vr.storage.directory=" + directory + "/${server.port}", "--management.server.port=0")) {
 			assertThat(this.servers).doesNotHaveDuplicates()
 				.noneMatch((url) -> url.endsWith(":" + first.getEnvironment().getProperty("local.server.port")));
-			String groupId = get(2, "").path("groupId").asString();
-			assertThat(post(2, "crash/0").statusCode()).isEqualTo(202);
-			assertThat(post(2, "crash/1").statusCode()).isEqualTo(202);
-			HttpResponse<String> last = post(2, "crash/2");
+			eventually(() -> assertThat(get(0, "").path("commitNumber").asLong()).isPositive());
+			String groupId = get(0, "").path("groupId").asString();
+			assertThat(post(1, "crash/0").statusCode()).isEqualTo(202);
+			assertThat(post(1, "crash/2").statusCode()).isEqualTo(202);
+			HttpResponse<String> last = post(1, "crash/1");
 			assertThat(last.statusCode()).isEqualTo(409);
 			assertThat(last.body()).contains("the last replica that can serve the console");
 
-			assertThat(post(2, "restart/0").statusCode()).isEqualTo(202);
+			assertThat(post(1, "restart/0").statusCode()).isEqualTo(202);
 			eventually(() -> assertThat(get(0, "/status").path("status").asString()).isEqualTo("normal"));
 			assertThat(get(0, "").path("groupId").asString()).isEqualTo(groupId);
-			assertThat(post(2, "restart/1").statusCode()).as("closing waits for this restart").isEqualTo(202);
+			assertThat(post(1, "restart/2").statusCode()).as("closing waits for this restart").isEqualTo(202);
 		}
 		this.servers.forEach(ConsoleDemoTests::assertClosed);
 	}

@@ -137,10 +137,10 @@ final class Timeline {
 			add(Type.RECONFIGURATION, replica, "The members changed from %s to %s. Member %s is the primary."
 				.formatted(memberIds(before), memberIds(replica), replica.primary()));
 		}
-		// A new group adopts its first versions with its first entries
+		// Neither the first entry of a new group nor the replay of an old entry is an
+		// upgrade
 		Versions versions = replica.membership().versions();
-		if (!before.membership().versions().equals(versions)
-				&& !before.membership().versions().equals(Versions.FIRST)) {
+		if (before.available() && before.appliedNumber() > 0 && !before.membership().versions().equals(versions)) {
 			add(Type.UPGRADE, replica, "The group upgraded to " + versions + ".");
 		}
 	}

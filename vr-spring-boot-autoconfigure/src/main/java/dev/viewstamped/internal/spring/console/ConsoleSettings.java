@@ -3,6 +3,7 @@ package dev.viewstamped.internal.spring.console;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 import dev.viewstamped.autoconfigure.VrConsoleProperties;
 import jakarta.servlet.http.HttpServletRequest;
@@ -36,9 +37,8 @@ public final class ConsoleSettings implements HttpRequestHandler {
 	@Override
 	public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
 		Map<String, Object> settings = new LinkedHashMap<>();
-		// This context path includes the path of the dispatcher servlet
-		settings.put("endpoint",
-				ServletRequestPathUtils.getParsedRequestPath(request).contextPath().value() + this.endpoint.path());
+		String servletPath = Objects.requireNonNullElse(ServletRequestPathUtils.getServletPathPrefix(request), "");
+		settings.put("endpoint", request.getContextPath() + servletPath + this.endpoint.path());
 		settings.put("writable", this.endpoint.isWritable());
 		if (SECURITY_PRESENT) {
 			Csrf.addToken(request, settings);

@@ -19,7 +19,7 @@ public final class ExposedEndpoint {
 
 	private final SingletonSupplier<Optional<ExposableWebEndpoint>> endpoint;
 
-	private final EndpointMapping mapping;
+	private final SingletonSupplier<String> path;
 
 	/**
 	 * Create an instance.
@@ -30,7 +30,8 @@ public final class ExposedEndpoint {
 	public ExposedEndpoint(Supplier<Collection<ExposableWebEndpoint>> endpoints, String basePath) {
 		this.endpoint = SingletonSupplier
 			.of(() -> endpoints.get().stream().filter((each) -> ID.equals(each.getEndpointId())).findFirst());
-		this.mapping = new EndpointMapping(basePath);
+		this.path = SingletonSupplier.of(() -> new EndpointMapping(basePath)
+			.createSubPath(this.endpoint.obtain().map(ExposableWebEndpoint::getRootPath).orElse(ID.toString())));
 	}
 
 	/**
@@ -38,8 +39,7 @@ public final class ExposedEndpoint {
 	 * {@code /actuator/vr}.
 	 */
 	String path() {
-		return this.mapping
-			.createSubPath(this.endpoint.obtain().map(ExposableWebEndpoint::getRootPath).orElse(ID.toString()));
+		return this.path.obtain();
 	}
 
 	/**

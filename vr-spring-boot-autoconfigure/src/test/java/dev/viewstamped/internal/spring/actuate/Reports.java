@@ -108,8 +108,8 @@ public final class Reports {
 		Configuration configuration = new Configuration(1, List.of(new Member(0, "localhost:8080"),
 				new Member(3, "localhost:8083"), new Member(4, "localhost:8084")));
 		List<Standby> standbys = List.of(new Standby(5, "localhost:8085", new UUID(5, 5), 0));
-		List<PeerReport> peers = List.of(
-				new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9"), null, Role.NONE),
+		List<PeerReport> peers = List.of(new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9"),
+				Status.NORMAL, Role.BACKUP),
 				new PeerReport(5, 70, 500_000, 1, false, 0, Build.OLDEST, null, Role.NONE));
 		List<ConnectionReport> connections = List.of(new ConnectionReport(3, "localhost:8083", true, null),
 				new ConnectionReport(4, "localhost:8084", false, "connection refused"),

@@ -55,8 +55,9 @@ class VrEndpointTests {
 						"quorum":{"size":3,"needed":2,"reachable":2},
 						"checkpoint":{"opNumber":0,"digest":"0000000000000000000000000000000000000000000000000000000000000000"},
 						"log":{"firstOpNumber":1,"entries":128,"bytes":4096},
-						"peers":[{"memberId":3,"connected":true,"build":{"release":"1.9","protocol":9},"lag":3,"roundTripMillis":0.412},
-						{"memberId":4,"connected":false},{"memberId":5,"connected":true,"build":{"protocol":9},
+						"peers":[{"memberId":3,"connected":true,"reachable":true,"status":"normal","role":"backup","silentMillis":0,
+						"build":{"release":"1.9","protocol":9},"lag":3,"roundTripMillis":0.412},
+						{"memberId":4,"connected":false,"reachable":false},{"memberId":5,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":9},
 						"lag":70,"roundTripMillis":0.5}],
 						"controllers":[{"name":"membership","blocked":{"code":"size-even","message":"use 3 or 5"}},
 						{"name":"rollout","lastAction":"evicted pod vr-2"}]}""");
@@ -75,18 +76,19 @@ class VrEndpointTests {
 
 	@Test
 	void durableMemberThatFetchesACheckpoint() {
-		assertJson(endpoint(Reports::durable).node(), """
-				{"group":"config","groupId":"00112233445566778899aabbccddeeff","memberId":0,"role":"backup",
-				"status":"normal","view":6,"epoch":0,"primary":{"memberId":1,"address":"localhost:8081"},
-				"opNumber":128,"commitNumber":126,"checkpointNumber":100,"storage":"durable",
-				"build":{"protocol":9},"versions":{"protocol":9},
-				"configuration":[{"memberId":0,"address":"localhost:8080"},{"memberId":1,"address":"localhost:8081"},
-				{"memberId":2}],"quorum":{"size":3,"needed":2,"reachable":2},"checkpoint":{"opNumber":100,
-				"digest":"0000000000000001000000000000000200000000000000030000000000000004","ageMillis":2500},
-				"log":{"firstOpNumber":29,"entries":100,"bytes":4096},"journal":{"directory":"/data","bytes":1048576,
-				"segments":2,"syncs":42,"lastSyncMillis":1.235,"checkpointNumber":90,"checkpointBytes":4711},
-				"transfer":{"opNumber":300,"percent":45.6,"bytes":65536,"from":2},
-				"peers":[{"memberId":1,"connected":true},{"memberId":2,"connected":false}]}""");
+		assertJson(endpoint(Reports::durable).node(),
+				"""
+						{"group":"config","groupId":"00112233445566778899aabbccddeeff","memberId":0,"role":"backup",
+						"status":"normal","view":6,"epoch":0,"primary":{"memberId":1,"address":"localhost:8081"},
+						"opNumber":128,"commitNumber":126,"checkpointNumber":100,"storage":"durable",
+						"build":{"protocol":9},"versions":{"protocol":9},
+						"configuration":[{"memberId":0,"address":"localhost:8080"},{"memberId":1,"address":"localhost:8081"},
+						{"memberId":2}],"quorum":{"size":3,"needed":2,"reachable":2},"checkpoint":{"opNumber":100,
+						"digest":"0000000000000001000000000000000200000000000000030000000000000004","ageMillis":2500},
+						"log":{"firstOpNumber":29,"entries":100,"bytes":4096},"journal":{"directory":"/data","bytes":1048576,
+						"segments":2,"syncs":42,"lastSyncMillis":1.235,"checkpointNumber":90,"checkpointBytes":4711},
+						"transfer":{"opNumber":300,"percent":45.6,"bytes":65536,"from":2},
+						"peers":[{"memberId":1,"connected":true,"reachable":true},{"memberId":2,"connected":false,"reachable":false}]}""");
 	}
 
 	@Test

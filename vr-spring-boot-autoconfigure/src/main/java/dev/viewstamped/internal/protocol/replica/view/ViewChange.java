@@ -202,6 +202,7 @@ public final class ViewChange {
 			this.state.send(message.header().from(), startView());
 		}
 		else {
+			this.recorder.announcedBy(message.header().from());
 			if (this.doViewChanges.put(message.header().from(), message) == null) {
 				extendDeadline();
 			}

@@ -56,8 +56,8 @@ final class ViewChangeRecorder {
 	}
 
 	/**
-	 * Record that a member has announced this replica's view. If the previous primary
-	 * does so although nobody voted, it has transferred leadership.
+	 * Record that a member has shown that it is in this replica's view. If the previous
+	 * primary does so although nobody voted, it has transferred leadership.
 	 */
 	void announcedBy(int memberId) {
 		Change change = this.current;
