@@ -123,7 +123,6 @@ class BackupTests {
 			assertThat(response.headers().firstValue("Content-Disposition"))
 				.contains("attachment; filename=\"" + BackupDirectory.fileName(backup.header()) + "\"");
 			assertThat(report(member).statistics().checkpoints().opNumber()).isZero();
-			awaitIdle(member);
 			assertThat(
 					cluster.replica(member).getBean(MeterRegistry.class).get("vr.backup.duration").timeGauge().value())
 				.isNotNaN();
@@ -136,7 +135,6 @@ class BackupTests {
 	void anyAcceptHeaderGetsTheFileOrAJsonError(String accept) throws Exception {
 		for (String type : List.of("application/json", "application/x-www-form-urlencoded")) {
 			read(post(0, "?consistency=stale", "Accept", accept, "Content-Type", type));
-			awaitIdle(0);
 		}
 		assertRefused(post(0, "?consistency=lease", "Accept", accept), 400, "'lease'");
 	}

@@ -66,7 +66,7 @@ public final class Comparison {
 	private List<Build> builds(String name) {
 		return Arrays.stream(Build.values())
 			.filter((build) -> System.getProperty("bench.builds").contains(build.label()))
-			.filter((build) -> build == Build.AFTER || !name.equals(Trials.MOST_ENTRIES))
+			.filter((build) -> build == Build.AFTER || !List.of(Trials.MOST_ENTRIES, BackupCost.NAME).contains(name))
 			.toList();
 	}
 

@@ -132,7 +132,7 @@ final class LargeGroup implements AutoCloseable {
 	 * @param role the role, in lower case
 	 * @return the replica ID
 	 */
-	private int find(String role) throws IOException, InterruptedException {
+	int find(String role) throws IOException, InterruptedException {
 		for (int id = this.endpoints.size() - 1; id >= 0; id--) {
 			if (this.endpoints.get(id).field("role").equals(role)) {
 				return id;
@@ -201,6 +201,10 @@ final class LargeGroup implements AutoCloseable {
 		await(() -> endpoint.get("/writes") == this.writes);
 		check("entries", present, endpoint.get("/entries"));
 		return taken;
+	}
+
+	Cluster cluster() {
+		return this.cluster;
 	}
 
 	Endpoint endpoint(int id) {

@@ -47,6 +47,7 @@ final class Trials {
 		this.trials.put("restart", Trial.ofEach(this::restart));
 		this.trials.put("durable-start", Trial.ofEach(this::durableStart));
 		this.trials.put(CommandsInTurns.NAME, CommandsInTurns::measure);
+		this.trials.put(BackupCost.NAME, Trial.ofEach(BackupCost::measure));
 		this.trials.put("large-value", Trial.ofEach(this::largeValue));
 		this.trials.put("reads", Trial.ofEach(this::reads));
 		this.trials.put("storm", Trial.ofEach(this::storm));
@@ -87,6 +88,8 @@ final class Trials {
 			case MOST_ENTRIES -> START_SECONDS + this.mostEntries / ENTRIES_IN_SECOND;
 			case CommandsInTurns.NAME -> burnIn + (long) CommandsInTurns.TURNS * options.clients().size()
 					* (CommandsInTurns.WARMUP_SECONDS + CommandsInTurns.SECONDS);
+			case BackupCost.NAME -> burnIn + BackupCost.ENTRIES / ENTRIES_IN_SECOND
+					+ 2L * BackupCost.TURNS * (options.warmupSeconds() + BackupCost.SECONDS);
 			case "large-value" -> 2 * (burnIn + load);
 			case "reads" -> 5 * (burnIn + load);
 			case "stops" -> START_SECONDS + STOPS * STOP_SECONDS;

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.spring.actuate;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Objects;
 
 import dev.viewstamped.VrException;
@@ -13,6 +15,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -40,7 +43,8 @@ final class BackupDownload {
 
 	private final HttpServletResponse response;
 
-	private boolean started;
+	/** The body, once the response has begun. */
+	private @Nullable Body body;
 
 	BackupDownload(RequestAttributes attributes) {
 		ServletRequestAttributes servlet = (ServletRequestAttributes) attributes;
@@ -58,6 +62,7 @@ final class BackupDownload {
 		}
 		try {
 			BackupHeader header = backups.take(STALE.equalsIgnoreCase(consistency), this::write);
+			Objects.requireNonNull(this.body).finish();
 			logger.info("Sent the backup %s (%s bytes) to %s".formatted(BackupDirectory.fileName(header),
 					BackupFile.sizeBytes(header), this.request.getRemoteAddr()));
 		}
@@ -65,7 +70,7 @@ final class BackupDownload {
 			return BackupsPart.refusal(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
 		}
 		catch (IOException | VrException ex) {
-			if (!this.started) {
+			if (this.body == null) {
 				return BackupsPart.refusal(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 						String.valueOf(ex.getMessage()));
 			}
@@ -76,7 +81,7 @@ final class BackupDownload {
 	}
 
 	private void write(BackupHeader header, BackupDirectory.Content content) throws IOException {
-		this.started = true;
+		
 		this.response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
 		this.response.setContentLengthLong(BackupFile.sizeBytes(header));
 		this.response.setHeader(HttpHeaders.CONTENT_DISPOSITION,
@@ -87,7 +92,43 @@ final class BackupDownload {
 			// has ended early
 			this.response.setHeader(HttpHeaders.CONNECTION, "close");
 		}
-		content.writeTo(this.response.getOutputStream());
+		this.body = new Body(this.response.getOutputStream());
+		content.writeTo(this.body);
+	}
+
+	/**
+	 * Holds back the last byte until the backup has ended. Otherwise a client that asks
+	 * for the next backup immediately could find this one still running.
+	 */
+	private static final class Body extends FilterOutputStream {
+
+		private int held = -1;
+
+		Body(OutputStream out) {
+			super(out);
+		}
+
+		@Override
+		public void write(int value) throws IOException {
+			write(new byte[] { (byte) value }, 0, 1);
+		}
+
+		@Override
+		public void write(byte[] bytes, int offset, int length) throws IOException {
+			if (length > 0) {
+				if (this.held >= 0) {
+					this.out.write(this.held);
+				}
+				this.out.write(bytes, offset, length - 1);
+				this.held = Byte.toUnsignedInt(bytes[offset + length - 1]);
+			}
+		}
+
+		void finish() throws IOException {
+			this.out.write(this.held);
+			flush();
+		}
+
 	}
 
 }
