@@ -168,8 +168,9 @@ class BackupTests {
 		cluster.takeBackup(survivor, file);
 		long opNumber = BackupFiles.verify(file).opNumber();
 		cluster.runningMembers().stream().filter((member) -> member != survivor).forEach(cluster::kill);
+		Awaitility.await().atMost(TIMEOUT).until(() -> !report(survivor).available());
 		assertThat(keys(read(post(survivor, "?consistency=stale")))).contains("last");
-		cluster.stop(survivor);
+		cluster.kill(survivor);
 		cluster.restart(survivor);
 		Awaitility.await().atMost(TIMEOUT).until(() -> report(survivor).status() != Status.RECOVERING);
 		cluster.takeStaleBackup(survivor, file);

@@ -175,6 +175,13 @@ final class NodeStorage implements AutoCloseable {
 		return (current != null) ? current.report() : null;
 	}
 
+	void tick(long nowNanos) {
+		DurableStorage current = this.durable;
+		if (current != null) {
+			current.tick(nowNanos);
+		}
+	}
+
 	/**
 	 * Write a final checkpoint, if worthwhile, to speed up the next start. Call this
 	 * after the loop has stopped.

@@ -180,6 +180,7 @@ final class RunningReplica implements EventLoop.Handler {
 	@Override
 	public void tick() {
 		this.replica.tick();
+		this.context.storage().tick(this.context.time().monotonicNanos());
 		if (!this.awaitingRepair) {
 			this.session.tick();
 		}

@@ -34,6 +34,11 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 */
 	private static final int SHUTDOWN_CHECKPOINT_DIVISOR = 8;
 
+	/**
+	 * The time without a commit after which the commit-number gets a write of its own.
+	 */
+	private static final long IDLE_NANOS = 250_000_000;
+
 	private final StorageDirectory directory;
 
 	private final StorageIdentity identity;
@@ -67,6 +72,13 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private @Nullable Checkpoint latest;
 
 	private long bytesAtLatest;
+
+	private boolean commitUnwritten;
+
+	/** Whether the commit-number has changed since the last tick. */
+	private boolean commitChanged;
+
+	private long commitChangedNanos;
 
 	private DurableStorage(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
 			StorageLanes lanes, StorageListener listener) {
@@ -222,6 +234,26 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	@Override
 	public void commit(long commitNumber) {
 		this.queue.commit(commitNumber);
+		this.commitUnwritten = true;
+		this.commitChanged = true;
+	}
+
+	/**
+	 * Write the commit-number once it has stopped changing. It otherwise waits for the
+	 * next entry, however long that takes, and a replica that restarts without a quorum
+	 * could not include the last commands in a backup. Call this every few milliseconds.
+	 * @param nowNanos the monotonic time
+	 */
+	public void tick(long nowNanos) {
+		if (this.commitChanged) {
+			this.commitChanged = false;
+			this.commitChangedNanos = nowNanos;
+		}
+		else if (this.commitUnwritten && this.hasState && nowNanos - this.commitChangedNanos >= IDLE_NANOS) {
+			this.commitUnwritten = false;
+			add(new StorageQueue.Commit());
+			scheduleWrite();
+		}
 	}
 
 	@Override

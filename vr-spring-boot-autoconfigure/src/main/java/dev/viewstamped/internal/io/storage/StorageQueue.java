@@ -44,6 +44,15 @@ final class StorageQueue {
 		 */
 		long bytes();
 
+		/**
+		 * Return whether the replica waits for this task, which then has a sequence
+		 * number.
+		 * @return {@code false} for a task that only the storage itself needs
+		 */
+		default boolean isAwaited() {
+			return !(this instanceof Offer || this instanceof Commit);
+		}
+
 	}
 
 	record Append(Entry entry) implements Task {
@@ -99,6 +108,19 @@ final class StorageQueue {
 	}
 
 	/**
+	 * Causes a batch that holds only the commit-number. The replica does not wait for it
+	 * to become durable.
+	 */
+	record Commit() implements Task {
+
+		@Override
+		public long bytes() {
+			return RECORD_BYTES;
+		}
+
+	}
+
+	/**
 	 * The tasks that are written with a single sync.
 	 *
 	 * @param tasks the tasks, in order
@@ -112,7 +134,7 @@ final class StorageQueue {
 
 	synchronized void add(Task task) {
 		this.tasks.add(task);
-		if (!(task instanceof Offer)) {
+		if (task.isAwaited()) {
 			this.added++;
 		}
 	}
@@ -155,7 +177,7 @@ final class StorageQueue {
 		while (next != null && (batch.isEmpty() || bytes + next.bytes() <= maxBytes)) {
 			batch.add(next);
 			bytes += next.bytes();
-			if (!(next instanceof Offer)) {
+			if (next.isAwaited()) {
 				this.taken++;
 			}
 			this.tasks.remove();
@@ -174,7 +196,8 @@ final class StorageQueue {
 	 * @return whether another batch must be written immediately
 	 */
 	synchronized boolean next() {
-		this.working = this.requested > this.taken || this.tasks.peek() instanceof Offer;
+		Task first = this.tasks.peek();
+		this.working = this.requested > this.taken || (first != null && !first.isAwaited());
 		return this.working;
 	}
 

@@ -81,7 +81,7 @@ final class BackupDownload {
 	}
 
 	private void write(BackupHeader header, BackupDirectory.Content content) throws IOException {
-		
+
 		this.response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
 		this.response.setContentLengthLong(BackupFile.sizeBytes(header));
 		this.response.setHeader(HttpHeaders.CONTENT_DISPOSITION,
