@@ -4,13 +4,17 @@ spring:
   mvc:
     problemdetails:
       enabled: true
+  servlet:
+    multipart:
+      # An import takes the file as the body. A multipart upload would be written to disk.
+      enabled: false
 
 server:
   tomcat:
     # Keep client connections open. By default, Tomcat closes a connection after 100 requests.
     max-keep-alive-requests: -1
     # Read an oversized body to its end so that the client receives the 413 response.
-    max-swallow-size: 64MB
+    max-swallow-size: 1GB
 
 management:
   endpoints:

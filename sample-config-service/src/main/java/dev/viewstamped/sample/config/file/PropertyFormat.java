@@ -1,15 +1,18 @@
 package dev.viewstamped.sample.config.file;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-import org.springframework.http.MediaType;
+import dev.viewstamped.sample.config.web.ApiException;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.http.MediaType;
 
 /**
  * File formats for properties: properties, YAML and JSON.
@@ -34,6 +37,17 @@ public enum PropertyFormat {
 			case "json" -> JSON;
 			default -> YAML;
 		};
+	}
+
+	static PropertyFormat ofParameter(String format) {
+		if (!format.matches("properties|ya?ml|json")) {
+			throw ApiException.badRequest("The parameter 'format' must be properties, yaml or json");
+		}
+		return ofExtension(format);
+	}
+
+	String extension() {
+		return (this != YAML) ? name().toLowerCase(Locale.ROOT) : "yml";
 	}
 
 	public MediaType mediaType() {
@@ -68,6 +82,7 @@ public enum PropertyFormat {
 		DumperOptions options = new DumperOptions();
 		options.setDefaultFlowStyle(FlowStyle.BLOCK);
 		options.setSplitLines(false);
+		options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
 		return new Yaml(options).dump(tree);
 	}
 

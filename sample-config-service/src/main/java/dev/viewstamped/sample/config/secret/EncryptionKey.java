@@ -68,6 +68,15 @@ final class EncryptionKey {
 		}
 	}
 
+	static boolean isWellFormed(String ciphertext) {
+		try {
+			return Base64.getDecoder().decode(ciphertext).length >= NONCE_BYTES + TAG_BITS / Byte.SIZE;
+		}
+		catch (IllegalArgumentException ex) {
+			return false;
+		}
+	}
+
 	/**
 	 * Decrypt a value.
 	 * @return the value, or an empty optional if this key did not encrypt it for this

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
@@ -66,7 +68,10 @@ public class Secrets {
 				throw noKey();
 			});
 		}
-		String seed = (idempotencyKey != null) ? idempotencyKey : UUID.randomUUID().toString();
+		// With another user's seed, comparing exported ciphertexts would confirm a guess
+		Authentication user = SecurityContextHolder.getContext().getAuthentication();
+		String seed = (idempotencyKey != null) ? ((user != null) ? user.getName() : "") + "\n" + idempotencyKey
+				: UUID.randomUUID().toString();
 		Iterator<EncryptionKey> candidates = this.keys.values().iterator();
 		while (true) {
 			EncryptionKey key = candidates.next();
@@ -103,6 +108,16 @@ public class Secrets {
 					"The secret '%s' cannot be decrypted, because config.secrets.keys.%s %s. %s".formatted(entry.path(),
 							content.encryptionKey(), (key != null) ? "is not the key that encrypted it" : "is not set",
 							"Configure the original key on every replica, or store the secret again")));
+	}
+
+	/**
+	 * Return whether a ciphertext from outside is a secret of the given entry that this
+	 * replica can decrypt.
+	 */
+	public boolean canReveal(EntryId entry, Content content) {
+		EncryptionKey key = this.keys.get(content.encryptionKey());
+		return key != null && EncryptionKey.isWellFormed(content.text())
+				&& key.decrypt(entry, content.text()).isPresent();
 	}
 
 	/**

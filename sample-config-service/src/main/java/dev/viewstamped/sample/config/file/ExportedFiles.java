@@ -1,0 +1,124 @@
+package dev.viewstamped.sample.config.file;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.json.JsonMapper;
+import org.springframework.http.HttpStatus;
+import dev.viewstamped.sample.config.store.ConfigListing;
+import dev.viewstamped.sample.config.web.ApiException;
+
+/**
+ * Writes sources as files that an import reads back identically.
+ */
+final class ExportedFiles {
+
+	private static final Pattern NOT_ASCII = Pattern.compile("[^\\n\\x20-\\x7e]");
+
+	private final ImportProperties limits;
+
+	ExportedFiles(ImportProperties limits) {
+		this.limits = limits;
+	}
+
+	/**
+	 * Write one source.
+	 * @throws ApiException if the format cannot express one of its keys
+	 */
+	byte[] file(ConfigListing listing, PropertyFormat format) {
+		SortedMap<String, String> values = new TreeMap<>();
+		listing.entries().forEach((key, entry) -> values.put(key, CipherValues.export(entry.content())));
+		String comment = nameOf(listing).toComment();
+		String text = switch (format) {
+			case PROPERTIES -> properties(comment, values);
+			case YAML -> comment + nestedOr(format, values, () -> flatYaml(values));
+			case JSON -> nestedOr(format, values, () -> JsonMapper.shared().writeValueAsString(values)) + "\n";
+		};
+		return text.getBytes(StandardCharsets.UTF_8);
+	}
+
+	/**
+	 * Spring Boot reads properties files as ISO-8859-1, and editors as UTF-8. ASCII suits
+	 * both.
+	 */
+	private static String properties(String comment, SortedMap<String, String> values) {
+		for (String key : values.keySet()) {
+			if (key.endsWith("[]") || !key.equals(key.trim())) {
+				throw ApiException.of(HttpStatus.UNPROCESSABLE_CONTENT, "Spring Boot would not read the key '" + key
+						+ "' back from a properties file. Use format=yaml");
+			}
+		}
+		return NOT_ASCII.matcher(comment + PropertyFormat.PROPERTIES.write(values) + "\n")
+			.replaceAll(
+					(match) -> match.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
+	}
+
+	/**
+	 * Nested keys are easier to read, but some keys and values survive only in a flat
+	 * file.
+	 */
+	private String nestedOr(PropertyFormat format, SortedMap<String, String> values, Supplier<String> flat) {
+		String nested = format.write(values);
+		Map<String, String> read = new HashMap<>();
+		try {
+			new FileParser(new Expansion(this.limits), null, (warning) -> {
+			}).parse(null, format, nested.getBytes(StandardCharsets.UTF_8))
+				.forEach((document) -> document.forEach((key, property) -> read.put(key, property.value())));
+		}
+		catch (ApiException ex) {
+			return flat.get();
+		}
+		return read.equals(values) ? nested : flat.get();
+	}
+
+	private static String flatYaml(SortedMap<String, String> values) {
+		DumperOptions options = new DumperOptions();
+		options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+		options.setDefaultScalarStyle(DumperOptions.ScalarStyle.DOUBLE_QUOTED);
+		options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+		options.setAllowUnicode(false);
+		options.setSplitLines(false);
+		return new Yaml(options).dump(values);
+	}
+
+	/**
+	 * Write a Config Server directory. Sources such as {@code a/b} and
+	 * {@code a-b/default} have the same file name, so all but the first are put into
+	 * folders, which a Config Server does not serve.
+	 */
+	byte[] archive(List<ConfigListing> listings) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		Map<String, Integer> uses = new HashMap<>();
+		try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+			for (ConfigListing listing : listings) {
+				String name = nameOf(listing).stem() + ".yml";
+				int use = uses.merge(name.toLowerCase(Locale.ROOT), 1, Integer::sum);
+				zip.putNextEntry(new ZipEntry((use > 1) ? "same-name-" + use + "/" + name : name));
+				zip.write(file(listing, PropertyFormat.YAML));
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return bytes.toByteArray();
+	}
+
+	private static SourceName nameOf(ConfigListing listing) {
+		return new SourceName(listing.application(), listing.profile());
+	}
+
+}

@@ -1,0 +1,242 @@
+package dev.viewstamped.sample.config.file;
+
+import java.nio.charset.Charset;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.sample.config.store.FindSources;
+import dev.viewstamped.sample.config.store.Names;
+import dev.viewstamped.sample.config.web.ApiException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * Merges the documents of imported files into sources, with the precedence that they have
+ * in Spring Boot and therefore in the Config Server.
+ */
+final class ImportedFiles {
+
+	static final String DEFAULT_PROFILE_WARNING = "The profile 'default' applies to all clients here. "
+			+ "The Config Server applies it only to clients without another profile";
+
+	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
+	private static final String ON_PROFILE = "spring.config.activate.onprofile";
+
+	private final SortedMap<SourceName, SortedMap<String, Property>> sources = new TreeMap<>();
+
+	/** The values that have a profile because of their document, not their file name. */
+	private final Set<Property> activated = new HashSet<>();
+
+	private final Set<Warning> warnings = new LinkedHashSet<>();
+
+	private final Expansion expansion;
+
+	private final FileParser parser;
+
+	private ImportedFiles(ImportProperties limits, @Nullable Charset charset) {
+		this.expansion = new Expansion(limits);
+		this.parser = new FileParser(this.expansion, charset, this.warnings::add);
+	}
+
+	static ImportedFiles ofFile(SourceName source, PropertyFormat format, byte[] content, @Nullable Charset charset,
+			ImportProperties limits) {
+		ImportedFiles files = new ImportedFiles(limits, charset);
+		files.add(null, source, format, content);
+		return files;
+	}
+
+	/**
+	 * Read a Config Server directory.
+	 * @param applications the names that the user has declared to be applications
+	 * @param included selects the applications to import
+	 */
+	static ImportedFiles ofArchive(byte[] zip, Collection<String> applications, Predicate<String> included,
+			@Nullable Charset charset, ImportProperties limits) {
+		ImportedFiles files = new ImportedFiles(limits, charset);
+		for (Archive.File file : new Archive(zip, limits).files(applications, files.warnings::add)) {
+			if (included.test(file.source().application())) {
+				files.add(file.path(), file.source(), file.format(), file.content());
+			}
+		}
+		if (files.sources.isEmpty()) {
+			throw ApiException.badRequest("The parameter 'only' matches no application in the archive");
+		}
+		files.warnAboutChangedPrecedence();
+		return files;
+	}
+
+	private void add(@Nullable String file, SourceName source, PropertyFormat format, byte[] content) {
+		SortedMap<String, Property> own = entriesOf(source);
+		for (Map<String, Property> document : this.parser.parse(file, format, content)) {
+			Set<String> profiles = removeProfiles(document, source);
+			document.forEach(this::checkReservedKey);
+			if (profiles.isEmpty() || source.hasProfile()) {
+				if (!source.hasProfile()) {
+					// It also overrides the earlier documents that are for a profile
+					sourcesOf(source.application())
+						.forEach((entries) -> removeOverridden(entries, document, this.activated::contains));
+				}
+				override(own, document);
+				continue;
+			}
+			this.activated.addAll(document.values());
+			for (String profile : profiles) {
+				if (profiles.size() > 1) {
+					this.expansion.add(profile.length(), 0, Position.of(file));
+					document.forEach((key, property) -> this.expansion.add(key.length() + property.value().length(), 0,
+							property.position()));
+				}
+				override(entriesOf(new SourceName(source.application(), profile)), document);
+			}
+		}
+	}
+
+	private SortedMap<String, Property> entriesOf(SourceName source) {
+		return this.sources.computeIfAbsent(source, (name) -> new TreeMap<>());
+	}
+
+	private Collection<SortedMap<String, Property>> sourcesOf(String application) {
+		return this.sources.subMap(new SourceName(application, ""), new SourceName(application, "\uFFFF")).values();
+	}
+
+	private static void override(SortedMap<String, Property> entries, Map<String, Property> document) {
+		removeOverridden(entries, document, (property) -> true);
+		entries.putAll(document);
+	}
+
+	/**
+	 * As in Spring Boot, a list is overridden as a whole.
+	 */
+	private static void removeOverridden(SortedMap<String, Property> entries, Map<String, Property> document,
+			Predicate<Property> removable) {
+		for (String name : document.keySet().stream().map(ImportedFiles::withoutIndex).collect(Collectors.toSet())) {
+			entries.computeIfPresent(name, (key, property) -> removable.test(property) ? null : property);
+			entries.subMap(name + "[0", name + "[:")
+				.entrySet()
+				.removeIf((entry) -> withoutIndex(entry.getKey()).equals(name) && removable.test(entry.getValue()));
+		}
+	}
+
+	/**
+	 * Return the name of the list that a key belongs to, or else the key.
+	 */
+	static String withoutIndex(String key) {
+		return INDEX.split(key, 2)[0];
+	}
+
+	/**
+	 * Remove the condition from a document.
+	 * @return the profiles that the document is for, or none if it has no condition
+	 */
+	private Set<String> removeProfiles(Map<String, Property> document, SourceName source) {
+		Set<String> profiles = new LinkedHashSet<>();
+		Position position = Position.of(null);
+		for (String key : List.copyOf(document.keySet())) {
+			if (canonical(key).equals(ON_PROFILE)) {
+				Property condition = Objects.requireNonNull(document.remove(key));
+				for (String profile : StringUtils.tokenizeToStringArray(condition.value(), ",")) {
+					if (!Names.isName(profile)) {
+						throw condition.position()
+							.invalid(
+									"the profile expression '%s' fits no single profile. Move the document to the profiles that it is for"
+										.formatted(StringUtils.truncate(profile)));
+					}
+					if (profile.equals(FindSources.ALL_PROFILES)) {
+						this.warnings.add(new Warning(condition.position().file(), key, DEFAULT_PROFILE_WARNING));
+					}
+					profiles.add(profile);
+					position = condition.position();
+				}
+			}
+		}
+		if (source.hasProfile() && !profiles.isEmpty() && !profiles.contains(source.profile())) {
+			throw position.invalid("the document is for the profile '%s', but the file is imported as '%s'. "
+				.formatted(profiles.iterator().next(), source)
+					+ "A file with documents for several profiles must have the profile 'default'");
+		}
+		return profiles;
+	}
+
+	private void checkReservedKey(String key, Property property) {
+		switch (canonical(key)) {
+			case "spring.profiles.active" -> throw property.position()
+				.invalid("spring.profiles.active keeps clients from starting. Remove it, and set it in the client");
+			case "spring.profiles" -> throw property.position()
+				.invalid("Spring Boot no longer supports spring.profiles. Use spring.config.activate.on-profile");
+			case "spring.config.activate.oncloudplatform" -> throw property.position()
+				.invalid("spring.config.activate.on-cloud-platform fits no profile. Move the document to a profile");
+			case "spring.profiles.include", "spring.profiles.default", "spring.config.import" ->
+				this.warnings.add(new Warning(property.position().file(), key,
+						"This service passes the key to clients and does not evaluate it, which can keep them from starting. Set it in the client instead"));
+			default -> {
+			}
+		}
+	}
+
+	private static String canonical(String key) {
+		return withoutIndex(key).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+	}
+
+	/**
+	 * The Config Server ranks a document for a profile like the file that contains it,
+	 * whereas this service ranks it like a file for that profile.
+	 */
+	private void warnAboutChangedPrecedence() {
+		this.sources.forEach((source, entries) -> entries.forEach((key, property) -> {
+			if (source.application().equals(SourceName.ALL_APPLICATIONS)) {
+				return;
+			}
+			if (source.hasProfile()) {
+				SourceName shared = new SourceName(SourceName.ALL_APPLICATIONS, source.profile());
+				Property other = find(shared, key);
+				if (other != null && this.activated.contains(property) && !this.activated.contains(other)) {
+					warnAboutPrecedence(key, property, source, shared);
+				}
+				return;
+			}
+			this.sources
+				.subMap(new SourceName(SourceName.ALL_APPLICATIONS, ""),
+						new SourceName(SourceName.ALL_APPLICATIONS, "\uFFFF"))
+				.forEach((shared, others) -> {
+					Property other = others.get(key);
+					if (other != null && shared.hasProfile() && this.activated.contains(other)
+							&& find(new SourceName(source.application(), shared.profile()), key) == null) {
+						warnAboutPrecedence(key, other, shared, source);
+					}
+				});
+		}));
+	}
+
+	private @Nullable Property find(SourceName source, String key) {
+		return this.sources.getOrDefault(source, Collections.emptySortedMap()).get(key);
+	}
+
+	private void warnAboutPrecedence(String key, Property property, SourceName winner, SourceName loser) {
+		this.warnings.add(new Warning(property.position().file(), key,
+				"Clients receive the value of '%s', whereas the Config Server prefers that of '%s' to a document with on-profile"
+					.formatted(winner, loser)));
+	}
+
+	SortedMap<SourceName, SortedMap<String, Property>> sources() {
+		return this.sources;
+	}
+
+	Set<Warning> warnings() {
+		return this.warnings;
+	}
+
+}

@@ -1,0 +1,228 @@
+package dev.viewstamped.sample.config.file;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import tools.jackson.databind.json.JsonMapper;
+import org.springframework.stereotype.Component;
+import org.springframework.util.PatternMatchUtils;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.sample.config.file.ImportReport.Item;
+import dev.viewstamped.sample.config.secret.Secrets;
+import dev.viewstamped.sample.config.security.Permissions;
+import dev.viewstamped.sample.config.security.Role;
+import dev.viewstamped.sample.config.store.ChangeResult;
+import dev.viewstamped.sample.config.store.ConfigEntry;
+import dev.viewstamped.sample.config.store.ConfigSources;
+import dev.viewstamped.sample.config.store.Content;
+import dev.viewstamped.sample.config.store.EntryId;
+import dev.viewstamped.sample.config.store.FindSources;
+import dev.viewstamped.sample.config.store.KeyChange;
+import dev.viewstamped.sample.config.store.Imports.FindReplaced;
+import dev.viewstamped.sample.config.store.Imports.ImportSources;
+import dev.viewstamped.sample.config.store.Imports.Imported;
+import dev.viewstamped.sample.config.store.Imports.Replaced;
+import dev.viewstamped.sample.config.store.Imports.SourceContent;
+import dev.viewstamped.sample.config.web.ApiException;
+import dev.viewstamped.sample.config.web.HttpOperations;
+
+/**
+ * Compares imported files with the stored state, and applies them as one revision. A dry
+ * run builds the same command and passes the same checks, but does not send it.
+ * <p>
+ * The value of a secret is never compared with the stored one. It is encrypted anew and
+ * always counts as a change, so that an import cannot confirm a guess.
+ */
+@Component
+class Importer {
+
+	/** Room in a command for the caller's context and the idempotency key. */
+	private static final int ENVELOPE_BYTES = 2048;
+
+	private final HttpOperations operations;
+
+	private final Permissions permissions;
+
+	private final Secrets secrets;
+
+	private final CipherValues cipherValues;
+
+	private final long maxCommandBytes;
+
+	Importer(HttpOperations operations, Permissions permissions, Secrets secrets, CipherValues cipherValues,
+			VrProperties vr) {
+		this.operations = operations;
+		this.permissions = permissions;
+		this.secrets = secrets;
+		this.cipherValues = cipherValues;
+		this.maxCommandBytes = vr.limits().commandSize().toBytes();
+	}
+
+	ImportReport run(ImportedFiles files, ImportOptions options, @Nullable String idempotencyKey,
+			HttpServletRequest request, HttpServletResponse response) {
+		files.sources().forEach(this::requirePermission);
+		ConfigSources stored = this.operations.query(
+				new FindSources(files.sources().keySet().stream().map(SourceName::query).toList()),
+				ReadOptions.linearizable(), request, response);
+		return this.secrets.encrypting(idempotencyKey, (encryptor) -> {
+			List<Warning> warnings = new ArrayList<>(files.warnings());
+			List<SourceContent> contents = new ArrayList<>();
+			files.sources()
+				.forEach((source, properties) -> contents.add(contentOf(source, properties,
+						stored.listings().get(contents.size()).entries(), options, encryptor, warnings)));
+			warnAboutUnusedPatterns(options, contents, warnings);
+			ImportSources command = new ImportSources(contents, options.replaces(), options.plannedRevision(),
+					options.comment(), this.permissions.user(), idempotencyKey);
+			List<Item> changes = command.differencesFrom(stored).stream().map(Item::of).toList();
+			requireFits(command);
+			int keys = files.sources().values().stream().mapToInt(Map::size).sum();
+			if (options.isDryRun()) {
+				int written = (int) changes.stream().filter((item) -> item.type() != KeyChange.Type.DELETED).count();
+				return new ImportReport(true, ImportOptions.planFor(stored.latestRevision()), 0, keys - written,
+						changes, warnings);
+			}
+			Imported imported = this.operations.execute(command, response);
+			ChangeResult result = imported.changes();
+			if (!result.conflicts().isEmpty()) {
+				throw ApiException.conflicts(result.conflicts());
+			}
+			if (imported.previousRevision() != stored.latestRevision()) {
+				// This is a replay, or another write came between the query and the
+				// command
+				changes = changesOf(result.revision(), contents, warnings, request, response);
+			}
+			return new ImportReport(false, ImportOptions.planFor(imported.previousRevision()), result.revision(),
+					keys - result.created() - result.updated(), changes, warnings);
+		});
+	}
+
+	/**
+	 * The Config Server's ciphertexts are neither authenticated nor bound to an entry.
+	 * Only a user who may read the resulting secrets may have them decrypted.
+	 */
+	private void requirePermission(SourceName source, Map<String, Property> properties) {
+		this.permissions.require(Role.EDITOR, source.application());
+		if (properties.values().stream().anyMatch(CipherValues::isLegacySecret)) {
+			this.permissions.require(Role.CLIENT, source.application());
+		}
+	}
+
+	private SourceContent contentOf(SourceName source, Map<String, Property> properties,
+			Map<String, ConfigEntry> stored, ImportOptions options, Secrets.Encryptor encryptor,
+			List<Warning> warnings) {
+		Map<String, String> values = new LinkedHashMap<>();
+		Map<String, Content> encrypted = new LinkedHashMap<>();
+		properties.forEach((key, property) -> {
+			EntryId id = source.entry(key);
+			ConfigEntry current = stored.get(key);
+			if (CipherValues.isExportedSecret(property)) {
+				encrypted.put(key, this.cipherValues.exportedSecret(id, property));
+			}
+			else if (CipherValues.isLegacySecret(property)) {
+				encrypted.put(key, encryptor.encrypt(id, this.cipherValues.legacySecret(id, property)));
+			}
+			else if ((current != null && current.content().secret())
+					|| options.secretPatterns().stream().anyMatch((pattern) -> matches(pattern, key))) {
+				encrypted.put(key, encryptor.encrypt(id, CipherValues.plainValue(property)));
+			}
+			else {
+				values.put(key, CipherValues.plainValue(property));
+			}
+			if (!property.written().equals(property.value())) {
+				warnings.add(changedValue(key, property, encrypted.containsKey(key)));
+			}
+		});
+		if (!options.replaces()) {
+			warnAboutLongerLists(source, properties.keySet(), stored.keySet(), warnings);
+		}
+		return new SourceContent(source.application(), source.profile(), values, encrypted);
+	}
+
+	private static boolean matches(String pattern, String key) {
+		return PatternMatchUtils.simpleMatchIgnoreCase(pattern, key);
+	}
+
+	private static Warning changedValue(String key, Property property, boolean secret) {
+		String change = secret ? "The secret is not read as it is written"
+				: "The value %s is read as '%s'".formatted(property.written(), property.value());
+		return new Warning(property.position().file(), key, change + ". Quote it to keep it");
+	}
+
+	private static void warnAboutLongerLists(SourceName source, Set<String> imported, Set<String> stored,
+			List<Warning> warnings) {
+		Set<String> names = imported.stream().map(ImportedFiles::withoutIndex).collect(Collectors.toSet());
+		stored.stream()
+			.filter((key) -> !imported.contains(key))
+			.map(ImportedFiles::withoutIndex)
+			.filter(names::contains)
+			.distinct()
+			.forEach((list) -> warnings.add(new Warning(null, list,
+					"The list in '%s' keeps stored elements that the file lacks. Use replace=true to delete them"
+						.formatted(source))));
+	}
+
+	private static void warnAboutUnusedPatterns(ImportOptions options, List<SourceContent> contents,
+			List<Warning> warnings) {
+		for (String pattern : options.secretPatterns()) {
+			if (contents.stream()
+				.flatMap((source) -> source.secrets().keySet().stream())
+				.noneMatch((key) -> matches(pattern, key))) {
+				warnings.add(new Warning(null, null, "No key matches '" + pattern + "' in the parameter 'secret'"));
+			}
+		}
+	}
+
+	private void requireFits(ImportSources command) {
+		long bytes = JsonMapper.shared().writeValueAsBytes(command.sources()).length
+				+ JsonMapper.shared().writeValueAsBytes(command.comment()).length + ENVELOPE_BYTES;
+		if (bytes > this.maxCommandBytes) {
+			throw ApiException.tooLarge(("The import needs %s bytes, but one revision is limited to %s "
+					+ "(vr.limits.command-size). Import a few applications at a time with the parameter 'only', "
+					+ "split the file, or raise the limit. Nothing was changed")
+				.formatted(bytes, this.maxCommandBytes));
+		}
+	}
+
+	/**
+	 * Look up what a revision changed. It has been committed, so a failure here must not
+	 * fail the request.
+	 */
+	private List<Item> changesOf(long revision, List<SourceContent> contents, List<Warning> warnings,
+			HttpServletRequest request, HttpServletResponse response) {
+		if (revision == 0) {
+			return List.of();
+		}
+		String reason = "The audit log no longer has them";
+		try {
+			List<Replaced> found = this.operations.query(new FindReplaced(revision), ReadOptions.linearizable(),
+					request, response);
+			if (!found.isEmpty()) {
+				Map<SourceName, SourceContent> sources = contents.stream()
+					.collect(Collectors.toMap((source) -> new SourceName(source.application(), source.profile()),
+							(source) -> source));
+				return found.stream().map((replaced) -> {
+					EntryId id = replaced.change().id();
+					SourceContent source = Objects
+						.requireNonNull(sources.get(new SourceName(id.application(), id.profile())));
+					return Item.of(id, replaced.change().type(), replaced.previous(), source.get(id.key()));
+				}).toList();
+			}
+		}
+		catch (ReplicaUnavailableException | CommandRejectedException ex) {
+			reason = ex.getMessage();
+		}
+		warnings.add(new Warning(null, null, "The import was applied, but its changes cannot be listed. " + reason));
+		return List.of();
+	}
+
+}
